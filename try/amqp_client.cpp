@@ -1,6 +1,7 @@
 #include "try/amqp_client.hpp"
 
 #include <cstdlib>
+#include <set>
 
 namespace ackboard::trial {
 namespace {
@@ -206,6 +207,7 @@ Task<bool> AmqpClient::claim(std::string name) {
   co_return false;
 }
 
+// All at once, and then their confirmations, several of which may come as one.
 Task<bool> AmqpClient::publish(std::string queue, std::vector<std::string> bodies) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return false;
@@ -213,9 +215,9 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<std::string> bodie
   select.number(0, 1);
   const Frame confirms = method_frame(channel_, select);
   co_await send(confirms);
-  const auto selected = co_await answer(methods::kSelectOk);
-  if (!selected) co_return false;
+  std::set<std::uint64_t> unconfirmed;
   for (const std::string& body : bodies) {
+    unconfirmed.insert(unconfirmed.size() + 1);
     FieldWriter fields(methods::kPublish);
     fields.number(0, 2).short_text("").short_text(queue).number(0, 1);
     const Frame publish = method_frame(channel_, fields);
@@ -227,8 +229,15 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<std::string> bodie
     co_await send(publish);
     co_await send(header);
     co_await send(content);
+  }
+  while (!unconfirmed.empty()) {
     const auto confirmed = co_await answer(methods::kAck);
     if (!confirmed) co_return false;
+    FieldReader fields(std::string_view(confirmed->payload).substr(4));
+    const std::uint64_t tag = fields.number(8);
+    const bool is_multiple = fields.number(1) != 0;
+    unconfirmed.erase(is_multiple ? unconfirmed.begin() : unconfirmed.lower_bound(tag),
+                      unconfirmed.upper_bound(tag));
   }
   co_await close_channel();
   co_return true;

@@ -68,7 +68,7 @@ Task<> Harness::consume(Schedule& schedule) {
   bell_.ring();
   co_await until_settled(schedule, is_first ? 30s : 15s);
   if (!schedule.is_stuck && !schedule.is_crowd && schedule.current != nullptr)
-    co_await settled_down(*schedule.current);
+    co_await until_seen_through(*schedule.current);
   co_await finish_work(schedule);
 }
 
@@ -156,7 +156,7 @@ std::string Harness::message_of(const Job& job) const {
   return fill_template(options_.payload.empty() ? kMessage : std::string_view(options_.payload), job.id);
 }
 
-// After a schedule: the guest's connections end properly, before anybody else reads from the queue.
+// Nothing comes to the guest any more, not even what it gives back.
 Task<> Harness::leave_queue() {
   for (const GuestPointer& guest : guests_) {
     guest->is_retired = true;
@@ -165,7 +165,14 @@ Task<> Harness::leave_queue() {
     }
   }
   while (leaving_ > 0) co_await bell_.wait(LoopClock::now() + 100ms);
-  if (is_queue_ours_) co_await client_.purge(options_.queue);  // it was empty when we came
+}
+
+// After a schedule, while the next guest starts: it was empty when we came.
+Task<> Harness::empty_queue() {
+  while (leaving_ > 0) co_await bell_.wait(LoopClock::now() + 100ms);
+  if (is_queue_ours_) co_await client_.purge(options_.queue);
+  is_emptying_queue_ = false;
+  bell_.ring();
 }
 
 }  // namespace ackboard::trial

@@ -15,8 +15,9 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::uint32_t kMostExits = 5;  // by itself, in one schedule
-constexpr auto kLook = 3ms;              // between two looks at what processes do
-constexpr auto kBlindRest = 300ms;       // where the system does not tell what they do
+constexpr auto kFirstLook = 1ms;         // at what processes do, for most are done by then
+constexpr auto kLook = 3ms;              // between two others
+constexpr auto kBlindRest = 300ms;       // where what they do tells nothing
 
 std::string with_addresses(std::string value, const std::string& provider, std::uint16_t port,
                            std::uint16_t queue_port) {
@@ -122,7 +123,7 @@ void Harness::kill(Guest& guest) {
 Task<> Harness::until_gone(GuestPointer guest) {
   const auto end = LoopClock::now() + 2s;
   while (LoopClock::now() < end && (!guest->is_reaped || activity_of(guest->group).is_alive))
-    co_await pause(1ms);
+    co_await bell_.wait(LoopClock::now() + 1ms);
   if (guest->is_reaped) guard_.forget(guest->group);
   std::erase(guests_, guest);
 }
@@ -154,20 +155,23 @@ Task<> Harness::pause(std::chrono::milliseconds time) {
 }
 
 // Until nothing in the guest has moved for that long: it waits for the world, or for itself. A machine under
-// load makes this longer, where a fixed time would be too short.
+// load makes this longer, where a fixed time would be too short. But one that asks its queue again and again
+// always moves.
 Task<> Harness::at_rest(GuestPointer guest, std::chrono::milliseconds window, std::chrono::milliseconds most,
                         std::function<bool()> is_enough) {
   if (guest->is_dead) co_return;
-  const auto end = LoopClock::now() + most;
+  const auto blind = std::max<std::chrono::milliseconds>(window, kBlindRest);
+  const auto end = LoopClock::now() + (never_rests_ ? blind : most);
   auto since = LoopClock::now();
   // Servers look at their clocks now and then, which is no work: a fifth of a millisecond, and one part in
   // 200.
   const auto idle = static_cast<std::uint64_t>(200'000 + window / 1ns / 200);
   Activity before = activity_of(guest->group);
-  if (!before.is_known) co_return co_await pause(std::max(window, std::chrono::milliseconds(kBlindRest)));
-  while (!guest->is_dead && LoopClock::now() < end) {
+  if (!before.is_known) co_return co_await pause(blind);
+  for (auto look = kFirstLook; !guest->is_dead && LoopClock::now() < end; look = kLook) {
     if (is_enough && is_enough()) co_return;
-    co_await pause(kLook);
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(since + window - LoopClock::now());
+    co_await pause(std::clamp<std::chrono::milliseconds>(left, 1ms, look));
     const Activity now = activity_of(guest->group);
     const std::uint64_t worked = std::max(now.work, before.work) - std::min(now.work, before.work);
     if (now.is_running || worked > idle) {
@@ -176,6 +180,7 @@ Task<> Harness::at_rest(GuestPointer guest, std::chrono::milliseconds window, st
     }
     if (LoopClock::now() - since >= window) co_return;
   }
+  never_rests_ = never_rests_ || (guest->schedule == &schedules_.front() && !guest->is_dead);
 }
 
 Task<> Harness::watch_exits() {

@@ -171,6 +171,7 @@ Task<> Harness::try_all() {
   }
   const bool is_fit = co_await try_without_faults();
   if (is_fit) co_await try_asked();
+  while (is_emptying_queue_) co_await bell_.wait(LoopClock::now() + 100ms);
   loop_.stop();
 }
 
@@ -206,10 +207,13 @@ Task<> Harness::run_schedule(Schedule& schedule) {
     program_.command = direct->command;
     program_.environment = direct->environment;
   }
-  if (options_.transport == Transport::queue) co_await leave_queue();
+  const bool has_queue = options_.transport == Transport::queue;
+  if (has_queue && schedule.is_stuck) co_await leave_queue();  // or it would never rest
   // Never two at once: they share files and databases, and one would do, or take, the other's work.
   for (const GuestPointer& each : std::vector(guests_)) co_await retire(each);
   while (!guests_.empty()) co_await pause(1ms);
+  is_emptying_queue_ = has_queue;
+  if (has_queue) spawn(empty_queue());
 }
 
 TrialAnswer run_trial(const TrialOptions& options) {

@@ -184,6 +184,7 @@ class Harness {
   Task<> until_gone(GuestPointer guest);
   Task<> at_rest(GuestPointer guest, std::chrono::milliseconds window, std::chrono::milliseconds most,
                  std::function<bool()> is_enough = {});
+  Task<bool> until_seen_through(const Job& job);
   Task<> settled_down(const Job& job);
   Task<> finish_work(Schedule& schedule);
   [[nodiscard]] bool lacks_work(const Job& job) const;
@@ -225,6 +226,7 @@ class Harness {
   Task<> until_settled(Schedule& schedule, std::chrono::milliseconds patience);
   Task<> wait_no_longer(GuestPointer guest, std::function<bool()> goes_on);
   Task<> leave_queue();
+  Task<> empty_queue();
   Task<> hand_to_second(Job& job, GuestPointer first);
   std::string message_of(const Job& job) const;
 
@@ -277,6 +279,7 @@ class Harness {
   std::vector<std::string> destinations_;  // who is to have a message for each job, once or more often
   bool counts_rows_ = false;               // the user's command counts
   std::unordered_map<JobId, std::uint32_t> rows_;  // what it counted last
+  bool never_rests_ = false;                       // the guest, even when it has nothing to do
   std::size_t strangers_ = 0;                      // requests to the provider that named no job
   std::chrono::milliseconds longest_pause_{0};     // between two moments of a job, without faults
   std::chrono::milliseconds afterwards_{
@@ -294,7 +297,8 @@ class Harness {
   bool uses_database_ = false;  // the guest has connected to it
   bool wanted_tls_ = false;     // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;
-  int leaving_ = 0;  // connections whose end the broker has not confirmed yet
+  int leaving_ = 0;                 // connections whose end the broker has not confirmed yet
+  bool is_emptying_queue_ = false;  // nobody may read from it meanwhile
   bool is_queue_checked_ = false;
   bool is_queue_ours_ = false;  // nobody had a message in it, or read from it, when the guest began to
   int vain_waits_ = 0;          // for a relay of the guest that does the rest of its work later

@@ -177,10 +177,9 @@ void Harness::learn_of_lease(const Job& job) {
   }
 }
 
-// Until the guest has done with a job what it does after its answer too: all that was seen of that job
-// without faults, or, where a fault has changed that, until nothing moves any more. Else a fault of the next
-// job would hit this one.
-Task<> Harness::settled_down(const Job& job) {
+// Until all that was seen of a job without faults was seen again, after its answer too. Where a fault has
+// changed that, until nothing moves any more: then it is true.
+Task<bool> Harness::until_seen_through(const Job& job) {
   const Schedule& quiet = schedules_.front();
   const bool is_quiet = job.schedule == &quiet;
   const auto is_complete = [&] {
@@ -191,15 +190,17 @@ Task<> Harness::settled_down(const Job& job) {
     });
   };
   const GuestPointer guest = guest_;
-  if (!guest) co_return;
+  if (!guest) co_return true;
   // All that there is to count may begin later than the answer.
   const Job& first = quiet.jobs.front();
   const bool may_charge = options_.effects.empty() && (&first == &job || !first.charges.empty());
   const auto late = LoopClock::now() + 10s;
   while (is_quiet && may_charge && job.charges.empty() && !guest->is_dead && LoopClock::now() < late)
     co_await bell_.wait(LoopClock::now() + 100ms);
-  if (is_quiet && may_charge && &first == &job && job.charges.empty() && !guest->is_dead)
-    co_return fail_for_want_of_effects();
+  if (is_quiet && may_charge && &first == &job && job.charges.empty() && !guest->is_dead) {
+    fail_for_want_of_effects();
+    co_return true;
+  }
   // The first one shows how late something may come.
   if (is_quiet && &first != &job) afterwards_ = std::max(afterwards_, first.time_after_answer());
   const std::chrono::milliseconds least = &first == &job ? 250ms : is_quiet ? 100ms : 50ms;
@@ -211,9 +212,14 @@ Task<> Harness::settled_down(const Job& job) {
     co_await at_rest(guest, patient, 5s + patient, is_complete);
     is_still = job.schedule->moments.size() == before;
   }
-  // Of the last event the end of the schedule waits for that.
-  const bool is_last = options_.transport == Transport::webhook && &job == &job.schedule->jobs.back();
-  if (!is_still && !is_last) co_await at_rest(guest, kAtEase, 5s);
+  co_return is_still;
+}
+
+// Between two jobs: what the guest does unseen is done too, or a fault of the next job would hit this one.
+Task<> Harness::settled_down(const Job& job) {
+  const GuestPointer guest = guest_;
+  const bool is_still = co_await until_seen_through(job);
+  if (!is_still && guest) co_await at_rest(guest, kAtEase, 5s);
 }
 
 // All is settled, but a relay of the guest's own may still have work in its outbox: it is started again if it

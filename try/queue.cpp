@@ -27,7 +27,7 @@ Task<> Harness::serve_queue(GuestPointer guest) {
 
 Task<> Harness::serve_queue_link(QueueLinkPointer link) {
   // Whoever was there before has gone when the broker says so: only then have its jobs come back.
-  while (leaving_ > 0) co_await bell_.wait(LoopClock::now() + 100ms);
+  while (leaving_ > 0 || is_emptying_queue_) co_await bell_.wait(LoopClock::now() + 100ms);
   // One whose schedule is over, or that was held while its job went elsewhere, reaches the broker no more.
   while (link->guest->is_retired && !link->guest->is_dead) co_await bell_.wait(LoopClock::now() + 100ms);
   if (link->guest->is_dead) co_return;

@@ -126,11 +126,12 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
 
 Task<> Harness::send_events(Schedule& schedule) {
   for (Job& job : schedule.jobs) {
+    if (schedule.current != nullptr) co_await settled_down(*schedule.current);
     co_await send_event(schedule, job);
     if (!job.is_answered) co_return;  // one that refuses a payment may take the next
     job.settled_at = LoopClock::now();
-    co_await settled_down(job);
   }
+  co_await until_seen_through(schedule.jobs.back());
   co_await finish_work(schedule);
 }
 
