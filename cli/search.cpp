@@ -6,6 +6,7 @@
 
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
+#include "cli/search_doubts.hpp"
 #include "cli/search_extent.hpp"
 #include "levels/story/story.hpp"
 #include "levels/text/unit_text.hpp"
@@ -120,7 +121,7 @@ BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, con
     if (found.bit == std::uint64_t{1} << at) broken.goal = variant.goals[at];
   }
   for (const Injection& injection : found.faults) {
-    broken.faults.push_back(fault_words(variant.board, injection.point));
+    broken.faults.push_back(fault_words(variant.board, injection));
   }
   explain_break(variant, options, broken);
   return broken;
@@ -161,27 +162,6 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
   return all_known ? expected : 0;
 }
 
-// Why a search that found nothing has not tried what its --kinds ask for.
-std::vector<std::string> untried_of(const Board& board, const SearchOptions& options,
-                                    const SearchResult& result) {
-  const auto tries = [&](std::string_view name) {
-    return std::any_of(options.kinds.begin(), options.kinds.end(),
-                       [&](const FaultKind* kind) { return kind->name == name; });
-  };
-  const auto shared = std::find_if(board.links.begin(), board.links.end(),
-                                   [](const Link& link) { return !link.loses_one_alone; });
-  std::vector<std::string> untried;
-  if (tries("disconnect") && !tries("lose") && shared != board.links.end())
-    untried.push_back(
-        "over " + std::string(shared->protocol->name) +
-        " what is lost takes its connection along, which is a fault of `lose`; add it to --kinds");
-  std::uint64_t schedules = 0;
-  for (std::size_t faults = 1; faults < result.depths.size(); ++faults)
-    schedules += result.depths[faults].schedules;
-  if (schedules == 0 && untried.empty()) untried.push_back("no fault of these kinds can hit it");
-  return untried;
-}
-
 VariantSearch search_variant(const Variant& variant, const SearchOptions& options) {
   VariantSearch one{&variant, search(variant.board, variant.goals, options), {}};
   for (const Break& found : one.result.breaks) {
@@ -190,7 +170,7 @@ VariantSearch search_variant(const Variant& variant, const SearchOptions& option
   if (one.result.exhausted && one.broken.empty()) {
     const RunReport report = run_and_judge(variant.board, options.seed, variant.goals);
     one.doubts = doubts_of(variant, report);
-    for (std::string& each : untried_of(variant.board, options, one.result))
+    for (std::string& each : doubts_of_search(variant, options, one.result))
       one.doubts.push_back(std::move(each));
     one.draws = report.draws;
   }

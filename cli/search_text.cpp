@@ -312,12 +312,16 @@ std::string conditions_words(const ScenarioSearch& search) {
     const auto kind = std::find_if(options.kinds.begin(), options.kinds.end(),
                                    [name](const FaultKind* each) { return each->name == name; });
     // On a board on which nothing is held.
-    return kind == options.kinds.end() ? "" : exact_text((*kind)->searched_amount(Board()));
+    return kind == options.kinds.end() ? "" : exact_text((*kind)->searched_amounts(Board()).front());
   };
+  const bool forgets = std::any_of(
+      search.variants.begin(), search.variants.end(),
+      [](const VariantSearch& each) { return each.variant->board.longest_memory > Duration::zero(); });
   if (const std::string pause = amount_of("repeat"); !pause.empty())
-    text += "; a user asks again after " + pause;
+    text += "; a user asks again after " + pause +
+            (forgets ? ", and in others when the queue has forgotten the first time" : "");
   if (const std::string more = amount_of("slow"); !more.empty())
-    text += "; what is slow takes " + more + " and the longest lease more";
+    text += "; a part that is slow takes " + more + " and the longest lease more";
   text += search.keeps_faults ? "; the faults of the file hit as well" : "; without the faults of the file";
   return text;
 }

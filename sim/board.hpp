@@ -187,6 +187,7 @@ class Board {
   std::size_t record_rows = 0;
   // How long whoever holds a message may take: a lease, or the time between two polls; 0: there is no limit.
   Duration longest_hold{};
+  Duration longest_memory{};       // in which a broker drops repeated publishes; 0: none does
   std::uint32_t most_effects = 1;  // that a job is to have: rows of effects for each
 
   template <class Params>

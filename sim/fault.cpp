@@ -28,13 +28,14 @@ What loss_of(Crossing what) {
   return kLosses[static_cast<std::size_t>(what)];
 }
 
-Injection injection_at(const Board& board, const FaultPoint& point, Duration restart_after) {
+std::vector<Duration> searched_amounts(const Board& board, Question question, Duration restart_after) {
   for (const FaultKind* kind : fault_kinds()) {
-    const bool hits = (kind->questions & only(point.question)) != 0;
+    const bool hits = (kind->questions & only(question)) != 0;
     if (!hits || kind->is_crash) continue;
-    return {point, kind->searched_amount == nullptr ? Duration::zero() : kind->searched_amount(board)};
+    if (kind->searched_amounts == nullptr) return {Duration::zero()};
+    return kind->searched_amounts(board);
   }
-  return {point, restart_after};
+  return {restart_after};
 }
 
 std::string_view name_of(Handled handled) {

@@ -39,6 +39,7 @@ enum class Question : std::uint8_t {
   moment,         // what happens at a moment that the scenario names: compiled, never asked in the loop
   routing,        // is there a queue for this publish? Asked only where a fault of the board looks
 };
+inline constexpr std::size_t kQuestions = static_cast<std::size_t>(Question::routing) + 1;
 // A set of questions has a bit for each.
 using Questions = std::uint16_t;
 constexpr Questions only(Question question) {
@@ -163,8 +164,9 @@ struct FaultKind {
   // The parameters that hit exactly this point, which is the n-th that all else selects.
   std::any (*exactly)(const Board&, const Injection&, std::uint32_t nth) = nullptr;
   Questions questions = 0;  // at whose points a search may try it; no two kinds share one
-  // Fault::amount of what a search tries, but for crashes; nullptr: it has none.
-  Duration (*searched_amount)(const Board&) = nullptr;
+  // Fault::amount of what a search tries at each point, one after the other, but for crashes; nullptr: it has
+  // none.
+  std::vector<Duration> (*searched_amounts)(const Board&) = nullptr;
   bool is_crash = false;             // what it hits goes down, and comes up again after a while or never
   Signal at_moment = Signal::crash;  // what comes where it names a moment
   bool is_of_link = false;           // and that comes to a link; else to a part
@@ -174,7 +176,8 @@ std::span<const FaultKind* const> fault_kinds();
 std::span<const FaultKind* const> searched_fault_kinds();
 const FaultKind* find_fault_kind(std::string_view name);
 
-// What a search tries at that point. `restart_after`: of what it crashes.
-Injection injection_at(const Board&, const FaultPoint& point, Duration restart_after);
+// Fault::amount of what a search tries at points of that question: each of them alone. `restart_after`: of
+// what it crashes.
+std::vector<Duration> searched_amounts(const Board&, Question question, Duration restart_after);
 
 }  // namespace ackboard

@@ -187,6 +187,9 @@ class Simulation {
     schedule(link.way, event);
     return Sent::on_its_way;
   }
+  // What a client says besides, and no fault looks for: it wants more time, or has room. It crosses the link
+  // all the same: a silent one holds it up or loses it.
+  void tell_server(Event event);
   [[nodiscard]] Passage passage_of(const DeliveryRow& delivery) const;
   [[nodiscard]] Passage passage_of(const CallRow& call) const;
 
@@ -287,7 +290,8 @@ class Simulation {
   Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
   Sent send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost, Event& event,
                          EntryId& entry);
-  void arrive(LinkId link, bool at_server, Duration way, const Event& event);
+  void arrive(Crossing what, Duration way, const Event& event);
+  [[nodiscard]] bool is_dead(LinkId link) const;
   void cut_link(LinkId link, Duration lasts, EntryId cause);
   [[nodiscard]] bool goes_on() const;
   std::uint32_t& sparse_key_row(std::uint64_t key);

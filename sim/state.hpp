@@ -171,11 +171,12 @@ struct AttemptRow {  // one for each worker
 };
 
 // Of the store, not of the attempt: it stays open until the store has heard that its client is gone.
-struct TransactionRow {  // one for each worker
+struct TransactionRow {  // one for each worker, and one for each commit that a worker left behind
   std::uint64_t key = 0;
   std::uint64_t looked_up = 0;        // a key that it did not find; 0: none
   std::uint32_t pending_effects = 0;  // bit i: step i of the handler, an effect, is done in it
   std::uint32_t delivery = kNone;
+  std::uint32_t left_by = kNone;  // the worker, where that has gone on to its next transaction
   bool is_open = false;
   bool is_committing = false;  // that has arrived, and takes time: it stands, whatever becomes of the client
   bool has_key = false;        // it has inserted the key
@@ -254,7 +255,7 @@ struct State {
   std::vector<MessageId> places;  // of all queues, in the order in which they were taken
   std::vector<DeliveryRow> deliveries;
   std::vector<AttemptRow> attempts;          // of all consumers
-  std::vector<TransactionRow> transactions;  // one for each attempt row
+  std::vector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
   std::vector<WaitingRow> waiting;           // for keys, in the order in which they came
   std::vector<CallRow> calls;
   std::vector<std::uint32_t> record;  // key space x job: keys that are business ids

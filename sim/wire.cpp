@@ -38,19 +38,16 @@ Sent Simulation::send_asked(Crossing what, const Passage& passage, Event& event,
 Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost,
                                    Event& event, EntryId& entry) {
   const Link& link = board_.links[index(event.link)];
-  const LinkRow& row = state_.links[index(event.link)];
-  const bool at_server = goes_to_server(what);
-  const PartId from = at_server ? link.client : link.server;
+  const PartId from = goes_to_server(what) ? link.client : link.server;
   const std::size_t place = crossing_place(what, event.link);
   const std::uint32_t number = passage.message == kNoMessage ? passage.copy : passage.number;
   const auto asked = [&](Question question) {
     point.question = question;
     return (asked_[place] & only(question)) != 0 ? hit(point) : Verdict{};
   };
-  const bool vanishes = row.loses_all && state_.now < row.silent_until;
   const bool is_lost_alone = lost.hits && link.loses_one_alone;
   if (!lost.hits && link.loses_one_alone) lost = asked(Question::connection);
-  if (lost.hits || vanishes) {
+  if (lost.hits || is_dead(event.link)) {
     entry = note(loss_of(what), from, passage.job, passage.message, number, entry);
     if (lost.hits && !is_lost_alone)
       cut_link(event.link, lost.amount, lose_connection(event.link, event.session, entry));
@@ -64,23 +61,32 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
     entry = note(What::slowed, from, passage.job, passage.message, number, entry);
   }
   event.cause = entry;
-  // Only what can hold something up can change the order.
-  constexpr Questions kHoldsUp = only(Question::travelling) | only(Question::moment);
-  if ((asked_of_board_[place] & kHoldsUp) == 0) {
-    schedule(way, event);
-  } else {
-    arrive(event.link, at_server, way, event);
-  }
+  arrive(what, way, event);
   return Sent::on_its_way;
+}
+
+void Simulation::tell_server(Event event) {
+  const Link& link = board_.links[index(event.link)];
+  event.part = link.server;
+  if (!is_dead(event.link)) arrive(Crossing::acknowledgment, link.way, event);
+}
+
+// It is silent for so long that all is lost with its connection.
+bool Simulation::is_dead(LinkId link) const {
+  const LinkRow& row = state_.links[index(link)];
+  return row.loses_all && state_.now < row.silent_until;
 }
 
 // One connection keeps the order, however long one of those that cross it takes. What is sent over a silent
 // link is sent again until it comes.
-void Simulation::arrive(LinkId link, bool at_server, Duration way, const Event& event) {
-  LinkRow& row = state_.links[index(link)];
+void Simulation::arrive(Crossing what, Duration way, const Event& event) {
+  // Only what can hold something up can change the order.
+  constexpr Questions kHoldsUp = only(Question::travelling) | only(Question::moment);
+  if ((asked_of_board_[crossing_place(what, event.link)] & kHoldsUp) == 0) return void(schedule(way, event));
+  LinkRow& row = state_.links[index(event.link)];
   Time at = later(std::max(state_.now, row.silent_until), way);
-  if (!board_.links[index(link)].loses_one_alone) {
-    Time& earliest = at_server ? row.to_server : row.to_client;
+  if (!board_.links[index(event.link)].loses_one_alone) {
+    Time& earliest = goes_to_server(what) ? row.to_server : row.to_client;
     at = earliest = std::max(at, earliest);
   }
   state_.queue.push(at, event);

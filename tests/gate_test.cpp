@@ -234,6 +234,72 @@ TEST_CASE("a board that never acknowledges proves nothing, in a run and in a sea
   CHECK(ackboard_says({"run", "-"}, board + R"(, "drain_time": "any"}})").status == 0);
 }
 
+// Measured on RabbitMQ with pika: the handler of a lost connection commits, while another worker has its
+// message already.
+TEST_CASE("a search that holds proves nothing where a handler that outlives its connection breaks it") {
+  const auto search_says = [](const std::string& handler, const std::string& client) {
+    return ackboard_says({"search", "-", "--faults", "1"},
+                         R"({"version": 1, "name": "pool", "board": {
+      "users": {"kind": "users", "jobs": 3, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "replicas": 2, "prefetch": 1, "requeue_after": "2 s", )" +
+                             client + R"("handler": )" + handler + R"(},
+      "database": {"kind": "database", "unique_record": false}},
+    "links": [{"from": "users", "to": "queue", "protocol": "amqp", "rtt": "100 ms"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "database", "protocol": "sql"}],
+    "goals": {"duplicates": "none"}})");
+  };
+  const std::string looks_first = R"(["begin", "check", "effect", "record", "commit", "ack"])";
+  const Answer open = search_says(looks_first, "");
+  CHECK(open.status == 3);
+  CHECK(says(open.out, "most clients let a handler run on when its connection to the broker is lost"));
+  CHECK(search_says(looks_first, R"("on_connection_loss": "finish", )").status == 3);
+  CHECK(search_says(looks_first, R"("on_connection_loss": "stop", )").status == 0);
+}
+
+// A provider works on when its client dies, and answers the same key with 409 meanwhile.
+TEST_CASE("a search that holds proves nothing where a worker that dies during its call breaks it") {
+  const auto search_says = [](const std::string& on_409) {
+    return ackboard_says({"search", "-", "--faults", "1"}, R"({"version": 1, "name": "ledger", "board": {
+      "users": {"kind": "users", "jobs": 2, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "replicas": 2, "prefetch": 1, "requeue_after": "2 s",
+                 "handler": ["begin", "record", {"step": "call", "key": "business_id", "timeout": "30 s", "on_409": ")" +
+                                                               on_409 + R"("},
+                             {"step": "effect", "name": "ledger"}, "commit", "ack"]},
+      "database": {"kind": "database"}, "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "users", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "database", "protocol": "sql"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "goals": {"duplicates": "none", "lost_writes": "none"}})");
+  };
+  const Answer taken_for_done = search_says("ack");
+  CHECK(taken_for_done.status == 3);
+  CHECK(
+      says(taken_for_done.out,
+           R"(a crash between the moments that were tried breaks it: {"kind": "crash", "part": "worker 1")"));
+  CHECK(search_says("requeue").status == 0);
+}
+
+TEST_CASE("a search that nobody told to mind duplicates proves nothing where one fault makes some") {
+  const auto search_says = [](const std::string& step, const std::string& goal) {
+    return ackboard_says({"search", "-", "--faults", "1"}, R"({"version": 1, "name": "paid", "board": {
+      "users": {"kind": "users", "jobs": 2}, "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "requeue_after": "2 s", "handler": [)" +
+                                                               step + R"(, "ack"]},
+      "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "users", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "goals": {"lost_writes": "none")" + goal + "}}");
+  };
+  const Answer open = search_says(R"("call")", "");
+  CHECK(open.status == 3);
+  CHECK(says(open.out, "no goal is on duplicates, and this makes some: lose the answer of job 1"));
+  CHECK(search_says(R"("call")", R"(, "duplicates": "any")").status == 0);
+  CHECK(search_says(R"({"step": "call", "key": "business_id"})", "").status == 0);
+}
+
 TEST_CASE("order that was kept proves nothing where the broker promises none") {
   const auto status_at = [](const std::string& product) {
     return ackboard_says({"run", "-", "--quiet"}, R"({"version": 1, "name": "order", "board": {

@@ -86,6 +86,21 @@ TEST_CASE("a relay that dies before it has marked what it sent sends it again") 
   CHECK(inbox.count("duplicates") == 0);
 }
 
+TEST_CASE("what a relay sends twice has one message id, unless the broker gives the ids, as SQS does") {
+  const auto duplicates = [](const std::string& names_messages) {
+    return run_board(kChain, R"({"board": {
+      "events": {"names_messages": )" +
+                                 names_messages +
+                                 R"(},
+      "packer": {"handler": ["begin", {"step": "record", "key": "message_id"}, {"step": "effect", "name": "parcel"},
+                             "commit", "ack"]}},
+    "faults": [{"kind": "crash", "part": "relay", "after": "confirm", "job": 3}]})")
+        .count("duplicates");
+  };
+  CHECK(duplicates("false") == 0);
+  CHECK(duplicates("true") == 1);
+}
+
 TEST_CASE("a relay publishes again what is not confirmed, and goes on when its links are up again") {
   const Run lost = run_board(
       kChain, R"({"faults": [{"kind": "lose", "what": "publish", "link": "relay->events", "job": 2}]})");

@@ -11,23 +11,29 @@ namespace ackboard {
 namespace {
 
 using Points = std::vector<FaultPoint>;
+using Faults = std::vector<Injection>;
 
 auto parts_of(const FaultPoint& point) {
   return std::tuple(point.question, point.what, point.after, point.step, point.place, point.job, point.copy,
                     point.number, point.request, point.queue);
 }
 
-bool is_before(const FaultPoint& left, const FaultPoint& right) { return parts_of(left) < parts_of(right); }
+auto parts_of(const Injection& fault) { return std::tuple(parts_of(fault.point), fault.amount); }
 
-struct PointsBefore {
-  bool operator()(const Points& left, const Points& right) const {
-    return std::lexicographical_compare(left.begin(), left.end(), right.begin(), right.end(), is_before);
+constexpr auto kIsBefore = [](const auto& left, const auto& right) {
+  return parts_of(left) < parts_of(right);
+};
+
+struct FaultsBefore {
+  bool operator()(const Faults& left, const Faults& right) const {
+    return std::lexicographical_compare(left.begin(), left.end(), right.begin(), right.end(), kIsBefore);
   }
 };
 
-Points sorted(Points points) {
-  std::sort(points.begin(), points.end(), is_before);
-  return points;
+template <class List>
+List sorted(List list) {
+  std::sort(list.begin(), list.end(), kIsBefore);
+  return list;
 }
 
 class PlainSearch {
@@ -40,11 +46,11 @@ class PlainSearch {
         telling_(goals.size() + 1) {}
 
   PlainResult run() {
-    std::vector<Points> schedules{{}};
+    std::vector<Faults> schedules{{}};
     for (std::size_t faults = 0; faults <= options_.most_faults; ++faults) {
       result_.depths.emplace_back();
-      std::vector<Points> next;
-      for (const Points& schedule : schedules) try_schedule(schedule, next);
+      std::vector<Faults> next;
+      for (const Faults& schedule : schedules) try_schedule(schedule, next);
       schedules = std::move(next);
     }
     for (auto& found : breaks_) {
@@ -55,38 +61,38 @@ class PlainSearch {
 
  private:
   // Runs it, and appends the schedules that have one fault more.
-  void try_schedule(const Points& schedule, std::vector<Points>& next) {
+  void try_schedule(const Faults& schedule, std::vector<Faults>& next) {
     Simulation simulation(board_);
-    std::vector<Injection> injections;
-    for (const FaultPoint& point : schedule)
-      injections.push_back(injection_at(board_, point, options_.restart_after));
     Points asked;
     simulation.reset({.seed = options_.seed, .event_limit = options_.event_limit});
-    simulation.inject(injections);
+    simulation.inject(schedule);
     simulation.watch(&asked);
     while (simulation.step()) {
     }
     judge(schedule, simulation.finish());
     note_points(schedule, asked);
     auto from = asked.begin();
-    if (!schedule.empty()) from = std::find(asked.begin(), asked.end(), schedule.back()) + 1;
+    if (!schedule.empty()) from = std::find(asked.begin(), asked.end(), schedule.back().point) + 1;
     for (; from != asked.end(); ++from) {
       if (!may_hit(*from, schedule)) continue;
-      next.push_back(schedule);
-      next.back().push_back(*from);
+      for (const Duration amount : searched_amounts(board_, from->question, options_.restart_after)) {
+        next.push_back(schedule);
+        next.back().push_back({*from, amount});
+      }
     }
   }
 
   // Of several faults each is of a kind that is tried together with others.
-  [[nodiscard]] bool may_hit(const FaultPoint& point, const Points& schedule) const {
+  [[nodiscard]] bool may_hit(const FaultPoint& point, const Faults& schedule) const {
     const std::vector<const FaultKind*>& kinds = options_.kinds_of(schedule.size() + 1);
     const auto is_tried = [&](const FaultPoint& each) {
       return kind_that_hits(board_, kinds, each) != nullptr;
     };
-    return is_tried(point) && std::all_of(schedule.begin(), schedule.end(), is_tried);
+    return is_tried(point) && std::all_of(schedule.begin(), schedule.end(),
+                                          [&](const Injection& fault) { return is_tried(fault.point); });
   }
 
-  void note_points(const Points& schedule, const Points& asked) {
+  void note_points(const Faults& schedule, const Points& asked) {
     const Points all = sorted(asked);
     if (std::adjacent_find(all.begin(), all.end()) != all.end()) result_.each_point_once = false;
     if (!tried_.insert(sorted(schedule)).second) result_.each_set_once = false;
@@ -98,7 +104,7 @@ class PlainSearch {
                        [](const Goal& goal) { return goal.measure->name == "settled"; });
   }
 
-  void judge(const Points& schedule, const Tally& tally) {
+  void judge(const Faults& schedule, const Tally& tally) {
     bool broken = false;
     for (std::size_t bit = 0; bit <= goals_.size(); ++bit) {
       const bool misses = bit < goals_.size() ? !goals_[bit].met_by(goals_[bit].measure->value(tally, board_))
@@ -111,15 +117,16 @@ class PlainSearch {
     if (broken) ++depth.broken;
     if (schedule.empty()) return;
     std::vector<FaultPlace> places;
-    for (const FaultPoint& point : schedule) places.push_back(place_of(board_, point));
+    for (const Injection& fault : schedule) places.push_back(place_of(board_, fault.point));
     std::sort(places.begin(), places.end());
     ++(broken ? depth.places[places].broken : depth.places[places].safe);
   }
 
   // The least telling of its faults first.
-  [[nodiscard]] std::vector<int> telling_of(const Points& schedule) const {
+  [[nodiscard]] std::vector<int> telling_of(const Faults& schedule) const {
     std::vector<int> telling;
-    for (const FaultPoint& point : schedule) {
+    for (const Injection& fault : schedule) {
+      const FaultPoint& point = fault.point;
       const auto kind = std::find_if(options_.kinds.begin(), options_.kinds.end(),
                                      [&](const FaultKind* one) { return one->can_hit(board_, point); });
       telling.push_back((*kind)->telling(point));
@@ -129,7 +136,7 @@ class PlainSearch {
   }
 
   // Schedules come in their order, so an equally telling one that comes later is not the one to report.
-  void note_break(const Points& schedule, std::size_t bit) {
+  void note_break(const Faults& schedule, std::size_t bit) {
     Break& found = breaks_[bit];
     const bool is_first = found.also_broken.empty();
     found.also_broken.resize(std::max(found.also_broken.size(), schedule.size() + 1), 0);
@@ -137,9 +144,7 @@ class PlainSearch {
     const bool is_better = schedule.size() == found.faults.size() && telling_of(schedule) < telling_[bit];
     if (!is_first && !is_better) return;
     found.bit = bit < goals_.size() ? std::uint64_t{1} << bit : kUnsettled;
-    found.faults.clear();
-    for (const FaultPoint& point : schedule)
-      found.faults.push_back(injection_at(board_, point, options_.restart_after));
+    found.faults = schedule;
     telling_[bit] = telling_of(schedule);
   }
 
@@ -148,7 +153,7 @@ class PlainSearch {
   const SearchOptions& options_;
   std::vector<Break> breaks_;              // by bit
   std::vector<std::vector<int>> telling_;  // of the faults of each
-  std::set<Points, PointsBefore> tried_;
+  std::set<Faults, FaultsBefore> tried_;
   PlainResult result_;
 };
 

@@ -86,6 +86,28 @@ TEST_CASE("a record stops the other worker only if both write to one database") 
   CHECK(first_dies("own").count("duplicates") == 1);
 }
 
+TEST_CASE("a commit that had arrived takes its own time, whatever the next process of its worker does") {
+  const auto run = [](const std::string& more) {
+    return run_board(R"({"version": 1, "name": "slow-commit", "board": {
+        "shop": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker"},
+        "worker": {"kind": "worker", "requeue_after": "2 s",
+                   "handler": ["begin", "record", "effect", {"step": "commit", "takes": "20 s"}, "ack"]},
+        "notes": {"kind": "database"}},
+      "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+        {"from": "queue", "to": "worker", "protocol": "amqp"}, {"from": "worker", "to": "notes", "protocol": "sql"}],
+      "faults": [{"kind": "crash", "part": "worker", "at": "1 s"})" +
+                     more + "]}");
+  };
+  const Run alone = run("");
+  CHECK(alone.moments(What::transaction_committed) == std::vector<Duration>{20014500us});
+  CHECK(alone.count("suppressed") == 1);
+  CHECK(alone.count("duplicates") == 0);
+  // With the database it is gone, and the next process writes the job down.
+  const Run lost = run(R"(, {"kind": "crash", "part": "notes", "at": "5 s"})");
+  CHECK(lost.moments(What::transaction_committed) == std::vector<Duration>{27014500us});
+  CHECK(lost.count("effects") == 1);
+}
+
 TEST_CASE("a second charge at a provider is told by the key that did not name the payment") {
   CHECK(
       told_in_file(kFile, "dies-no-key").front().ends_with("no key told bank that it was the same payment."));

@@ -118,6 +118,19 @@ TEST_CASE("a worker's acknowledgment reaches the broker before that worker's nex
   CHECK(run.moments(What::settled, 1) == run.moments(What::sent, 2));
 }
 
+TEST_CASE("no lease is renewed over a silent link, and another worker gets the message when it ends") {
+  for (const std::string lasts : {"40 s", "10 min"}) {  // what crosses it comes late, or never
+    INFO(lasts);
+    const Run run = run_lease(R"({"board": {"payments": {"kind": "worker", "replicas": 2,
+        "handler": ["effect", "ack"], "handling_time": "45 s", "renew_every": "10 s"}},
+        "faults": [{"kind": "disconnect", "link": "broker->payments 1", "at": "5 s", "for": ")" +
+                              lasts + R"(", "silent": true}]})");
+    CHECK(run.moments(What::received, 1, "payments 1") == Moments{1ms});
+    CHECK(run.moments(What::received, 1, "payments 2") == Moments{30'001ms});
+    CHECK(run.count("duplicates") == 1);
+  }
+}
+
 TEST_CASE("leases run on through the crash of a consumer") {
   const Run run = run_lease(R"({"faults": [{"kind": "crash", "part": "payments", "at": "50 ms"}]})");
   CHECK(run.moments(What::sent) == Moments{500us, 30'000'500us});

@@ -49,7 +49,7 @@ std::string text_of(const std::vector<Break>& breaks, const Board& board) {
   std::ostringstream text;
   for (const Break& each : breaks) {
     text << std::hex << each.bit << std::dec << ':';
-    for (const Injection& injection : each.faults) text << ' ' << fault_words(board, injection.point) << ';';
+    for (const Injection& injection : each.faults) text << ' ' << fault_words(board, injection) << ';';
     for (const std::uint64_t count : each.also_broken) text << ' ' << count;
     text << '\n';
   }

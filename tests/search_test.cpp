@@ -47,7 +47,7 @@ struct Searched {
   }
 
   [[nodiscard]] std::string first_fault() const {
-    return fault_words(variant.board, result.breaks.at(0).faults.at(0).point);
+    return fault_words(variant.board, result.breaks.at(0).faults.at(0));
   }
 };
 
@@ -142,6 +142,22 @@ TEST_CASE("a lost publish is a lost write without confirms, and none with confir
   CHECK(without.singles("lose publish").broken == 10);
   CHECK(contains(without.cause(), "its publish was lost"));
   CHECK(searched("lost_writes", {}, 1, {"lose"}).holds());
+}
+
+// SQS FIFO, JetStream and Service Bus know a publish again for some minutes.
+TEST_CASE("a queue that drops repeats does not hide what happens when somebody asks again later") {
+  const auto search_with = [](const std::string& key) {
+    return searched(
+        "duplicates",
+        {{"board.broker.drops_repeats_for", "5 min"},
+         {kHandler, R"(["begin", {"step": "record", "key": ")" + key + R"("}, "effect", "commit", "ack"])"}},
+        1, {"repeat"});
+  };
+  const Searched by_message = search_with("message_id");
+  CHECK(by_message.singles("repeat").safe == 10);  // a second click
+  CHECK(by_message.singles("repeat").broken == 10);
+  CHECK(by_message.first_fault() == "ask for job 1 again after 301 s");
+  CHECK(search_with("business_id").holds());
 }
 
 TEST_CASE("a fault that only another makes possible is tried too") {

@@ -22,6 +22,13 @@ TEST_CASE("a full broker refuses, and without confirms nobody is told") {
                   "nobody was told."});
 }
 
+TEST_CASE("a job that looks like another one is told with that one, where the broker compares contents") {
+  CHECK(told(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 200 ms", "content": "alike"},
+                                   "broker": {"product": "sqs-fifo", "known_by": "content"}}})") ==
+        Sentences{"Job 2 was lost: it had the same content as job 1, by which the broker knows repeats, and "
+                  "the broker took it for a repeat at 0.201 s, confirmed it and dropped it."});
+}
+
 TEST_CASE("a broker forgets in a crash what it never confirmed") {
   CHECK(told(kBoard, R"({"board": {"users": {"jobs": 1, "confirms": false}}, "faults": [
                          {"kind": "crash", "part": "broker", "at": "100 ms"}]})") ==

@@ -4,6 +4,19 @@
 
 using namespace ackboard;
 
+namespace {
+
+constexpr std::string_view kWithDatabase = R"({"version": 1, "name": "with-database", "board": {
+    "users": {"kind": "users", "jobs": 1},
+    "broker": {"kind": "broker"},
+    "payments": {"kind": "worker"},
+    "pg": {"kind": "database"}},
+  "links": [{"from": "users", "to": "broker", "protocol": "amqp"},
+            {"from": "broker", "to": "payments", "protocol": "amqp"},
+            {"from": "payments", "to": "pg", "protocol": "sql"}]})";
+
+}  // namespace
+
 TEST_CASE("a client that finishes what it holds does it twice") {
   const std::string finish = R"("on_connection_loss": "finish", "workers": 2, "prefetch": 3)";
   CHECK(told(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 50 ms"}, "payments": {)" + finish +
@@ -32,6 +45,22 @@ TEST_CASE("the record does not help without a unique key, or if nothing is recor
         Sentences{"Job 1 was charged at 0.151 s and again at 0.308 s: its acknowledgment was lost with its "
                   "connection at 0.151 s, the broker delivered it again at 0.158 s, and its check found "
                   "nothing, for no step records the key."});
+}
+
+TEST_CASE("the database says whether its record has a unique key") {
+  CHECK(told(kWithDatabase, R"({"board": {"pg": {"unique_record": false}, "payments": {"handler":
+            ["begin", "record", "effect", "commit", "ack"]}}, "faults": [)" +
+                                lose_acknowledgment(1) + "]}")
+            .front()
+            .ends_with(", and the record, which has no unique key, let both in."));
+}
+
+TEST_CASE("a key without an answer stops no repeat, and is not told as one that comes too late") {
+  CHECK(told(kWithDatabase, R"({"board": {"payments": {"handler":
+            ["record", "effect", "save_result", "ack"]}}, "faults": [)" +
+                                crash_once("before", "save_result") + "]}")
+            .front()
+            .ends_with(", and its key was in the record without an answer, so its handler went on."));
 }
 
 TEST_CASE("a second consumer has a record of its own") {

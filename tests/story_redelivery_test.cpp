@@ -68,3 +68,20 @@ TEST_CASE("an acknowledgment arrives after the lease has ended") {
                   "before its acknowledgment arrived, the broker delivered it again at 0.605 s, and nothing "
                   "remembered the charges before it."});
 }
+
+TEST_CASE("a partition is told to move from who read it, whatever led its next reader there") {
+  const Sentences all = told(R"({"version": 1, "name": "late-polls", "board": {
+      "users": {"kind": "users", "jobs": 4},
+      "broker": {"kind": "broker", "product": "kafka", "begins_at": "earliest", "partitions": 1},
+      "w": {"kind": "worker", "handler": ["effect", "ack"], "replicas": 2, "batch": 4, "handling_time": "40 s",
+            "poll_timeout": "1 min"},
+      "pg": {"kind": "database"}},
+    "links": [{"from": "users", "to": "broker", "protocol": "kafka"},
+              {"from": "broker", "to": "w", "protocol": "kafka"},
+              {"from": "w", "to": "pg", "protocol": "sql"}], "until": "201 s"})",
+                             "{}");
+  REQUIRE(!all.empty());
+  CHECK(all.back().starts_with(
+      "Job 1 was applied at 40.0015 s and a third time at 200.0065 s: w 2 had worked for too long on what it "
+      "had read at 120.002 s, the partition moved to w 1 at 160.0055 s"));
+}

@@ -153,7 +153,7 @@ void Player::load_counterexample(std::size_t which) {
   const std::vector<Injection> faults = found->result.breaks[which].faults;
   for (std::size_t at = 0; at < faults.size(); ++at) {
     session.add_fault(exact_fault(found->variant.board, found->options, faults, at),
-                      fault_words(found->variant.board, faults[at].point));
+                      fault_words(found->variant.board, faults[at]));
   }
   go_to_break();
 }

@@ -43,7 +43,7 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
     wrapped(player.ui.theme.text, player.ui.fonts.body,
             "Missed without any fault beyond those of the scenario.");
   for (const Injection& injection : broken.faults) {
-    wrapped(player.ui.theme.text, player.ui.fonts.body, fault_words(found.variant.board, injection.point));
+    wrapped(player.ui.theme.text, player.ui.fonts.body, fault_words(found.variant.board, injection));
   }
   std::uint64_t others = 0;
   for (std::size_t at = 1; at < broken.also_broken.size(); ++at) others += broken.also_broken[at];

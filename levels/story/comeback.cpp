@@ -128,8 +128,21 @@ class Comeback {
                   {count});
   }
 
+  // Whoever read it may have left the group long before another came to read on; what led that other there is
+  // not why it came back.
+  [[nodiscard]] EntryId why_it_moved(EntryId moved) const {
+    const Entry& sent = chronicle_[(*this)[What::sent]];
+    const bool is_known = sent.detail < 255;  // one that names its link
+    for (EntryId id = next_of((*this)[What::sent]); is_known && id < moved; id = next_of(id)) {
+      const Entry& entry = chronicle_[id];
+      if (entry.what == What::member_gone && entry.part == sent.part && entry.detail == sent.detail)
+        return id;
+    }
+    return chronicle_[moved].cause;
+  }
+
   void say_why_it_moved(EntryId moved) {
-    EntryId id = chronicle_[moved].cause;
+    EntryId id = why_it_moved(moved);
     while (chronicle_[id].what == What::member_gone || chronicle_[id].what == What::connection_closed ||
            chronicle_[id].what == What::connection_lost || chronicle_[id].what == What::restarted ||
            chronicle_[id].what == What::subscribed || chronicle_[id].what == What::reconnected) {

@@ -11,7 +11,7 @@
 #include "levels/story/road.hpp"
 #include "levels/story/trouble.hpp"
 #include "levels/text/unit_text.hpp"
-#include "sim/parts/consumer.hpp"
+#include "sim/part_kind.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
@@ -24,9 +24,14 @@ bool has_step(const Part& part, StepRole role) {
                      [role](const BoardStep& step) { return step.kind->role == role; });
 }
 
-bool has_unique_record(const Part& part) {
-  const auto* params = std::any_cast<ConsumerParams>(&part.params);
-  return params == nullptr || params->unique_record;
+// Who keeps the record says so: the consumer's database, or the consumer itself where it has none.
+bool has_unique_record(const Board& board, const Part& consumer) {
+  const bool is_own = consumer.store == kNoLink;
+  const Part& keeper = is_own ? consumer : board.parts[index(board.links[index(consumer.store)].server)];
+  const std::span<const ParamSpec> specs = keeper.kind->params();
+  const auto unique = std::find_if(specs.begin(), specs.end(),
+                                   [](const ParamSpec& spec) { return spec.name == "unique_record"; });
+  return unique == specs.end() || std::get<bool>(unique->get(keeper.params));
 }
 
 // The check of the repeat found nothing.
@@ -93,6 +98,20 @@ bool share_record(const Board& board, const Part& one, const Part& other) {
          board.links[index(one.store)].server == board.links[index(other.store)].server;
 }
 
+// The repeat looked nothing up before its effect, but some step of its handler records the key.
+std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack& first,
+                                 const DeliveryTrack& repeat, EntryId again) {
+  if (!repeat.has(What::key_recorded) || repeat[What::key_recorded] > again) {
+    return say("its key is recorded only after the {1}, in a commit of its own",
+               {effect_noun(chronicle, again)});
+  }
+  const Part& consumer = chronicle.part_of(repeat[What::attempt_started]);
+  const bool was_there = first.has(What::key_recorded) || first.has(What::key_taken_up);
+  if (was_there && !has_unique_record(chronicle.board(), consumer))
+    return say("the record, which has no unique key, let both in");
+  return say("its key was not in the record");
+}
+
 // "nothing remembered the first charge". `before`: the effect that it should have remembered; `again`: the
 // one that it let through; `nth`: which effect of the job that is.
 std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, EntryId before, EntryId again,
@@ -118,21 +137,20 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   if (!share_record(chronicle.board(), part, other)) {
     return say("the record of {1} knew nothing of {2}, which {3} made", {part.name, effect, other.name});
   }
+  const DeliveryTrack& repeat = track.delivery(chronicle[again]);
+  if (repeat.has(What::key_taken_up) && repeat[What::key_taken_up] < again)
+    return say("its key was in the record without an answer, so its handler went on");
   const auto record = std::find_if(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
     return step.kind->role == StepRole::records;
   });
   if (record != part.steps.end() && record->key != KeyOf::business_id) return why_not_in_record(record->key);
-  const DeliveryTrack& repeat = track.delivery(chronicle[again]);
   const bool looked = repeat.has(What::key_not_found) && repeat[What::key_not_found] < again;
   if (looked && has_step(part, StepRole::records)) {
     return why_nothing_found(first, repeat[What::key_not_found],
                              nth > 2 ? say("the {1} before it", {noun}) : effect);
   }
   if (!has_step(part, StepRole::records)) return say("its check found nothing, for no step records the key");
-  if (repeat.has(What::key_recorded) && repeat[What::key_recorded] < again && !has_unique_record(part)) {
-    return say("the record, which has no unique key, let both in");
-  }
-  return say("its key is recorded only after the {1}, in a commit of its own", {noun});
+  return why_recorded_in_vain(chronicle, first, repeat, again);
 }
 
 // ---- why there was a repeat ----

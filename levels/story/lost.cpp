@@ -6,6 +6,7 @@
 #include "levels/story/draft.hpp"
 #include "levels/story/parts.hpp"
 #include "levels/story/road.hpp"
+#include "sim/parts/users.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
@@ -181,7 +182,36 @@ class LostWrite {
     return finish(message.gone);
   }
 
+  // Whose publish the broker had stored last, of those that look like this job to it. kNoJob: it does not
+  // compare what is in them, or they differ.
+  [[nodiscard]] JobId job_of_same_content(EntryId ignored) const {
+    const Board& board = chronicle_.board();
+    const PartId broker = chronicle_[ignored].part,
+                 from = chronicle_[track_.publishes.front().published].part;
+    const Part& users = board.parts[index(from)];
+    const bool is_alike = board.params<UsersParams>(from).content == Content::alike;
+    if (!is_alike || board.params<BrokerParams>(broker).known_by != KnownBy::content) return kNoJob;
+    for (std::size_t at = index(ignored) - 1; at-- > 0;) {
+      const Entry& entry = chronicle_.trace()[at];
+      const bool is_theirs =
+          entry.job >= users.first_job && index(entry.job) < index(users.first_job) + users.jobs;
+      if (entry.what == What::stored && entry.part == broker && is_theirs && entry.job != track_.job &&
+          !has_new_amount(entry))
+        return entry.job;
+    }
+    return kNoJob;
+  }
+
+  [[nodiscard]] bool has_new_amount(const Entry& stored) const {
+    const Entry& asked = chronicle_[chronicle_[stored.cause].cause];
+    return asked.what == What::asked_again && (asked.detail & kNewAmount) != 0;
+  }
+
   Story tell_ignored(const PublishTrack& publish) {
+    if (const JobId other = job_of_same_content(publish.ignored); other != kNoJob) {
+      draft_.clause().say("it had the same content as {1}, by which {2} knows repeats",
+                          {job_words(other), broker(publish.ignored)});
+    }
     draft_.clause().say("{1} took it for a repeat {2}, confirmed it and dropped it",
                         {broker(publish.ignored), at_time(publish.ignored)});
     return finish(publish.ignored);
@@ -196,14 +226,16 @@ class LostWrite {
   // Only without confirms is such a job accepted, or where the broker took it for another one.
   Story tell_unstored() {
     const PublishTrack& publish = track_.publishes.back();
-    draft_.mention(publish.published).clause();
+    draft_.mention(publish.published);
     if (publish.refused != kNoEntry) {
-      draft_.say("{1} was full {2} and refused it", {broker(publish.refused), at_time(publish.refused)});
+      draft_.clause().say("{1} was full {2} and refused it",
+                          {broker(publish.refused), at_time(publish.refused)});
       draft_.clause().say("without confirms nobody was told");
       return finish(publish.refused);
     }
     if (chronicle_[publish.ignored].what == What::unrouted) return tell_unrouted(publish);
     if (publish.ignored != kNoEntry) return tell_ignored(publish);
+    draft_.clause();
     say_lost_publish(publish);
     draft_.clause().say("without confirms nobody noticed");
     return finish(publish.lost);

@@ -7,6 +7,7 @@
 #include "levels/story/draft.hpp"
 #include "levels/story/parts.hpp"
 #include "levels/story/road.hpp"
+#include "levels/text/unit_text.hpp"
 #include "levels/values/goal_text.hpp"
 #include "sim/step_kind.hpp"
 
@@ -323,7 +324,8 @@ std::string failure_words(const Board& board, const FaultPoint& point) {
 
 }  // namespace
 
-std::string fault_words(const Board& board, const FaultPoint& point) {
+std::string fault_words(const Board& board, const Injection& fault) {
+  const FaultPoint& point = fault.point;
   switch (point.question) {
     case Question::crossing:
     case Question::connection:
@@ -338,7 +340,7 @@ std::string fault_words(const Board& board, const FaultPoint& point) {
     case Question::working:
       return say("slow {1} at {2}", {board.parts[point.place].name, subject(point, false)});
     case Question::asking_again:
-      return say("ask for job {1} again", {job_number(point.job)});
+      return say("ask for job {1} again after {2}", {job_number(point.job), exact_text(fault.amount)});
     case Question::event_handled:
     case Question::travelling:
     case Question::moment:

@@ -100,8 +100,7 @@ std::optional<StoryKind> kind_of_story(const MeasureKind& measure);
 std::string tell_untold_faults(const Board& board, std::span<const Entry> trace,
                                const std::vector<Injection>& faults, const Cause& cause);
 
-// A fault at one point in words: "lose the acknowledgment of job 4, delivery 1, on broker->payments".
-
-std::string fault_words(const Board& board, const FaultPoint& point);
+// A fault of a search in words: "lose the acknowledgment of job 4, delivery 1, on broker->payments".
+std::string fault_words(const Board& board, const Injection& fault);
 
 }  // namespace ackboard

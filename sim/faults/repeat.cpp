@@ -1,4 +1,5 @@
 // A user asks for a job once more: clicks twice, or sends the form again. It stays one job.
+#include <algorithm>
 #include <vector>
 
 #include "sim/board.hpp"
@@ -56,6 +57,15 @@ void compile_repeat(const Board&, Fault& fault, std::vector<FaultKind::Complaint
   if (params.delivery) complaints.push_back({"delivery", "does not fit: it is asked before there is one"});
 }
 
+// A second click; and one that comes when every queue has forgotten the first, or a search would call a board
+// safe on which nobody ever asks late.
+std::vector<Duration> searched_pauses(const Board& board) {
+  std::vector<Duration> pauses{1s};
+  if (board.longest_memory > Duration::zero())
+    pauses.push_back(std::min(sum_of(board.longest_memory, 1s), kLongestDuration));
+  return pauses;
+}
+
 std::any repeat_exactly(const Board&, const Injection& injection, std::uint32_t nth) {
   RepeatParams params;
   params.after = injection.amount;
@@ -77,7 +87,7 @@ const FaultKind repeat_fault{
     .telling = [](const FaultPoint&) { return std::uint8_t{4}; },
     .exactly = repeat_exactly,
     .questions = only(Question::asking_again),
-    .searched_amount = [](const Board&) -> Duration { return 1s; },
+    .searched_amounts = searched_pauses,
 };
 
 }  // namespace ackboard

@@ -11,8 +11,8 @@ namespace {
 
 // Longer than a call waits for its answer (10 s), and shorter than all its requests; and so much longer than
 // a queue leaves a message with somebody, or a search would call a board safe on which nobody ever hangs.
-Duration searched_slowness(const Board& board) {
-  return std::min(sum_of(board.longest_hold, 15s), kLongestDuration);
+std::vector<Duration> searched_slowness(const Board& board) {
+  return {std::min(sum_of(board.longest_hold, 15s), kLongestDuration)};
 }
 
 struct SlowParams : Selector {
@@ -118,7 +118,7 @@ const FaultKind slow_fault{
     .telling = [](const FaultPoint&) { return std::uint8_t{6}; },
     .exactly = slow_exactly,
     .questions = only(Question::working),
-    .searched_amount = searched_slowness,
+    .searched_amounts = searched_slowness,
 };
 
 }  // namespace ackboard

@@ -77,6 +77,7 @@ class Database {
     const std::vector<LinkId>& links = simulation_.board().parts[index(part_id_)].links;
     for (const LinkId link : links) forget_waiting(link);
     for (const LinkId link : links) roll_back(link, cause, true);
+    forget_left_behind();
   }
 
  private:
@@ -94,11 +95,14 @@ class Database {
 
   void roll_back(LinkId link, EntryId cause, bool commits_too) {
     const Part& client = client_of(link);
-    for (std::uint32_t at = client.first_worker; at < client.first_worker + client.workers; ++at) {
+    for (std::uint32_t at = 0; at < state_.transactions.size(); ++at) {
       const TransactionRow& row = state_.transactions[at];
+      const std::uint32_t worker = row.left_by == kNone ? at : row.left_by;
+      const bool is_of_client =
+          worker >= client.first_worker && worker < client.first_worker + client.workers;
       EntryId entry = cause;
-      if (row.is_open && (commits_too || !row.is_committing))
-        store().roll_back({part_id_, at, row.delivery, client.steps.data(), &entry});
+      if (is_of_client && row.is_open && (commits_too || !row.is_committing))
+        store().roll_back({part_id_, worker, row.delivery, client.steps.data(), &entry, kNone, at});
     }
   }
 
@@ -121,23 +125,31 @@ class Database {
     const Duration takes = time_of_work(simulation_, part_id_, event.subject, call.takes);
     if (takes == Duration::zero()) return work(event.subject);
     const bool commits = !call.rolls_back && steps_of(simulation_, call)[call.step].role == StepRole::closes;
-    if (commits && is_open(call)) state_.transactions[call.attempt].is_committing = true;
+    if (commits && is_open(call)) state_.transactions[transaction_of(call)].is_committing = true;
     simulation_.schedule_work(part_id_, takes, event.subject);
   }
 
-  // Whether the transaction of that worker is one for the delivery that the request is about.
+  // That of its worker, unless it was left behind.
+  [[nodiscard]] std::uint32_t transaction_of(const CallRow& call) const {
+    for (std::uint32_t at = simulation_.board().workers; at < state_.transactions.size(); ++at) {
+      if (state_.transactions[at].delivery == call.delivery) return at;
+    }
+    return call.attempt;
+  }
+
+  // Whether that transaction is one for the delivery that the request is about.
   [[nodiscard]] bool is_open(const CallRow& call) const {
-    const TransactionRow& row = state_.transactions[call.attempt];
+    const TransactionRow& row = state_.transactions[transaction_of(call)];
     return row.is_open && row.delivery == call.delivery;
   }
 
   void work(std::uint32_t id) {
     CallRow& call = state_.calls[id];
     const BoardStep* steps = steps_of(simulation_, call);
-    const Errand errand{part_id_, call.attempt, call.delivery, steps, &call.entry, id};
+    const Errand errand{part_id_, call.attempt, call.delivery, steps, &call.entry, id, transaction_of(call)};
     if (call.rolls_back) {
       store().forget_waiting(call.attempt, call.delivery);
-      if (is_open(call) && !state_.transactions[call.attempt].is_committing) store().roll_back(errand);
+      if (is_open(call) && !state_.transactions[errand.transaction].is_committing) store().roll_back(errand);
       return;
     }
     // Its transaction was rolled back while this was on its way or still ran, so it comes to nothing.
@@ -149,18 +161,31 @@ class Database {
     if (opens) end_earlier(call, steps);
     const StepResult result = store().run(errand, steps[call.step], call.step, call.key);
     if (result == StepResult::wait) return;  // it answers when the key is free
+    if (result == StepResult::refuse && !is_awaited) store().roll_back(errand);  // nobody else will
+    forget_left_behind();
     answer(simulation_, id,
            result == StepResult::go_on    ? Answer::done
            : result == StepResult::repeat ? Answer::repeat
                                           : Answer::error);
   }
 
-  // What the worker left behind when it went on to its next delivery.
+  // What the worker left open when it went on to its next delivery. A commit takes its time all the same: the
+  // new transaction has another connection, and that a backend of its own.
   void end_earlier(CallRow& call, const BoardStep* steps) {
-    const TransactionRow& row = state_.transactions[call.attempt];
+    const TransactionRow row = state_.transactions[call.attempt];
     if (!row.is_open) return;
-    const Errand earlier{part_id_, call.attempt, row.delivery, steps, &call.entry};
-    row.is_committing ? void(store().commit(earlier)) : store().roll_back(earlier);
+    if (!row.is_committing)
+      return store().roll_back({part_id_, call.attempt, row.delivery, steps, &call.entry});
+    state_.transactions[call.attempt] = {};
+    state_.transactions.push_back(row);
+    state_.transactions.back().left_by = call.attempt;
+  }
+
+  void forget_left_behind() {
+    std::vector<TransactionRow>& all = state_.transactions;
+    const auto first = all.begin() + simulation_.board().workers;
+    all.erase(std::remove_if(first, all.end(), [](const TransactionRow& row) { return !row.is_open; }),
+              all.end());
   }
 
   Simulation& simulation_;

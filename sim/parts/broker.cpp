@@ -72,7 +72,10 @@ void lay_out_broker(Board& board, PartId id) {
   leave_out(*part.queue_kind, params);
   part.tries = part.queue_kind->has_positions ? INT64_MAX : params.tries;
   part.capacity = static_cast<std::uint64_t>(most_messages(params));
-  if (params.drops_repeats_for) part.known_at = board.known++;
+  if (params.drops_repeats_for) {
+    part.known_at = board.known++;
+    board.longest_memory = std::max(board.longest_memory, *params.drops_repeats_for);
+  }
   part.spares_some = !params.counts_given_back;
   lay_out_sources(board, id);
   if (part.queue_kind->is_timed()) {

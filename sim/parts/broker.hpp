@@ -69,7 +69,7 @@ struct BrokerParams : Machine {
   SharedList<Duration> backoff;  // of each delivery in turn, and of all others the last; empty: `lease`
   Duration returns_after{};
   bool pushes = false;
-  bool redriven_has_new_id = false;
+  bool names_messages = false;
   LateAck late_ack = LateAck::refused;
   bool ack_covers_earlier = false;
   Duration sweep{};

@@ -204,12 +204,14 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .source = "RabbitMQ does so, Service Bus if it is asked to; SQS, Pub/Sub and JetStream delete it",
        .unset = "yes on a connection broker, no on others",
        .in_vain = needs_a_queue_that_lets_go}));
-  all.push_back(param<BrokerParams, &BrokerParams::redriven_has_new_id>(
-      {.name = "redriven_has_new_id",
+  all.push_back(param<BrokerParams, &BrokerParams::names_messages>(
+      {.name = "names_messages",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Whether a dead letter that is moved back (\"redrive\") has a new message id.",
-       .source = "SQS developer guide, dead-letter queue redrive",
+       .meaning =
+           "Whether the broker gives each message its id, so that one that a relay sends again, or somebody "
+           "moves back (\"redrive\"), has a new one; else its publisher does.",
+       .source = "SQS developer guide, MessageId and dead-letter queue redrive",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::drops_repeats_for>(
       {.name = "drops_repeats_for",

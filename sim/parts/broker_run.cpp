@@ -252,7 +252,7 @@ void Broker::take_dead_letters_back(const Event& event) {
       counters().last_settled = simulation_.now();
       continue;
     }
-    if (params_.redriven_has_new_id) ++row.renamed;
+    if (params_.names_messages) ++row.renamed;
     row.spared = row.deliveries;
     row.state = MessageState::ready;
     take_new_place(row);

@@ -116,6 +116,7 @@ void Consumer::start_attempts() {
     start_attempt(attempt, delivery);
     if (takes_batches()) go_on_with_batch(row_at(attempt));
   }
+  if (state_.kept > 0 && is_idle()) link_.has_positions ? await_more() : acknowledge_kept();
   is_starting_ = false;
 }
 
@@ -162,7 +163,6 @@ void Consumer::end_attempt(AttemptRow& row) {
   if (row.holds_place) free_place(row);
   free_worker(row);
   listen_again();
-  if (state_.kept > 0 && !link_.has_positions && is_idle()) acknowledge_kept();
 }
 
 // While its only thread runs a handler nothing is sent, no heartbeat either; and only a connection broker

@@ -153,6 +153,7 @@ class Consumer {
   void end_failed(AttemptRow& row);
   void settle_failed(AttemptRow& row, OnFailure then);
   [[nodiscard]] Duration time_of(const BoardStep& step, const AttemptRow& row);
+  [[nodiscard]] std::uint64_t name_of_message(const AttemptRow& row) const;
   [[nodiscard]] std::uint64_t key_of(const AttemptRow& row, std::uint32_t call = kNone);
   Store store() { return {simulation_, part_id_, params_}; }
   Errand errand_of(AttemptRow& row) {
@@ -190,6 +191,7 @@ class Consumer {
   std::span<PositionRow> positions();
   void keep_position(std::uint32_t delivery, EntryId entry);
   void schedule_commit();
+  void await_more();
   void on_commit_due(const Event& event);
   void commit_positions();
   void on_topic_connected();
@@ -198,6 +200,7 @@ class Consumer {
   void on_poll_overdue(const Event& event);
   void tell_group(MemberNews news, EntryId cause);
   void seek_back(AttemptRow& row);
+  [[nodiscard]] bool is_read_again(std::uint32_t delivery);
   [[nodiscard]] bool is_awaited(std::uint32_t delivery);
   template <class Which>
   void drop_from_buffer(EntryId cause, Which which);

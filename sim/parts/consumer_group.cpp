@@ -53,10 +53,10 @@ void Consumer::keep_position(std::uint32_t delivery, EntryId entry) {
   position.delivery = delivery;
   position.entry = entry;
   position.is_due = true;
+  state_.last_kept = delivery;
   delivery_row(delivery).entry = entry;
   if (params_.commit_every) return schedule_commit();
-  if (++state_.kept < params_.ack_every || state_.settles_batch) return;
-  commit_positions();
+  if (++state_.kept >= params_.ack_every && !state_.settles_batch) commit_positions();
 }
 
 // The client library commits by itself, whatever the handler does.
@@ -68,10 +68,24 @@ void Consumer::schedule_commit() {
   simulation_.schedule(left, {.part = part_id_, .signal = Signal::commit_due, .number = process()});
 }
 
+// It reads when a worker is free, and learns that there is nothing left when a fetch comes back empty.
+void Consumer::await_more() {
+  constexpr Duration kEmptyFetch = 500ms;  // Kafka: fetch.max.wait.ms
+  simulation_.schedule(kEmptyFetch,
+                       {.part = part_id_,
+                        .signal = Signal::commit_due,
+                        .subject = static_cast<std::uint32_t>(delivery_row(state_.last_kept).message),
+                        .number = process()});
+}
+
 void Consumer::on_commit_due(const Event& event) {
   if (event.number != process()) return;
-  state_.commit_pending = false;
-  commit_positions();
+  if (params_.commit_every) {
+    state_.commit_pending = false;
+    return commit_positions();
+  }
+  const bool is_last = state_.kept > 0 && MessageId{event.subject} == delivery_row(state_.last_kept).message;
+  if (is_last && is_idle()) commit_positions();
 }
 
 void Consumer::commit_positions() {
@@ -151,14 +165,22 @@ void Consumer::tell_group(MemberNews news, EntryId cause) {
                                    .cause = cause});
 }
 
+// Another handler failed at that record or an earlier one, and the consumer has gone back since: this one
+// comes again, or has come. To go back once more would be to wait for what nobody sends.
+bool Consumer::is_read_again(std::uint32_t delivery) {
+  const DeliveryRow& row = delivery_row(delivery);
+  if (row.broker_side == BrokerSide::returned) return true;
+  const std::vector<MessageRow>& messages = simulation_.state().messages;
+  const MessageId awaited = position_of(delivery).awaited;
+  return awaited != kNoMessage && messages[index(awaited)].place <= messages[index(row.message)].place;
+}
+
 // There is no negative acknowledgment: it goes back to the record that failed, and reads all from there on
 // again.
 void Consumer::seek_back(AttemptRow& row) {
+  if (is_read_again(row.delivery)) return;
   const MessageRow& failed = message_of(row);
-  PositionRow& position = position_of(row.delivery);
-  const std::vector<MessageRow>& messages = simulation_.state().messages;
-  if (position.awaited != kNoMessage && messages[index(position.awaited)].place <= failed.place) return;
-  position.awaited = delivery_row(row.delivery).message;
+  position_of(row.delivery).awaited = delivery_row(row.delivery).message;
   drop_from_buffer(row.entry, [&](const MessageRow& message) {
     return message.partition == failed.partition && message.place > failed.place;
   });

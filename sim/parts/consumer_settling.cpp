@@ -52,8 +52,10 @@ void Consumer::acknowledge_kept() {
     send_acknowledgment(state_.last_kept, AcknowledgmentAux::settles_all, last.entry);
 }
 
+// Who is to give partitions up still has that to do: a client that does not commit by itself does not do so
+// for that either.
 bool Consumer::is_idle() {
-  if (state_.first_buffered != kNone) return false;
+  if (state_.first_buffered != kNone || state_.gives_up) return false;
   for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
     if (row_at(at).running) return false;
   }
@@ -109,13 +111,12 @@ void Consumer::give_back(AttemptRow& row, AcknowledgmentAux how) {
 }
 
 void Consumer::tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause) {
-  simulation_.schedule(link_.way, {.part = link_.server,
-                                   .signal = Signal::acknowledgment_arrives,
-                                   .aux = static_cast<std::uint8_t>(aux),
-                                   .link = link_id_,
-                                   .session = link_row().client_session,
-                                   .subject = delivery,
-                                   .cause = cause});
+  simulation_.tell_server({.signal = Signal::acknowledgment_arrives,
+                           .aux = static_cast<std::uint8_t>(aux),
+                           .link = link_id_,
+                           .session = link_row().client_session,
+                           .subject = delivery,
+                           .cause = cause});
 }
 
 }  // namespace ackboard

@@ -1,4 +1,5 @@
 // How a consumer runs the steps of its handler, and what becomes of a delivery whose handler fails.
+#include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 
 namespace ackboard {
@@ -121,6 +122,20 @@ Duration Consumer::time_of(const BoardStep& step, const AttemptRow& row) {
   return scaled(params_.handling_time.mean, drawn);
 }
 
+// In the 40 bits that key_named() has for it. Where the broker gives the ids, each message of each queue has
+// its own, and another one when it is moved back. Else its publisher names it: anew for each publish, but who
+// sends it on from an outbox names the row there.
+std::uint64_t Consumer::name_of_message(const AttemptRow& row) const {
+  constexpr std::uint64_t kByBroker = 0x80;
+  const MessageId id = simulation_.state().deliveries[row.delivery].message;
+  const MessageRow& message = simulation_.state().messages[index(id)];
+  if (simulation_.params<BrokerParams>(message.broker).names_messages)
+    return ((kByBroker | message.renamed) << 32U) | index(id);
+  if (simulation_.board().parts[index(message.broker)].origin == message.broker)
+    return (std::uint64_t{message.copy} << 32U) | index(message.job);
+  return static_cast<std::uint32_t>(message.submission);
+}
+
 // What the step passes as the name of the payment; 0: nothing. `call`: the request that carries it.
 std::uint64_t Consumer::key_of(const AttemptRow& row, std::uint32_t call) {
   const BoardStep& step = step_of(row);
@@ -136,11 +151,8 @@ std::uint64_t Consumer::key_of(const AttemptRow& row, std::uint32_t call) {
       return 0;
     case KeyOf::business_id:
       return with(message.identity);
-    // Who sends it on from an outbox names the row there, however often it is sent.
     case KeyOf::message_id:
-      return simulation_.board().parts[index(message.broker)].origin == message.broker
-                 ? with(message.copy + (std::uint32_t{message.renamed} << 24U))
-                 : named(static_cast<std::uint32_t>(message.submission));
+      return named(name_of_message(row));
     case KeyOf::delivery_tag:
       return named(delivery_row(row.delivery).tag);
     case KeyOf::fresh:

@@ -70,7 +70,8 @@ struct Errand {
   std::uint32_t delivery = kNone;
   const BoardStep* steps = nullptr;  // of that handler
   EntryId* entry = nullptr;
-  std::uint32_t call = kNone;  // the request that it came with; kNone: asked from inside the part
+  std::uint32_t call = kNone;           // the request that it came with; kNone: asked from inside the part
+  std::uint32_t transaction = attempt;  // a row of State::transactions
 };
 
 // Whoever keeps keys for a time forgets them when somebody looks. Returns how many it forgot.
@@ -108,7 +109,7 @@ class Store {
     if (!simulation_.keeps_entries()) return;
     *errand.entry = simulation_.note_of(what, errand.part, errand.delivery, *errand.entry, detail);
   }
-  TransactionRow& transaction(const Errand& errand) { return state_.transactions[errand.attempt]; }
+  TransactionRow& transaction(const Errand& errand) { return state_.transactions[errand.transaction]; }
 
   Simulation& simulation_;
   State& state_;

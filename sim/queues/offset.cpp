@@ -67,15 +67,12 @@ class Group {
     partition.has_position = true;
   }
 
-  // Its reader goes back to that record, and reads all from there on once more, committed or not.
+  // Its reader goes back to that record.
   void seek(DeliveryId id, EntryId cause) {
     const DeliveryRow& delivery = broker_.delivery_row(id);
     const MessageRow& message = broker_.message_row(delivery.message);
-    const PartitionRow& partition = partitions()[message.partition];
-    if (partition.owner != delivery.link || !member(delivery.link).is_in) return;
-    for (std::uint32_t place = message.place; place < partition.position; ++place)
-      reopen(place, message, cause);
-    read_again(message.partition, message.place, cause);
+    if (partitions()[message.partition].owner != delivery.link || !member(delivery.link).is_in) return;
+    read_from(message, cause);
   }
 
   void on_client(const Event& event, bool up, EntryId cause) {
@@ -274,11 +271,18 @@ class Group {
     });
   }
 
+  // All from that record on once more, committed or not.
+  void read_from(const MessageRow& message, EntryId cause) {
+    const std::uint32_t position = partitions()[message.partition].position;
+    for (std::uint32_t place = message.place; place < position; ++place) reopen(place, message, cause);
+    read_again(message.partition, message.place, cause);
+  }
+
   // Records that never came, and those from which the consumer went back, which it could not say.
   void fetch_lost(LinkId link, EntryId cause) {
     for (std::uint32_t partition = 0; partition < queue_.partitions; ++partition) {
       const MessageId awaited = state_.positions[link_of(link).first_position + partition].awaited;
-      if (awaited != kNoMessage) read_again(partition, broker_.message_row(awaited).place, cause);
+      if (awaited != kNoMessage) read_from(broker_.message_row(awaited), cause);
       for_each_unsettled(partition, 0, [&](DeliveryId id) {
         const DeliveryRow& row = broker_.delivery_row(id);
         const bool is_lost = row.client_side == ClientSide::lost || row.client_side == ClientSide::travelling;

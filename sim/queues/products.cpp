@@ -38,7 +38,7 @@ struct QueueProduct {
   std::string_view lacks{};   // parameters
   std::optional<Duration> time_to_live{};
   Duration longest_lease = kEndless;
-  bool redriven_has_new_id = false;
+  bool names_messages = false;
   std::optional<OnFailure> on_failure{};  // of its clients
   bool promises_order = true;             // without groups
 };
@@ -88,7 +88,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "drops_repeats_for length_limit message_groups",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
-     .redriven_has_new_id = true,
+     .names_messages = true,
      .promises_order = false},
     {.facts = {"sqs-fifo",
                "Amazon SQS, a FIFO queue: it knows the id of a publish for 5 min, and deleting a message "
@@ -100,7 +100,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "length_limit",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
-     .redriven_has_new_id = true},
+     .names_messages = true},
     {.facts = {"service-bus",
                "Azure Service Bus. Its words: lock duration for the lease, `MaxDeliveryCount` for the tries. "
                "Its processor renews locks for 5 min by itself: say `renew_every`.",
@@ -125,6 +125,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "drops_repeats_for length_limit unsettled_limit",
      .time_to_live = 7 * 24h,
      .longest_lease = 10min,
+     .names_messages = true,
      .promises_order = false},
     {.facts =
          {"jetstream",
@@ -255,7 +256,7 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.sweep = product.sweep;
   params.pushes = product.pushes;
   params.time_to_live = product.time_to_live;
-  params.redriven_has_new_id = product.redriven_has_new_id;
+  params.names_messages = product.names_messages;
   params.ack_covers_earlier = product.ack_covers_earlier;
   params.drops_repeats_for = product.drops_repeats_for;
   params.drops_retries = product.drops_retries;

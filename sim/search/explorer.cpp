@@ -21,6 +21,8 @@ Explorer::Explorer(const Board& board, const std::vector<Goal>& goals, const Sea
       trunk_(board),
       branch_(board) {
   for (const FaultKind* kind : options.kinds) questions_ |= kind->questions;
+  for (std::size_t at = 0; at < kQuestions; ++at)
+    amounts_.at(at) = searched_amounts(board, Question{static_cast<std::uint8_t>(at)}, options.restart_after);
 }
 
 RunOptions Explorer::run_options() const { return {.seed = options_.seed, .event_limit = event_limit_}; }

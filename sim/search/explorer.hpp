@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -55,11 +56,11 @@ class Explorer {
     schedule_ = task.faults;
     schedule_.push_back({});
     bool goes = true;
-    for_each_point(task, true, [&](const FaultPoint& point, std::uint8_t telling, std::uint32_t ordinal) {
+    for_each_fault(task, true, [&](const Injection& fault, std::uint8_t telling, std::uint32_t ordinal) {
       if (ordinal < task.range.from) return true;
       if (ordinal >= task.range.to) return false;
       if (stops()) return goes = false;
-      Child child{injection_at(board_, point, options_.restart_after), telling, ordinal, event_, {}, 0};
+      Child child{fault, telling, ordinal, event_, {}, 0};
       if (!judge_child(child, goes_on, known)) return goes = false;
       visit(child);
       return true;
@@ -70,7 +71,7 @@ class Explorer {
   // Child::event of each child; some are missing if the search was stopped.
   std::vector<std::uint64_t> events_of_children(const Task& task) {
     std::vector<std::uint64_t> events;
-    for_each_point(task, false, [&](const FaultPoint&, std::uint8_t, std::uint32_t) {
+    for_each_fault(task, false, [&](const Injection&, std::uint8_t, std::uint32_t) {
       events.push_back(event_);
       return true;
     });
@@ -80,7 +81,7 @@ class Explorer {
   // How many children the schedule has, up to so many events of its run.
   std::uint32_t count_children(const Task& task, std::uint64_t most_events = UINT64_MAX) {
     std::uint32_t children = 0;
-    for_each_point(task, false, [&](const FaultPoint&, std::uint8_t, std::uint32_t) {
+    for_each_fault(task, false, [&](const Injection&, std::uint8_t, std::uint32_t) {
       ++children;
       return trunk_.state().counters.events <= most_events;
     });
@@ -99,10 +100,10 @@ class Explorer {
  private:
   void begin(const Task& task);
 
-  // Runs the schedule and gives each point after its last fault that can be hit to `visit`, until that
-  // returns false. If asked to, keeps the state before the event of the point.
+  // Runs the schedule and gives each fault that can hit after its last one to `visit`, until that returns
+  // false. If asked to, keeps the state before the event of the point.
   template <class Visit>
-  void for_each_point(const Task& task, bool keeps_state, Visit visit) {
+  void for_each_fault(const Task& task, bool keeps_state, Visit visit) {
     begin(task);
     std::uint32_t ordinal = task.range.first;
     std::uint64_t last_event = UINT64_MAX;
@@ -115,8 +116,12 @@ class Explorer {
       if (trunk_.injections_hit() < task.faults.size()) continue;
       if (task.is_endless) last_event = std::min(last_event, trunk_.state().counters.events + stretch());
       for (std::size_t at = std::max(asked_before, trunk_.points_at_last_hit()); at < points_.size(); ++at) {
-        const FaultKind* kind = kind_at(points_[at]);
-        if (kind != nullptr && !visit(points_[at], kind->telling(points_[at]), ordinal++)) return;
+        const FaultPoint point = points_[at];
+        const FaultKind* kind = kind_at(point);
+        if (kind == nullptr) continue;
+        for (const Duration amount : amounts_[static_cast<std::size_t>(point.question)]) {
+          if (!visit(Injection{point, amount}, kind->telling(point), ordinal++)) return;
+        }
       }
     }
   }
@@ -151,12 +156,13 @@ class Explorer {
   const std::vector<Goal>& goals_;
   const SearchOptions& options_;
   std::uint64_t event_limit_;
-  bool may_recur_;                        // a recurrence of the state would mean that it never ends
-  Questions questions_ = 0;               // at whose points it tries a fault
-  std::size_t faults_ = 1;                // of the schedules that it judges
-  bool judges_settled_;                   // a goal says whether a run must settle
-  Simulation trunk_;                      // runs the schedule that is forked
-  Simulation branch_;                     // runs the forks
+  bool may_recur_;           // a recurrence of the state would mean that it never ends
+  Questions questions_ = 0;  // at whose points it tries a fault
+  std::array<std::vector<Duration>, kQuestions> amounts_;  // of those, by question
+  std::size_t faults_ = 1;                                 // of the schedules that it judges
+  bool judges_settled_;                                    // a goal says whether a run must settle
+  Simulation trunk_;                                       // runs the schedule that is forked
+  Simulation branch_;                                      // runs the forks
   Simulation::Snapshot before_;           // the trunk before the event that it has just handled
   std::uint64_t event_ = 0;               // how many events it had handled before that
   std::size_t copied_bytes_ = 0;          // since it asked whether to stop

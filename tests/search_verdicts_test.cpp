@@ -1,0 +1,23 @@
+// Designs as teams build them, good and bad ones, with what becomes of them in reality.
+#include <nlohmann/json.hpp>
+
+#include "tests/catch.hpp"
+#include "tests/cli_session.hpp"
+#include "tests/texts.hpp"
+
+using namespace ackboard::testing;
+
+TEST_CASE("a search judges the designs of real teams as reality does") {
+  const auto designs = nlohmann::json::parse(file_text(source_path("tests/data/designs.json")));
+  CHECK(designs.size() > 40);
+  for (nlohmann::json design : designs) {
+    const int status = design.at("status");
+    INFO(design.at("design"));
+    design.erase("status");
+    design.erase("design");
+    design.update({{"version", 1}, {"name", "design"}});
+    const Answer answer = ackboard_says({"search", "-", "--faults", "1"}, design.dump());
+    INFO(answer.out << answer.error);
+    CHECK(answer.status == status);
+  }
+}
