@@ -128,17 +128,19 @@ Task<> Harness::until_gone(GuestPointer guest) {
   std::erase(guests_, guest);
 }
 
+bool Harness::has_two_guests() const {
+  const auto lives = [](const GuestPointer& each) { return !each->is_dead; };
+  return std::count_if(guests_.begin(), guests_.end(), lives) > 1;
+}
+
 // Of two copies of a job one may wait for the other, and look now and then whether it is done. Not so the
 // only worker left, if it acknowledges when all is done.
 bool Harness::may_wait_for_copy(const Schedule& schedule) const {
   const bool has_copies =
       std::any_of(schedule.faults.begin(), schedule.faults.end(),
                   [](const TrialFault& fault) { return fault.action == FaultAction::twin; });
-  const auto alive =
-      std::count_if(guests_.begin(), guests_.end(), [](const GuestPointer& each) { return !each->is_dead; });
-  const std::vector<Sight>& usual = schedules_.front().jobs.back().sights;
-  const bool settles_last = !usual.empty() && usual.back().kind == MomentKind::settled;
-  return has_copies && (options_.transport == Transport::webhook || alive > 1 || !settles_last);
+  const bool settles_last = schedules_.front().jobs.back().was_settled_last();
+  return has_copies && (options_.transport == Transport::webhook || has_two_guests() || !settles_last);
 }
 
 // Its schedule is over, but what it still does is done and counted.
@@ -169,9 +171,12 @@ Task<> Harness::at_rest(GuestPointer guest, std::chrono::milliseconds window, st
   Activity before = activity_of(guest->group);
   if (!before.is_known) co_return co_await pause(blind);
   for (auto look = kFirstLook; !guest->is_dead && LoopClock::now() < end; look = kLook) {
-    if (is_enough && is_enough()) co_return;
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(since + window - LoopClock::now());
-    co_await pause(std::clamp<std::chrono::milliseconds>(left, 1ms, look));
+    const auto due = LoopClock::now() + std::clamp<std::chrono::milliseconds>(left, 1ms, look);
+    while (LoopClock::now() < due) {
+      if (is_enough && is_enough()) co_return;
+      co_await bell_.wait(due);
+    }
     const Activity now = activity_of(guest->group);
     const std::uint64_t worked = std::max(now.work, before.work) - std::min(now.work, before.work);
     if (now.is_running || worked > idle) {

@@ -29,6 +29,8 @@ inline std::uint32_t count_of(const std::map<std::string, std::uint32_t>& counts
   return found == counts.end() ? 0 : found->second;
 }
 
+using MomentCounts = std::map<MomentKind, std::uint32_t>;
+
 struct Job {
   Schedule* schedule = nullptr;
   std::uint32_t number = 1;
@@ -37,13 +39,16 @@ struct Job {
   bool is_settled = false;
   bool is_answered = false;  // whatever the answer was
   std::uint32_t attempts = 0;
-  std::map<MomentKind, std::uint32_t> seen;
+  MomentCounts seen, seen_of_copy;  // the latter while the first copy was held
   LoopClock::time_point settled_at, last_seen_at;
   std::optional<LoopClock::time_point> refused_at;  // the first time that the guest wanted it later
   std::map<std::string, std::uint32_t> charges;     // by operation of the provider
   std::map<std::string, std::uint32_t> messages;    // that the guest published, by whom they are for
   std::vector<Sight> sights;
 
+  [[nodiscard]] bool was_settled_last() const {
+    return !sights.empty() && sights.back().kind == MomentKind::settled;
+  }
   // Until the last that was seen of it.
   [[nodiscard]] std::chrono::milliseconds time_after_answer() const {
     return std::chrono::duration_cast<std::chrono::milliseconds>(last_seen_at - settled_at);
@@ -179,13 +184,15 @@ class Harness {
   std::vector<std::pair<std::string, std::string>> addresses_for(Guest& guest);
   Task<GuestPointer> running_guest(Schedule& schedule);
   void kill(Guest& guest);
+  [[nodiscard]] bool has_two_guests() const;
   [[nodiscard]] bool may_wait_for_copy(const Schedule& schedule) const;
   Task<> retire(GuestPointer guest);
   Task<> until_gone(GuestPointer guest);
   Task<> at_rest(GuestPointer guest, std::chrono::milliseconds window, std::chrono::milliseconds most,
                  std::function<bool()> is_enough = {});
+  [[nodiscard]] bool is_seen_through(const Job& job) const;
   Task<bool> until_seen_through(const Job& job);
-  Task<> settled_down(const Job& job);
+  Task<> settled_down(const Job& job, const Job& next);
   Task<> finish_work(Schedule& schedule);
   [[nodiscard]] bool lacks_work(const Job& job) const;
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;

@@ -84,6 +84,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   tell_output(schedule);
   const Sight sight = sight_of(kind, asked, job->id);
   if (schedule.twin_runs) {
+    ++job->seen_of_copy[kind];
     if (kind != MomentKind::settled) schedule.tell(line_of_copy(sight, *job, options_.transport));
     co_return true;
   }
@@ -177,18 +178,24 @@ void Harness::learn_of_lease(const Job& job) {
   }
 }
 
-// Until all that was seen of a job without faults was seen again, after its answer too. Where a fault has
-// changed that, until nothing moves any more: then it is true.
+// All that was seen of it without faults was seen again, after its answer too; or of its second copy, where
+// the first has ended.
+bool Harness::is_seen_through(const Job& job) const {
+  const Job& usual = schedules_.front().jobs[job.number - 1];
+  const auto has_all = [&](const MomentCounts& seen) {
+    return std::all_of(usual.seen.begin(), usual.seen.end(), [&](const auto& pair) {
+      const auto found = seen.find(pair.first);
+      return found != seen.end() && found->second >= pair.second;
+    });
+  };
+  return has_all(job.seen) || (has_all(job.seen_of_copy) && !has_two_guests());
+}
+
+// Where a fault has changed what there is to see, until nothing moves any more: then it is true.
 Task<bool> Harness::until_seen_through(const Job& job) {
   const Schedule& quiet = schedules_.front();
   const bool is_quiet = job.schedule == &quiet;
-  const auto is_complete = [&] {
-    const auto& expected = quiet.jobs[job.number - 1].seen;
-    return !is_quiet && std::all_of(expected.begin(), expected.end(), [&](const auto& pair) {
-      const auto found = job.seen.find(pair.first);
-      return found != job.seen.end() && found->second >= pair.second;
-    });
-  };
+  const auto is_complete = [&] { return !is_quiet && is_seen_through(job); };
   const GuestPointer guest = guest_;
   if (!guest) co_return true;
   // All that there is to count may begin later than the answer.
@@ -216,10 +223,13 @@ Task<bool> Harness::until_seen_through(const Job& job) {
 }
 
 // Between two jobs: what the guest does unseen is done too, or a fault of the next job would hit this one.
-Task<> Harness::settled_down(const Job& job) {
+// Where the next one meets no fault it is enough that nothing runs.
+Task<> Harness::settled_down(const Job& job, const Job& next) {
+  const Schedule& schedule = *next.schedule;
+  const bool meets_fault = !schedule.has_hit() && schedule.faults[schedule.hits].moment.job <= next.number;
   const GuestPointer guest = guest_;
   const bool is_still = co_await until_seen_through(job);
-  if (!is_still && guest) co_await at_rest(guest, kAtEase, 5s);
+  if (!is_still && guest) co_await at_rest(guest, meets_fault ? kAtEase : 0ms, 5s);
 }
 
 // All is settled, but a relay of the guest's own may still have work in its outbox: it is started again if it

@@ -266,6 +266,7 @@ ProcessLine process_line(const std::string& folder) {
 
 Activity activity_of(pid_t group) {
   Activity activity;
+  if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;
   std::error_code failed;
   for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
     const std::string folder = entry.path().string();

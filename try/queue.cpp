@@ -172,7 +172,7 @@ Task<> Harness::turn_of(Job& job, GuestPointer guest) {
     co_await at_rest(guest, stillness(), 10s, is_done);
     if (guest->is_dead || (is_other(*other) && schedule.moments.size() == before)) co_return;
   }
-  if (schedule.current != nullptr && schedule.current != &job) co_await settled_down(*schedule.current);
+  if (schedule.current != nullptr && schedule.current != &job) co_await settled_down(*schedule.current, job);
 }
 
 namespace {

@@ -126,7 +126,7 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
 
 Task<> Harness::send_events(Schedule& schedule) {
   for (Job& job : schedule.jobs) {
-    if (schedule.current != nullptr) co_await settled_down(*schedule.current);
+    if (schedule.current != nullptr) co_await settled_down(*schedule.current, job);
     co_await send_event(schedule, job);
     if (!job.is_answered) co_return;  // one that refuses a payment may take the next
     job.settled_at = LoopClock::now();
