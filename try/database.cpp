@@ -1,8 +1,6 @@
 // The proxy between a guest and its PostgreSQL: sees when a commit is asked for and when it is done, which no
 // other wire shows. A death between two commits breaks many consumers that look careful.
-#include <cctype>
-#include <set>
-
+#include "try/database_session.hpp"
 #include "try/harness.hpp"
 
 namespace ackboard::trial {
@@ -17,12 +15,9 @@ struct DatabaseLink {
   GuestPointer guest;
   LinkPointer guest_side;
   tcp::socket server;
-  bool is_idle = true;        // no transaction is open
-  bool has_written = false;   // rows that are not committed yet
-  bool asks_at_sync = false;  // a single statement commits when the client is done with it
+  DatabaseSession session;
   bool has_ended = false;
-  Job* job = nullptr;                             // whose id was last seen here
-  std::map<std::string, std::string> statements;  // the first word of each that was prepared
+  Job* job = nullptr;  // whose id was last seen in this transaction
 };
 
 namespace {
@@ -58,57 +53,6 @@ Task<bool> write_bytes(tcp::socket& socket, std::string bytes) {
   boost::system::error_code fault;
   co_await asio::async_write(socket, asio::buffer(bytes), asio::redirect_error(kAwait, fault));
   co_return !fault;
-}
-
-std::string first_word(std::string_view query) {
-  std::string word;
-  for (const char character : query.substr(std::min(query.size(), query.find_first_not_of(" \t\r\n")))) {
-    const auto code = static_cast<unsigned char>(character);
-    if (std::isalpha(code) == 0) break;
-    word += static_cast<char>(std::tolower(code));
-  }
-  return word;
-}
-
-bool commits(const std::string& word) { return word == "commit" || word == "end"; }
-bool writes(const std::string& word) {
-  return word == "insert" || word == "update" || word == "delete" || word == "merge" || word == "with";
-}
-
-// "INSERT 0 1" has changed something, "UPDATE 0" has not.
-bool has_changed_rows(std::string_view tag) {
-  tag = tag.substr(0, tag.find('\0'));
-  const bool is_write = tag.starts_with("INSERT") || tag.starts_with("UPDATE") || tag.starts_with("DELETE") ||
-                        tag.starts_with("MERGE") || tag.starts_with("COPY");
-  return is_write && !tag.ends_with(" 0");
-}
-
-std::string text_until_zero(std::string_view& body) {
-  const std::string text(body.substr(0, body.find('\0')));
-  body.remove_prefix(std::min(body.size(), text.size() + 1));
-  return text;
-}
-
-// Whether this message asks for a commit of something that was written.
-bool asks_for_commit(DatabaseLink& link, const DatabaseMessage& message) {
-  std::string_view body = message.body();
-  if (message.type == 'Q') {
-    const std::string word = first_word(body);
-    return (link.has_written && commits(word)) || (link.is_idle && writes(word));
-  }
-  if (message.type == 'P') {
-    const std::string name = text_until_zero(body);
-    link.statements[name] = first_word(body);
-  } else if (message.type == 'B') {
-    text_until_zero(body);
-    const std::string word = link.statements[text_until_zero(body)];
-    if (link.is_idle && writes(word)) link.asks_at_sync = true;
-    return link.has_written && commits(word);
-  } else if (message.type == 'S' && link.asks_at_sync) {
-    link.asks_at_sync = false;
-    return true;
-  }
-  return false;
 }
 
 }  // namespace
@@ -148,6 +92,16 @@ Task<> Harness::serve_database_link(DatabaseLinkPointer link) {
   bell_.ring();
 }
 
+// A commit that names no job is of the one that is being worked on. But a relay looks for work every so often
+// with a query that may write: that is of no job, or it would make moments that never come again.
+Job* Harness::job_of_commit(const DatabaseLink& link) {
+  if (link.job != nullptr) return link.job;
+  Job* const current = link.guest->schedule->current;
+  if (link.session.has_changed_rows()) return current;
+  if (current == nullptr) routine_queries_.insert(link.session.last_write());
+  return routine_queries_.contains(link.session.last_write()) ? nullptr : current;
+}
+
 Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
   for (bool is_refused = false;;) {  // the start, which may ask for encryption first
     const std::optional<DatabaseMessage> start = co_await read_message(link->guest_side->socket, false);
@@ -168,10 +122,9 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
   for (;;) {
     const std::optional<DatabaseMessage> message = co_await read_message(link->guest_side->socket, true);
     if (!message || link->guest->is_dead) co_return;
-    const auto id = find_id(message->bytes, [this](JobId each) { return jobs_.contains(each); });
-    if (id) link->job = jobs_.at(*id);
-    if (asks_for_commit(*link, *message)) {
-      Job* const job = link->job != nullptr ? link->job : link->guest->schedule->current;
+    if (Job* const named = job_named_in(message->bytes)) link->job = named;
+    if (link->session.asks_for_commit(message->type, message->body())) {
+      Job* const job = job_of_commit(*link);
       const bool may_pass = co_await at(MomentKind::committing, job, link->guest, link->guest_side);
       if (!may_pass) co_return;
     }
@@ -186,23 +139,17 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
   for (;;) {
     const std::optional<DatabaseMessage> message = co_await read_message(link->server, true);
     if (!message) break;
-    if (message->type == 'C') {
-      const std::string_view tag = message->body();
-      if (has_changed_rows(tag)) link->has_written = true;
-      if (tag.starts_with("ROLLBACK")) link->has_written = false;
-    }
     held += message->bytes;
-    if (message->type == 'C') continue;
-    if (message->type == 'Z') {
-      link->is_idle = message->body() == "I";
-      if (link->is_idle && link->has_written) {
-        link->has_written = false;
-        Job* const job = link->job != nullptr ? link->job : link->guest->schedule->current;
-        const bool may_pass = co_await at(MomentKind::committed, job, link->guest, link->guest_side);
-        if (!may_pass) held.clear();
-      }
-      if (link->is_idle) link->job = nullptr;
+    Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
+    if (found != nullptr && found == link->guest->schedule->current)
+      link->job = found;  // a relay has found work
+    if (link->session.tells_of_commit(message->type, message->body())) {
+      Job* const job = job_of_commit(*link);
+      const bool may_pass = co_await at(MomentKind::committed, job, link->guest, link->guest_side);
+      if (!may_pass) held.clear();
     }
+    if (message->type == 'C') continue;
+    if (message->type == 'Z' && link->session.is_idle()) link->job = nullptr;
     if (!link->guest->is_dead && !held.empty()) co_await write_bytes(link->guest_side->socket, held);
     held.clear();
   }

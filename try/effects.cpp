@@ -74,8 +74,8 @@ Task<bool> Harness::count_effects() {
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(rest.size(), line.size() + 1));
-    const auto id = find_id(line, [this](JobId each) { return jobs_.contains(each); });
-    if (!id) continue;
+    const Job* const job = job_named_in(line);
+    if (job == nullptr) continue;
     const std::optional<std::uint32_t> count = count_in(line);
     if (!count) {
       fail(TrialEnd::guest_failed,
@@ -84,7 +84,7 @@ Task<bool> Harness::count_effects() {
                std::string(line));
       co_return false;
     }
-    rows_[*id] += *count;
+    rows_[job->id] += *count;
   }
   co_return true;
 }

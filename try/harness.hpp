@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -211,7 +212,8 @@ class Harness {
                 const ProviderRequest* asked = nullptr);
   Task<bool> hit(const TrialFault& fault, Job& job, GuestPointer guest, LinkPointer link);
   void tell_output(Schedule& schedule);
-  Job* job_in(std::string_view text, const Guest& guest);
+  [[nodiscard]] Job* job_named_in(std::string_view text) const;
+  Job* job_in(std::string_view text, const Guest& guest);  // else the one that it was given last
 
   // provider.cpp
   Task<> serve_provider(GuestPointer guest);
@@ -255,6 +257,7 @@ class Harness {
   void prepare_database();
   Task<> serve_database(GuestPointer guest);
   Task<> serve_database_link(DatabaseLinkPointer link);
+  Job* job_of_commit(const DatabaseLink& link);
   Task<> pass_to_database(DatabaseLinkPointer link);
   Task<> pass_from_database(DatabaseLinkPointer link);
 
@@ -300,9 +303,10 @@ class Harness {
   BrokerAddress broker_;
   AmqpClient client_{loop_};
   DatabaseAddress database_;
-  int ending_sessions_ = 0;     // of a database, that it has not ended yet
-  bool uses_database_ = false;  // the guest has connected to it
-  bool wanted_tls_ = false;     // and would not go on without TLS
+  std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
+  int ending_sessions_ = 0;                // of a database, that it has not ended yet
+  bool uses_database_ = false;             // the guest has connected to it
+  bool wanted_tls_ = false;                // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;
   int leaving_ = 0;                 // connections whose end the broker has not confirmed yet
   bool is_emptying_queue_ = false;  // nobody may read from it meanwhile

@@ -63,9 +63,14 @@ void Harness::tell_output(Schedule& schedule) {
     schedule.tell("The guest writes: " + line, StoryLine::Kind::output);
 }
 
-Job* Harness::job_in(std::string_view text, const Guest& guest) {
+Job* Harness::job_named_in(std::string_view text) const {
   const auto id = find_id(text, [this](JobId each) { return jobs_.contains(each); });
-  return id ? jobs_.at(*id) : guest.schedule->current;
+  return id ? jobs_.at(*id) : nullptr;
+}
+
+Job* Harness::job_in(std::string_view text, const Guest& guest) {
+  Job* const named = job_named_in(text);
+  return named != nullptr ? named : guest.schedule->current;
 }
 
 Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointer link,

@@ -65,9 +65,9 @@ void Harness::leave(QueueLinkPointer link) {
 
 // A message that goes nowhere any more. The broker has it still, unless nobody was to acknowledge it.
 void Harness::lose(const QueueLink& link, const Parcel& parcel) {
-  const auto id = find_id(parcel.content, [this](JobId each) { return jobs_.contains(each); });
-  if (!id || !link.unacknowledged.contains(parcel.channel)) return;
-  Job& job = *jobs_.at(*id);
+  Job* const named = job_named_in(parcel.content);
+  if (named == nullptr || !link.unacknowledged.contains(parcel.channel)) return;
+  Job& job = *named;
   job.is_settled = true;
   job.settled_at = LoopClock::now();
   job.schedule->tell("Payment " + std::to_string(job.number) +
@@ -133,8 +133,7 @@ Task<> Harness::hand_out(QueueLinkPointer link) {
       co_await bell_.wait(LoopClock::now() + 1s);
       continue;
     }
-    const auto id = find_id(link->held.front().content, [this](JobId each) { return jobs_.contains(each); });
-    Job* const job = id ? jobs_.at(*id) : nullptr;
+    Job* const job = job_named_in(link->held.front().content);
     if (job != nullptr && !job->schedule->is_crowd) co_await turn_of(*job, link->guest);
     if (job != nullptr && job->attempts > kInARow && may_wait_for_lease(*job)) co_await pause(1s);
     if (link->is_leaving || link->held.empty()) co_return;
@@ -224,8 +223,7 @@ Task<> Harness::pass_from_guest(QueueLinkPointer link) {
       if (!parcel.add(*frame)) continue;
       const Parcel whole = std::move(parcel);
       link->publishing.erase(frame->channel);
-      const bool names_job =
-          find_id(whole.content, [this](JobId each) { return jobs_.contains(each); }).has_value();
+      const bool names_job = job_named_in(whole.content) != nullptr;
       Job* const job = job_in(whole.content, *link->guest);
       may_pass = co_await at(MomentKind::published, job, link->guest, link->guest_side);
       if (!may_pass) co_return;

@@ -139,15 +139,9 @@ TEST_CASE("a death between two commits is seen in a watched database", "[people]
   options.database = postgres.url();
   options.jobs = 1;
   options.effects = "psql -At " + postgres.url() + " -c 'select id, count(*) from payments group by id'";
-  options.command = {python_with_pika(), guest_program("worker.py"), "commit_twice"};
-  const TrialAnswer answer = run_trial(options);
-  INFO(answer.trouble << answer.output);
-  CHECK(answer.end == TrialEnd::tried);
-  std::vector<std::string> broken;
-  for (const TrialRow& row : answer.rows) {
-    if (row.outcome == Outcome::twice) broken.push_back(row.name);
-  }
-  CHECK(std::count(broken.begin(), broken.end(), "kill after the commit of job 1") == 1);
+  options.fault = "kill after the commit of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"commit_twice", Outcome::twice}, {"commit_in_function", Outcome::twice}});
 }
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {

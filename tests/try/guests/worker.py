@@ -137,6 +137,16 @@ def commit_twice(channel, method, order):
     acknowledge(channel, method)
 
 
+def commit_in_function(channel, method, order):
+    """The same, where the server says no more of the effect than "SELECT 1"."""
+    if not rows(store, "select id from done where id = ?", order):
+        rows(store, "select book(?)", order)
+        store.commit()
+        rows(store, "insert into done(id) values (?)", order)
+    store.commit()
+    acknowledge(channel, method)
+
+
 def in_thread(channel, method, order):
     threading.Thread(target=charge, args=(order, order)).start()
     acknowledge(channel, method)
@@ -344,6 +354,8 @@ if "SHOP_DB" in os.environ or "DATABASE_URL" in os.environ:
     store = database()
     rows(store, "create table if not exists payments(id varchar(40)%s)" % (" unique" if design == "one_transaction" else ""))
     rows(store, "create table if not exists done(id varchar(40))")
+    if design == "commit_in_function":
+        rows(store, "create or replace function book(text) returns void language sql as 'insert into payments values ($1)'")
     store.commit()
 where = pika.URLParameters(os.environ["AMQP_URL"])
 if design == "impatient":

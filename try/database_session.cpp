@@ -1,0 +1,136 @@
+#include "try/database_session.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+#include <vector>
+
+namespace ackboard::trial {
+namespace {
+
+using Tokens = std::vector<std::string>;
+
+// What stands before a bracket and writes nothing. A name that is missing here only makes a trial longer.
+constexpr std::string_view kOnlyReads =
+    " select from join on using where and or not in exists any all some as by over filter values when then "
+    "else "
+    "distinct union lateral materialized limit offset row array cast varchar numeric count sum min max avg "
+    "coalesce nullif greatest least now lower upper length md5 hashtext extract date_trunc version "
+    "current_schema current_setting set_config to_regclass ";
+
+bool is_among(const std::string& word, std::string_view words) {
+  return words.find(" " + word + " ") != std::string_view::npos;
+}
+
+bool is_of_word(char character) {
+  const auto code = static_cast<unsigned char>(character);
+  return std::isalnum(code) != 0 || character == '_' || code > 127;
+}
+
+// Of the word, comment, quotation or sign that the text begins with.
+std::size_t token_size(std::string_view sql) {
+  const auto word_end = [&](std::size_t at) {
+    while (at < sql.size() && is_of_word(sql[at])) ++at;
+    return at;
+  };
+  const auto behind = [&](std::string_view end, std::size_t from) {
+    const std::size_t at = sql.find(end, from);
+    return at == std::string_view::npos ? sql.size() : at + end.size();
+  };
+  if (sql.starts_with("--")) return behind("\n", 2);
+  if (sql.starts_with("/*")) return behind("*/", 2);
+  if (sql.front() == '\'' || sql.front() == '"') return behind(sql.substr(0, 1), 1);
+  const std::size_t tag = word_end(1) + 1;  // $body$ ... $body$
+  if (sql.front() == '$' && tag <= sql.size() && sql[tag - 1] == '$') return behind(sql.substr(0, tag), tag);
+  return std::max<std::size_t>(word_end(0), 1);
+}
+
+// In small letters, without spaces and comments.
+std::vector<Tokens> statements_of(std::string_view sql) {
+  std::vector<Tokens> statements(1);
+  while (!sql.empty()) {
+    std::string token(sql.substr(0, token_size(sql)));
+    sql.remove_prefix(token.size());
+    for (char& each : token) each = static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
+    const bool is_space = std::isspace(static_cast<unsigned char>(token.front())) != 0;
+    if (token == ";") {
+      statements.emplace_back();
+    } else if (!is_space && !token.starts_with("--") && !token.starts_with("/*")) {
+      statements.back().push_back(std::move(token));
+    }
+  }
+  std::erase(statements, Tokens());
+  return statements;
+}
+
+bool is_write_word(const std::string& word) { return is_among(word, " insert update delete merge copy "); }
+
+bool hides_write(const Tokens& statement) {
+  if (is_among(statement.front(), " call do execute ")) return true;
+  if (!is_among(statement.front(), " select with ")) return false;
+  const auto is_hidden = [](const std::string& one, const std::string& next) {
+    const bool is_name = is_of_word(one.front()) || one.front() == '"';
+    if (next == "(") return is_name && !one.starts_with("pg_") && !is_among(one, kOnlyReads);
+    return (one == "(" || one == ")") && is_write_word(next);
+  };
+  return std::adjacent_find(statement.begin(), statement.end(), is_hidden) != statement.end();
+}
+
+std::string text_until_zero(std::string_view& body) {
+  const std::string text(body.substr(0, body.find('\0')));
+  body.remove_prefix(std::min(body.size(), text.size() + 1));
+  return text;
+}
+
+}  // namespace
+
+Query read_query(std::string_view sql) {
+  Query query;
+  for (const Tokens& statement : statements_of(sql)) {
+    query.begins = query.begins || is_among(statement.front(), " begin start ");
+    query.commits = query.commits || is_among(statement.front(), " commit end ");
+    query.writes = query.writes || is_write_word(statement.front());
+    query.writes_unseen = query.writes_unseen || hides_write(statement);
+  }
+  return query;
+}
+
+// True: it is the COMMIT of something that was written.
+bool DatabaseSession::run(const std::string& sql) {
+  if (std::exchange(is_over_, false)) has_changed_rows_ = has_written_unseen_ = has_asked_ = false;
+  const Query query = read_query(sql);
+  is_open_ = is_open_ || query.begins;
+  has_written_unseen_ = has_written_unseen_ || query.writes_unseen;
+  if (query.writes || query.writes_unseen) {
+    is_writing_ = true;
+    last_write_ = sql;
+  }
+  return query.commits && (is_writing_ || has_changed_rows_ || has_written_unseen_);
+}
+
+bool DatabaseSession::asks_for_commit(char type, std::string_view body) {
+  const std::string first = text_until_zero(body), second = text_until_zero(body);
+  if (type == 'P') prepared_[first] = second;
+  const bool commits = (type == 'Q' && run(first)) || (type == 'B' && run(prepared_[second]));
+  // Outside a transaction a write commits when the client is done with it.
+  const bool ends_write = (type == 'Q' || type == 'S') && is_writing_ && !is_open_;
+  return (commits || ends_write) && !std::exchange(has_asked_, true);
+}
+
+bool DatabaseSession::tells_of_commit(char type, std::string_view body) {
+  if (type == 'E') is_undone_ = true;
+  if (type == 'C') {
+    const std::string tag = text_until_zero(body);  // "INSERT 0 1" has changed something, "UPDATE 0" has not
+    // A client may send its next query before it has the answer to the last.
+    if (std::exchange(is_over_, false)) has_changed_rows_ = false;
+    has_changed_rows_ = has_changed_rows_ || (read_query(tag).writes && !tag.ends_with(" 0"));
+    is_undone_ = tag == "ROLLBACK";  // to a savepoint too, but then more follows
+  }
+  if (type != 'Z') return false;
+  is_writing_ = false;
+  is_open_ = body != "I";
+  if (is_open_ || std::exchange(is_over_, true)) return false;
+  return !is_undone_ && (has_changed_rows_ || has_written_unseen_);
+}
+
+}  // namespace ackboard::trial
