@@ -269,6 +269,10 @@ CommandAction declare_try(CLI::App& app) {
       ->type_name("amqp://...");
   app.add_option("--database", options->database, "Its PostgreSQL, which is for tests; shows its commits")
       ->type_name("postgres://...");
+  app.add_option("--allow-host", options->allowed_hosts,
+                 "Those two may be on this other machine (repeatable)")
+      ->allow_extra_args(false)
+      ->type_name("NAME");
   app.add_option("--secret", options->secret, "Signs the events; else WEBHOOK_SECRET, which it is given")
       ->type_name("TEXT");
   app.add_option("--payload", options->payload, "The event, with {id}, {number} or {uuid} in it")

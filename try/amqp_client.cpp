@@ -109,8 +109,7 @@ Task<std::optional<Frame>> AmqpClient::answer(Method expected) {
 Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
   boost::system::error_code fault;
   socket_ = tcp::socket(socket_.get_executor());  // the last try may have left one behind
-  const asio::ip::address address =
-      asio::ip::make_address(broker.host == "localhost" ? "127.0.0.1" : broker.host, fault);
+  const asio::ip::address address = asio::ip::make_address(broker.host, fault);
   if (!fault) {
     const tcp::endpoint there(address, broker.port);
     co_await socket_.async_connect(there, asio::redirect_error(kAwait, fault));

@@ -28,7 +28,7 @@ class AmqpClient {
  public:
   explicit AmqpClient(asio::io_context& loop) : socket_(loop) {}
 
-  // False: there is nobody, or one who refuses us; `trouble` says which.
+  // Its host is in numbers. False: there is nobody, or one who refuses us; `trouble` says which.
   Task<bool> connect(const BrokerAddress& broker);
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 

@@ -170,12 +170,12 @@ void Harness::prepare_database() {
   const std::string_view authority = url.substr(start, slash - start);
   const std::size_t at = authority.rfind('@');
   std::string_view place = at == authority.npos ? authority : authority.substr(at + 1);
-  const std::size_t colon = place.rfind(':');
+  const std::size_t colon = place.ends_with(']') ? place.npos : place.rfind(':');
   database_.port = colon == place.npos
                        ? std::uint16_t{5432}
                        : static_cast<std::uint16_t>(std::atoi(std::string(place.substr(colon + 1)).c_str()));
   place = place.substr(0, colon);
-  database_.host = place == "localhost" || place.empty() ? "127.0.0.1" : std::string(place);
+  database_.host = address_of("the database", place.empty() ? "localhost" : std::string(place));
   database_.before = std::string(url.substr(0, start)) +
                      (at == authority.npos ? "" : std::string(authority.substr(0, at + 1)));
   database_.after = std::string(url.substr(slash));
@@ -190,9 +190,6 @@ void Harness::prepare_database() {
                   "postgres://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" +
                       std::string(elsewhere) + "\" behind it leads past Ackboard, and so does a socket");
   }
-  if (!database_.host.starts_with("127."))
-    return fail(TrialEnd::bad_input,
-                "the database at " + database_.host + " is not on this machine, and trials use no other");
   if (name.find("test") == name.npos)
     fail(TrialEnd::bad_input,
          "the database " + name.substr(std::min<std::size_t>(1, name.size())) +

@@ -18,8 +18,13 @@ struct WebhookAddress {
   std::string fault;
 };
 
+std::string without_brackets(std::string_view host) {
+  return std::string(host.starts_with('[') && host.ends_with(']') ? host.substr(1, host.size() - 2) : host);
+}
+
 bool is_loopback(std::string_view host) {
-  return host == "localhost" || host == "::1" || host == "[::1]" || host.starts_with("127.");
+  boost::system::error_code is_name;
+  return host == "localhost" || asio::ip::make_address(without_brackets(host), is_name).is_loopback();
 }
 
 WebhookAddress read_webhook(std::string_view url) {
@@ -111,18 +116,39 @@ void Harness::prepare_webhook() {
                                   " already; end it first, for Ackboard starts the guest itself");
 }
 
+// In numbers. The trial fails where that is another machine and nobody has allowed it.
+std::string Harness::address_of(const std::string& server, const std::string& host) {
+  if (is_loopback(host)) return host == "localhost" ? "127.0.0.1" : without_brackets(host);
+  const std::vector<std::string>& allowed = options_.allowed_hosts;
+  if (std::find(allowed.begin(), allowed.end(), host) == allowed.end()) {
+    fail(TrialEnd::bad_input, server + " at " + host +
+                                  " is not on this machine. If it is there for tests, as a service of a "
+                                  "pipeline is, add --allow-host " +
+                                  host);
+    return "";
+  }
+  boost::system::error_code fault;
+  const auto found =
+      tcp::resolver(loop_).resolve(without_brackets(host), "0", tcp::resolver::numeric_service, fault);
+  for (const auto& each : found) {  // many servers listen to IPv4 only
+    if (each.endpoint().address().is_v4()) return each.endpoint().address().to_string();
+  }
+  if (!found.empty()) return found.begin()->endpoint().address().to_string();
+  fail(TrialEnd::bad_input, "cannot find " + server + " at " + host + ": " + fault.message());
+  return "";
+}
+
 void Harness::prepare_queue() {
   if (options_.broker.empty()) return;  // one of our own
+  if (options_.broker.starts_with("amqps://"))
+    return fail(TrialEnd::bad_input,
+                "Ackboard cannot see through TLS: write amqp:// and the broker's plain port, mostly 5672");
   const std::optional<BrokerAddress> broker = read_broker_address(options_.broker);
-  if (!broker) {
-    fail(TrialEnd::bad_input, "the address of a broker is amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
-  } else if (!is_loopback(broker->host)) {
-    fail(TrialEnd::bad_input,
-         "the broker " + broker->host +
-             " is not on this machine. Jobs of a trial go to no other: start one here for tests");
-  } else {
-    broker_ = *broker;
-  }
+  if (!broker)
+    return fail(TrialEnd::bad_input,
+                "the address of a broker is amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
+  broker_ = *broker;
+  broker_.host = address_of("the broker", broker->host);
 }
 
 TrialAnswer Harness::run() {

@@ -119,7 +119,7 @@ using QueueLinkPointer = std::shared_ptr<QueueLink>;
 struct DatabaseLink;
 using DatabaseLinkPointer = std::shared_ptr<DatabaseLink>;
 
-// On this machine; `before` and `after` are the rest of its URL.
+// `before` and `after` are the rest of its URL.
 struct DatabaseAddress {
   std::string before, host, after;
   std::uint16_t port = 5432;
@@ -155,6 +155,7 @@ class Harness {
   // harness.cpp: one trial
   void prepare_webhook();
   void prepare_queue();
+  std::string address_of(const std::string& server, const std::string& host);
   Task<> try_all();
   Schedule& new_schedule(std::vector<TrialFault> faults, std::uint32_t jobs);
   Task<> run_schedule(Schedule& schedule);

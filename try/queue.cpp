@@ -32,8 +32,7 @@ Task<> Harness::serve_queue_link(QueueLinkPointer link) {
   while (link->guest->is_retired && !link->guest->is_dead) co_await bell_.wait(LoopClock::now() + 100ms);
   if (link->guest->is_dead) co_return;
   boost::system::error_code fault;
-  const tcp::endpoint there(asio::ip::make_address(broker_.host == "localhost" ? "127.0.0.1" : broker_.host),
-                            broker_.port);
+  const tcp::endpoint there(asio::ip::make_address(broker_.host), broker_.port);
   co_await link->broker.async_connect(there, asio::redirect_error(kAwait, fault));
   if (fault) {
     link->guest->schedule->trouble = "the broker does not answer";

@@ -25,12 +25,13 @@ struct TrialOptions {
   std::string webhook;   // where it listens: http://127.0.0.1:4242/webhook, or /webhook for a port that it is
                          // given as PORT
   std::string queue;     // or: the queue that it reads from
-  std::string broker;    // amqp://..., on this machine; empty: one that is started for the trial
-  std::string database;  // postgres://..., on this machine and for tests; empty: none that is watched
-  std::string secret;    // signs the events
-  std::string payload;   // with {id}, {number} or {uuid}; empty: an event as Stripe sends it
-  std::string effects;   // a command for the shell that prints `id count`; empty: the mock of the provider
-                         // counts alone
+  std::string broker;    // amqp://...; empty: one that is started for the trial
+  std::string database;  // postgres://..., for tests; empty: none that is watched
+  std::vector<std::string> allowed_hosts;  // where those two may be, besides this machine
+  std::string secret;                      // signs the events
+  std::string payload;  // with {id}, {number} or {uuid}; empty: an event as Stripe sends it
+  std::string effects;  // a command for the shell that prints `id count`; empty: the mock of the provider
+                        // counts alone
   std::vector<std::pair<std::string, std::string>>
       environment;         // more for the guest; {provider}, {port} and {queue_port} are filled in
   ProviderRules provider;  // of the mock

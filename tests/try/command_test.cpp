@@ -127,6 +127,21 @@ TEST_CASE("all that is wrong with a command line is told at once") {
   CHECK(bare.out.find("the payload names no payment") != std::string::npos);
 }
 
+TEST_CASE("a server on another machine is used only where that machine is allowed by name") {
+  // 127.1 is a name for Ackboard, and this machine for the resolver.
+  const auto said_with = [](const std::string& words) {
+    const Said said = ackboard_try("--queue payments " + words + " -- true");
+    CHECK(said.status == 2);
+    return std::regex_replace(said.out, std::regex("\\s+"), " ");
+  };
+  CHECK(said_with("--broker amqp://127.1:1 --allow-host other").ends_with("add --allow-host 127.1 "));
+  CHECK(
+      said_with("--database postgres://127.example.com/test").ends_with("add --allow-host 127.example.com "));
+  CHECK(said_with("--broker amqp://127.1:1 --allow-host 127.1").find("no broker at 127.0.0.1:1") !=
+        std::string::npos);
+  CHECK(said_with("--broker amqps://127.0.0.1").find("cannot see through TLS") != std::string::npos);
+}
+
 TEST_CASE("a report on standard output is all that stands there") {
   NEEDS("python3 --version");
   const std::string fault = "--fault 'kill at the delivery of job 1' ";
