@@ -18,8 +18,14 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: pip install pika psycopg2-binary # what your consumer needs
+      - name: Get Ackboard for Linux # the package of npm is without `try`
+        env: {GH_TOKEN: "${{ github.token }}"}
+        run: |
+          gh release download v0.1.0 --repo ackboard/ackboard --pattern 'ackboard-*-linux-x86_64.tar.gz' --output - |
+            tar -xz --strip-components=1 -C "$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       - run: >
-          npx ackboard try --queue payments
+          ackboard try --queue payments
           --broker amqp://guest:guest@127.0.0.1:5672/
           --database postgres://postgres@127.0.0.1:5432/shop_test
           --report github=- --report markdown=faults.md

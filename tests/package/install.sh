@@ -17,6 +17,10 @@ else
   env -i "$folder/static/bin/ackboard" run "$folder/static/$board" | grep -F "$expected"
 fi
 
+# examples/github-workflow.yml tries a consumer with this package.
+SHOP_DB="$folder/shop.db" "$folder/static/bin/ackboard" try --webhook /webhook --jobs 1 -- python3 examples/webhook_mended.py |
+  grep '^Holds under all'
+
 # By npm, with the same bytes as the program for Linux, in an empty folder and without a network.
 mkdir "$folder/npm"
 npm install --silent --offline --prefix "$folder/npm" build/packages/ackboard-*.tgz
