@@ -207,7 +207,7 @@ Task<bool> AmqpClient::claim(std::string name) {
 }
 
 // All at once, and then their confirmations, several of which may come as one.
-Task<bool> AmqpClient::publish(std::string queue, std::vector<std::string> bodies) {
+Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return false;
   FieldWriter select(methods::kSelect);
@@ -215,16 +215,17 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<std::string> bodie
   const Frame confirms = method_frame(channel_, select);
   co_await send(confirms);
   std::set<std::uint64_t> unconfirmed;
-  for (const std::string& body : bodies) {
+  for (const Message& message : messages) {
     unconfirmed.insert(unconfirmed.size() + 1);
     FieldWriter fields(methods::kPublish);
     fields.number(0, 2).short_text("").short_text(queue).number(0, 1);
     const Frame publish = method_frame(channel_, fields);
-    // Class, weight, size, flags: a content type and a delivery mode, which is persistent.
+    // Class, weight, size, flags: a content type, a delivery mode, which is persistent, and a message id.
     FieldWriter properties(Method{60, 0});
-    properties.number(body.size(), 8).number(0x9000, 2).short_text("application/json").number(2, 1);
+    properties.number(message.body.size(), 8).number(0x9080, 2);
+    properties.short_text("application/json").number(2, 1).short_text(message.id);
     const Frame header{Frame::header, channel_, properties.take()};
-    const Frame content{Frame::body, channel_, body};
+    const Frame content{Frame::body, channel_, message.body};
     co_await send(publish);
     co_await send(header);
     co_await send(content);

@@ -20,6 +20,10 @@ std::optional<BrokerAddress> read_broker_address(std::string_view url);
 // The same broker at another port of this machine.
 std::string url_through(const BrokerAddress& broker, std::uint16_t port);
 
+struct Message {
+  std::string id, body;
+};
+
 struct QueueState {
   std::uint64_t messages = 0, consumers = 0;
 };
@@ -39,7 +43,7 @@ class AmqpClient {
   // Takes a name that one client at a time can have, until it is gone. False: somebody else has it.
   Task<bool> claim(std::string name);
   // True once the broker has confirmed them all.
-  Task<bool> publish(std::string queue, std::vector<std::string> bodies);
+  Task<bool> publish(std::string queue, std::vector<Message> messages);
   Task<> purge(std::string queue);
 
  private:

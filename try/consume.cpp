@@ -57,9 +57,10 @@ Task<> Harness::consume(Schedule& schedule) {
                                                     options_.queue + " (try --queue " + other_queue_ + ")";
     co_return;
   }
-  std::vector<std::string> bodies;
-  for (const Job& job : schedule.jobs) bodies.push_back(message_of(job));
-  const bool is_published = co_await client_.publish(options_.queue, bodies);
+  std::vector<Message> messages;
+  for (const Job& job : schedule.jobs)
+    messages.push_back({fill_template(kMessageId, job.id), message_of(job)});
+  const bool is_published = co_await client_.publish(options_.queue, messages);
   if (!is_published) {
     fail(TrialEnd::harness_fault, "cannot publish to the queue " + options_.queue + ": " + client_.trouble());
     co_return;

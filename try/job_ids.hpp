@@ -35,4 +35,7 @@ std::string with_ids_named(std::string text, JobId id);
 // The first id in the text, in any of these forms, that `is_known` says yes to.
 std::optional<JobId> find_id(std::string_view text, const std::function<bool(JobId)>& is_known);
 
+// The property message_id of a job in a queue.
+inline constexpr std::string_view kMessageId = "amqp-message-{id}";
+
 }  // namespace ackboard::trial

@@ -244,6 +244,13 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     INFO(answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds).size() == 12);
   }
+  SECTION("may know a repeat by the id of its message, and its board says so") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "message_key"};
+    options.fault = "kill after the charge of job 1";
+    const TrialAnswer answer = run_trial(options);
+    CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
+    CHECK(design_text(design_of(answer).value()) == "call with the key message_id, ack");
+  }
   SECTION("is started again when it gave up waiting for its turn") {
     options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
     options.tries_many_at_once = false;  // it is slow

@@ -378,10 +378,13 @@ if design != "auto_ack":
     channel.basic_qos(prefetch_count=int(os.environ.get("PREFETCH", "0")))
 
 
-def handle(channel, method, _, body):
+def handle(channel, method, properties, body):
     order = json.loads(body)["order_id"]
     if design == "auto_ack":
         charge(order, order)
+    elif design == "message_key":
+        charge(order, properties.message_id)
+        acknowledge(channel, method)
     else:
         globals()[design](channel, method, order)
 
