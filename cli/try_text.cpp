@@ -129,6 +129,13 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "So that nothing is booked twice: write down the payment's id in the same transaction as its effect, "
         "in a column "
         "that is unique.");
+  if (any([&](const trial::TrialRow& row) {
+        return has(row, "never") && !row.faults.empty() &&
+               row.faults.back().moment.kind == trial::MomentKind::queried;
+      }))
+    advice.emplace_back(
+        "Only a violated unique key (23505) says that a payment is a repeat. After any other error of the "
+        "database roll back, and let it come again.");
   if (any([&](const trial::TrialRow& row) { return has(row, "never published"); }))
     advice.emplace_back(
         "So that no message is lost: write it into a table in the same transaction as the effect, from where "

@@ -57,6 +57,7 @@ class FieldReader {
 
 class FieldWriter {
  public:
+  FieldWriter() = default;
   explicit FieldWriter(Method method) { number(method.group, 2).number(method.number, 2); }
 
   FieldWriter& number(std::uint64_t value, std::size_t bytes);

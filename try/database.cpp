@@ -55,6 +55,30 @@ Task<bool> write_bytes(tcp::socket& socket, std::string bytes) {
   co_return !fault;
 }
 
+// Each of its texts ends with a zero.
+DatabaseMessage message_with(char type, std::initializer_list<std::string_view> texts) {
+  std::string body;
+  for (const std::string_view text : texts) body.append(text) += '\0';
+  return {type, type + FieldWriter().number(body.size() + 4, 4).take() + body};
+}
+
+// The server itself has to fail, so that the transaction does: it is asked nonsense instead of a query, and
+// the guest is told of an error that any query can meet. After a Parse that fails the server skips all until
+// Sync.
+constexpr std::string_view kNonsense = "ackboard_lets_this_query_fail";
+
+DatabaseMessage failing(const DatabaseMessage& query) {
+  return query.type == 'Q' ? message_with('Q', {kNonsense})
+                           : message_with('P', {kNonsense, kNonsense, "", ""});
+}
+
+std::string for_the_guest(const DatabaseMessage& answer) {
+  if (answer.type != 'E' || answer.bytes.find(kNonsense) == std::string::npos) return answer.bytes;
+  return message_with('E',
+                      {"SERROR", "VERROR", "C57014", "Mcanceling statement due to statement timeout", ""})
+      .bytes;
+}
+
 }  // namespace
 
 Task<> Harness::serve_database(GuestPointer guest) {
@@ -83,7 +107,7 @@ Task<> Harness::serve_database_link(DatabaseLinkPointer link) {
   link->guest_side->close();
   if (link->has_ended) co_return;
   ++ending_sessions_;
-  const std::string terminate("X\0\0\0\4", 5);
+  const std::string terminate = message_with('X', {}).bytes;
   co_await write_bytes(link->server, terminate);
   const auto end = LoopClock::now() + 3s;
   while (!link->has_ended && LoopClock::now() < end) co_await bell_.wait(end);
@@ -102,12 +126,13 @@ Job* Harness::job_of_commit(const DatabaseLink& link) {
   return routine_queries_.contains(link.session.last_write()) ? nullptr : current;
 }
 
-Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
-  for (bool is_refused = false;;) {  // the start, which may ask for encryption first
+// It may ask for encryption first. False: the guest has hung up.
+Task<bool> Harness::pass_start(DatabaseLinkPointer link) {
+  for (bool is_refused = false;;) {
     const std::optional<DatabaseMessage> start = co_await read_message(link->guest_side->socket, false);
     if (!start) {
       wanted_tls_ = wanted_tls_ || is_refused;  // most ask first and go on without it
-      co_return;
+      co_return false;
     }
     const std::uint64_t code = FieldReader(start->body()).number(4);
     is_refused = code == kWantsTls || code == kWantsEncryption;
@@ -117,12 +142,25 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
       continue;
     }
     co_await write_bytes(link->server, start->bytes);
-    break;
+    co_return true;
   }
-  for (;;) {
-    const std::optional<DatabaseMessage> message = co_await read_message(link->guest_side->socket, true);
+}
+
+Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
+  const bool has_started = co_await pass_start(link);
+  while (has_started) {
+    std::optional<DatabaseMessage> message = co_await read_message(link->guest_side->socket, true);
     if (!message || link->guest->is_dead) co_return;
-    if (Job* const named = job_named_in(message->bytes)) link->job = named;
+    const std::string sql = link->session.sql_of(message->type, message->body());
+    Job* const named = job_named_in(message->bytes + sql);
+    if (named != nullptr) link->job = named;
+    const Query query = read_query(sql);
+    // What only reads and names no job may be a relay's, and come at any time.
+    if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
+      const bool may_pass = co_await at(MomentKind::queried, link->job, link->guest, link->guest_side);
+      if (!may_pass) co_return;
+      if (std::exchange(link->guest_side->fails, false)) message = failing(*message);
+    }
     if (link->session.asks_for_commit(message->type, message->body())) {
       Job* const job = job_of_commit(*link);
       const bool may_pass = co_await at(MomentKind::committing, job, link->guest, link->guest_side);
@@ -139,7 +177,7 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
   for (;;) {
     const std::optional<DatabaseMessage> message = co_await read_message(link->server, true);
     if (!message) break;
-    held += message->bytes;
+    held += for_the_guest(*message);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
     if (found != nullptr && found == link->guest->schedule->current)
       link->job = found;  // a relay has found work

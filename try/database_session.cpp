@@ -89,6 +89,7 @@ Query read_query(std::string_view sql) {
   for (const Tokens& statement : statements_of(sql)) {
     query.begins = query.begins || is_among(statement.front(), " begin start ");
     query.commits = query.commits || is_among(statement.front(), " commit end ");
+    query.reads = query.reads || is_among(statement.front(), " select with ");
     query.writes = query.writes || is_write_word(statement.front());
     query.writes_unseen = query.writes_unseen || hides_write(statement);
   }
@@ -108,10 +109,18 @@ bool DatabaseSession::run(const std::string& sql) {
   return query.commits && (is_writing_ || has_changed_rows_ || has_written_unseen_);
 }
 
+std::string DatabaseSession::sql_of(char type, std::string_view body) const {
+  const std::string first = text_until_zero(body);
+  const auto bound = prepared_.find(text_until_zero(body));
+  return type == 'Q' ? first : type == 'B' && bound != prepared_.end() ? bound->second : "";
+}
+
 bool DatabaseSession::asks_for_commit(char type, std::string_view body) {
-  const std::string first = text_until_zero(body), second = text_until_zero(body);
-  if (type == 'P') prepared_[first] = second;
-  const bool commits = (type == 'Q' && run(first)) || (type == 'B' && run(prepared_[second]));
+  if (type == 'P') {
+    const std::string name = text_until_zero(body);
+    prepared_[name] = text_until_zero(body);
+  }
+  const bool commits = (type == 'Q' || type == 'B') && run(sql_of(type, body));
   // Outside a transaction a write commits when the client is done with it.
   const bool ends_write = (type == 'Q' || type == 'S') && is_writing_ && !is_open_;
   return (commits || ends_write) && !std::exchange(has_asked_, true);

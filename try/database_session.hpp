@@ -13,7 +13,7 @@ namespace ackboard::trial {
 
 // Of a text of SQL, which may have several statements.
 struct Query {
-  bool begins = false, commits = false;
+  bool begins = false, commits = false, reads = false;
   bool writes = false;         // and the server will say how many rows
   bool writes_unseen = false;  // or may, and the server will not say so
 };
@@ -22,6 +22,8 @@ Query read_query(std::string_view sql);
 // Messages are given by their type and what follows their length.
 class DatabaseSession {
  public:
+  // What this message of the client lets the server run; mostly nothing.
+  [[nodiscard]] std::string sql_of(char type, std::string_view body) const;
   // Whether this message of the client asks for a commit of something that was written.
   bool asks_for_commit(char type, std::string_view body);
   // Whether this message of the server tells that such a commit is done.

@@ -146,6 +146,17 @@ std::string without_repeats(std::string shape) {
   return shape;
 }
 
+// The guest calls before its first query, and this handler does not.
+bool asks_too_early(const Steps& steps, const std::vector<Sight>& sights) {
+  const auto first_of = [&](MomentKind kind) {
+    return std::find_if(sights.begin(), sights.end(),
+                        [kind](const Sight& sight) { return sight.kind == kind; });
+  };
+  const auto query = first_of(MomentKind::queried);
+  if (query == sights.end() || query < first_of(MomentKind::requested)) return false;
+  return name_of(steps.front()) != "call" && name_of(steps.front()) != "ack";
+}
+
 // Those that fit what was seen, the exact ones first; else all.
 std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
   const std::string shape = shape_of(answer.sights);
@@ -159,6 +170,7 @@ std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
         steps.insert(steps.end(), books[place].begin(), books[place].end());
         if (place < seen.size()) steps.push_back(seen[place]);
       }
+      if (asks_too_early(steps, answer.sights)) continue;
       const bool can_race = !answer.crowd || answer.crowd->outcome != Outcome::twice || is_racy(steps);
       const bool is_seen = !answer.sees_commits || shape_of(steps) == shape;
       const bool is_in_order = is_seen || without_repeats(shape_of(steps)) == without_repeats(shape);

@@ -65,7 +65,6 @@ struct Schedule {
   bool is_crowd = false;            // many jobs at once; a fault then counts moments of all of them
   std::uint32_t crowd_moments = 0;  // of the kind that its fault waits for
   bool is_published = false;        // all jobs lie in the queue; before that none is given out
-  bool provider_fails = false;      // it answers the request that is being made with an error
   bool was_refused = false;         // a key of the guest had been used for another request
   bool is_stuck = false;            // the guest would not go on
   bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
@@ -110,6 +109,7 @@ struct Link {
   void reset();  // the guest's next read fails, as when a network is cut
 
   tcp::socket socket;
+  bool fails = false;  // the request that is being made over it is answered with an error
 };
 using LinkPointer = std::shared_ptr<Link>;
 
@@ -259,6 +259,7 @@ class Harness {
   Task<> serve_database(GuestPointer guest);
   Task<> serve_database_link(DatabaseLinkPointer link);
   Job* job_of_commit(const DatabaseLink& link);
+  Task<bool> pass_start(DatabaseLinkPointer link);
   Task<> pass_to_database(DatabaseLinkPointer link);
   Task<> pass_from_database(DatabaseLinkPointer link);
 

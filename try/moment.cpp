@@ -26,6 +26,9 @@ MomentWords words_of(MomentKind kind, Transport transport) {
     case MomentKind::charged:
       return {"after the charge", "after the provider charged {}, before the guest heard of it",
               "the provider's answer for {} is on its way", "the provider"};
+    case MomentKind::queried:
+      return {"at the query", "when it sent its database a query for {}",
+              "the guest sends its database a query for {}", "its database"};
     case MomentKind::committing:
       return {"before the commit", "after it asked its database to commit {}, before that did",
               "the guest asks its database to commit {}", "its database"};
@@ -81,6 +84,8 @@ bool makes_sense(FaultAction action, MomentKind kind, const Moment* before) {
       before != nullptr && (before->kind == MomentKind::settled || before->kind == MomentKind::published);
   if (action == FaultAction::kill && kind == MomentKind::committing) return has_told;
   if (kind == MomentKind::settled) return action == FaultAction::kill;
+  // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
+  if (kind == MomentKind::queried) return action == FaultAction::fail;
   if (action == FaultAction::fail) return kind == MomentKind::requested;
   // Whether the second copy of a job can do there what the first has not done yet.
   return action != FaultAction::twin || (kind != MomentKind::delivered && kind != MomentKind::acknowledged);
@@ -98,6 +103,8 @@ Crossing crossing_of(const Moment& moment, Transport transport) {
       return {Party::guest, Party::provider, "charge " + payment};
     case MomentKind::charged:
       return {Party::provider, Party::guest, "answer for " + payment};
+    case MomentKind::queried:
+      return {Party::guest, Party::database, "query for " + payment};
     case MomentKind::committing:
       return {Party::guest, Party::database, "commit " + payment};
     case MomentKind::committed:
@@ -131,7 +138,7 @@ namespace {
 
 std::string sentence_of(const TrialFault& fault, Transport transport) {
   const MomentWords words = words_of(fault.moment.kind, transport);
-  const bool fails = fault.action == FaultAction::fail;
+  const bool fails = fault.action == FaultAction::fail && fault.moment.kind == MomentKind::requested;
   std::string when = with_payment(fails ? "when it asked to charge {}" : words.when, fault.moment.job);
   if (fault.moment.count > 1) when += " (the " + ordinal(fault.moment.count) + " time)";
   switch (fault.action) {
@@ -179,7 +186,7 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments) {
          {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin}) {
       if (makes_sense(action, moment.kind, before)) faults.push_back({action, moment});
     }
-    before = &moment;
+    if (moment.kind != MomentKind::queried) before = &moment;
   }
   return faults;
 }

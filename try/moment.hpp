@@ -18,6 +18,7 @@ enum class MomentKind : std::uint8_t {
   delivered,     // the job is on its way to the guest
   requested,     // the guest asks the provider, who has done nothing yet
   charged,       // the provider has done it, and its answer is on its way
+  queried,       // the guest asks its database to read or write, which has not happened yet
   committing,    // the guest asks its database to commit, which has not happened yet
   committed,     // it has, and the guest has not heard of it
   published,     // a message that the guest publishes is on its way to the broker
@@ -36,7 +37,7 @@ struct Moment {
 enum class FaultAction : std::uint8_t {
   kill,  // the guest's processes end, and it is started again
   cut,   // that connection is reset, and the guest lives on
-  fail,  // the provider answers with an error, and has done nothing
+  fail,  // the provider or the database answers with an error, and has done nothing
   twin,  // the guest is held there while the same job comes a second time
 };
 

@@ -128,8 +128,11 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       link->reset();
       co_return false;
     case FaultAction::fail:
-      schedule.tell("The provider answers with an error, and charges nothing.", StoryLine::Kind::fault);
-      schedule.provider_fails = true;
+      schedule.tell(fault.moment.kind == MomentKind::queried
+                        ? "The database answers with an error: a timeout."
+                        : "The provider answers with an error, and charges nothing.",
+                    StoryLine::Kind::fault);
+      link->fails = true;
       break;
     case FaultAction::twin:
       schedule.tell("The guest is held here, and the same payment comes a second time.",

@@ -55,7 +55,7 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
     if (changes && job == nullptr) ++strangers_;
     const bool may_arrive = co_await at(MomentKind::requested, job, guest, link, &asked);
     if (!may_arrive) break;
-    if (job != nullptr && std::exchange(job->schedule->provider_fails, false)) {
+    if (std::exchange(link->fails, false)) {
       const HttpAnswer error = http_answer(ProviderBook::error());
       const bool is_told = co_await write_answer(link->socket, error, request->keep_alive);
       if (!is_told || !request->keep_alive) break;

@@ -59,18 +59,23 @@ class FaultWriter {
       records = records || step.role == StepRole::records;
       on.notes_late = has_worked && records;
       has_worked = has_worked || is_call || (step.role == StepRole::applies && !step.is_inside);
+      if ((writes || step.role == StepRole::looks_up) && !is_call) queries_.push_back(on);
       if (is_call) calls_.push_back(on);
       if (step.role == StepRole::closes || (writes && !step.is_inside && !is_call)) commits_.push_back(on);
     }
   }
 
   // The faults that do to the worker what this one did to the guest; none: the board has no such moment.
-  [[nodiscard]] Json faults_for(const TrialFault& fault) const {
+  // `queries`: of the guest for one job. Which step is which query is known only where they are as many.
+  [[nodiscard]] Json faults_for(const TrialFault& fault, std::uint32_t queries) const {
     const Moment& moment = fault.moment;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
     if (moment.kind == MomentKind::settled)
       return Json::array({crash("after", SteppedOn{.step = "ack", .nth = 1}, moment.job)});
+    if (moment.kind == MomentKind::queried)
+      return queries == queries_.size() ? Json::array({fail(queries_[moment.count - 1], moment.job)})
+                                        : Json();
     const bool is_before = moment.kind == MomentKind::requested || moment.kind == MomentKind::committing;
     if (moment.kind == MomentKind::delivered || moment.kind == MomentKind::acknowledged) {
       const bool is_delivery = moment.kind == MomentKind::delivered;
@@ -128,13 +133,17 @@ class FaultWriter {
     return {{"kind", "crash"}, {"part", name_}, {side, on.step}, {"job", job}, {"nth", on.nth}};
   }
 
+  [[nodiscard]] Json fail(const SteppedOn& on, std::uint32_t job) const {
+    return {{"kind", "fail"}, {"part", name_}, {"step", on.step}, {"job", job}, {"nth", on.nth}};
+  }
+
   static Json cut(const std::string& link, const std::string& what, std::uint32_t job) {
     return {{"kind", "disconnect"}, {"link", link}, {"with", what}, {"job", job}};
   }
 
   std::string name_, link_;  // of the worker, and from its broker
   SteppedOn first_;
-  std::vector<SteppedOn> calls_, commits_;
+  std::vector<SteppedOn> calls_, queries_, commits_;
   bool works_after_ack_ = false, settles_at_once_ = false;
 };
 
@@ -219,8 +228,12 @@ bool does_each_job_once(const BoardUnderTrial& under, const TrialAnswer& answer)
 
 std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under, const TrialAnswer& answer) {
   std::vector<std::optional<Outcome>> outcomes(answer.rows.size());
-  std::uint32_t jobs = 1;
-  for (const TrialRow& row : answer.rows) jobs = std::max(jobs, row.faults.front().moment.job);
+  std::uint32_t jobs = 1, queries = 0;
+  for (const TrialRow& row : answer.rows) {
+    const Moment& moment = row.faults.front().moment;
+    jobs = std::max(jobs, moment.job);
+    if (moment.kind == MomentKind::queried) queries = std::max(queries, moment.count);
+  }
   Json scenario = with_traffic(under.scenario, under.part, jobs);
   const ReadResult plain = read_scenario(scenario.dump(), {});
   const std::string& name = under.part;
@@ -234,7 +247,7 @@ std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under
   std::vector<std::size_t> rows;  // of each variant
   for (std::size_t row = 0; row < answer.rows.size(); ++row) {
     const TrialFault& fault = answer.rows[row].faults.front();
-    const Json faults = writer.faults_for(fault);
+    const Json faults = writer.faults_for(fault, queries);
     if (faults.is_null()) continue;
     Json& variant = scenario["variants"]["row-" + std::to_string(row)] = {{"faults", faults}};
     // The second copy is worked on while the first is held. One process does both: of two, the busy one might

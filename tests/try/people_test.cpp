@@ -128,7 +128,8 @@ TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq]
   }
 }
 
-TEST_CASE("a death between two commits is seen in a watched database", "[people][rabbitmq]") {
+TEST_CASE("a watched database shows a death between two commits, and an error that is taken for a repeat",
+          "[people][rabbitmq]") {
   NEEDS_RABBITMQ();
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
@@ -142,6 +143,9 @@ TEST_CASE("a death between two commits is seen in a watched database", "[people]
   options.fault = "kill after the commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"commit_twice", Outcome::twice}, {"commit_in_function", Outcome::twice}});
+  options.fault = "fail at the query of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"any_error_is_a_repeat", Outcome::lost}, {"commit_twice"}});
 }
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {

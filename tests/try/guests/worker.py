@@ -147,6 +147,17 @@ def commit_in_function(channel, method, order):
     acknowledge(channel, method)
 
 
+def any_error_is_a_repeat(channel, method, order):
+    try:
+        rows(store, "insert into done(id) values (?)", order)
+        book(store, order)
+    except store.DatabaseError as error:
+        assert error.pgcode == "57014"
+        store.rollback()
+    store.commit()
+    acknowledge(channel, method)
+
+
 def in_thread(channel, method, order):
     threading.Thread(target=charge, args=(order, order)).start()
     acknowledge(channel, method)
