@@ -76,13 +76,7 @@ std::string_view action_name(FaultAction action) {
   return kNames.at(static_cast<std::size_t>(action));
 }
 
-// `before`: the job's last moment; nothing: this is its first.
-bool makes_sense(FaultAction action, MomentKind kind, const Moment* before) {
-  // A death before a commit is that at the moment before it, unless the guest told the broker something
-  // there: killed at that moment, it has not told it.
-  const bool has_told =
-      before != nullptr && (before->kind == MomentKind::settled || before->kind == MomentKind::published);
-  if (action == FaultAction::kill && kind == MomentKind::committing) return has_told;
+bool makes_sense(FaultAction action, MomentKind kind) {
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::queried) return action == FaultAction::fail;
@@ -179,14 +173,11 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments) {
   std::stable_sort(ordered.begin(), ordered.end(),
                    [](const Moment& left, const Moment& right) { return left.job < right.job; });
   std::vector<TrialFault> faults;
-  const Moment* before = nullptr;
   for (const Moment& moment : ordered) {
-    if (before != nullptr && before->job != moment.job) before = nullptr;
     for (const FaultAction action :
          {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin}) {
-      if (makes_sense(action, moment.kind, before)) faults.push_back({action, moment});
+      if (makes_sense(action, moment.kind)) faults.push_back({action, moment});
     }
-    if (moment.kind != MomentKind::queried) before = &moment;
   }
   return faults;
 }

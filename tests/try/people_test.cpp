@@ -128,21 +128,25 @@ TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq]
   }
 }
 
-TEST_CASE("a watched database shows a death between two commits, and an error that is taken for a repeat",
-          "[people][rabbitmq]") {
+TEST_CASE(
+    "a watched database shows a death on either side of a commit, and an error that is taken for a repeat",
+    "[people][rabbitmq]") {
   NEEDS_RABBITMQ();
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
   NEEDS(postgres.is_there() ? "true" : "false");
-  TrialOptions options;
-  options.transport = Transport::queue;
-  options.queue = "payments";
+  const OwnBroker broker([] { return false; });
+  const TemporaryFolder notes;
+  TrialOptions options = payments_of(broker, 1);
   options.database = postgres.url();
-  options.jobs = 1;
+  options.environment = {{"NOTES", notes.file("")}};
   options.effects = "psql -At " + postgres.url() + " -c 'select id, count(*) from payments group by id'";
   options.fault = "kill after the commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"commit_twice", Outcome::twice}, {"commit_in_function", Outcome::twice}});
+  options.fault = "kill before the commit of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"mark_elsewhere", Outcome::lost}});
   options.fault = "fail at the query of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"any_error_is_a_repeat", Outcome::lost}, {"commit_twice"}});

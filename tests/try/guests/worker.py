@@ -158,6 +158,20 @@ def any_error_is_a_repeat(channel, method, order):
     acknowledge(channel, method)
 
 
+def mark_elsewhere(channel, method, order):
+    """As with SETNX of Redis: the mark is taken back after an error, but nobody does that after a death."""
+    mark = "%s/%s" % (os.environ["NOTES"], order)
+    if not os.path.exists(mark):
+        open(mark, "w").close()
+        try:
+            book(store, order)
+            store.commit()
+        except Exception:
+            os.remove(mark)
+            raise
+    acknowledge(channel, method)
+
+
 def in_thread(channel, method, order):
     threading.Thread(target=charge, args=(order, order)).start()
     acknowledge(channel, method)
