@@ -78,12 +78,19 @@ std::string trial_verdict(const trial::TrialAnswer& answer) {
   };
   const std::size_t tried = answer.rows.size() + answer.pairs.size();
   const std::size_t unhit = count_rows(answer.rows, is_unhit) + count_rows(answer.pairs, is_unhit);
-  const auto is_put_off = [](const trial::TrialRow& row) { return row.is_put_off; };
+  const auto is_put_off = [](const trial::TrialRow& row) { return row.doubt == trial::Doubt::put_off; };
   const std::size_t late = count_rows(answer.rows, is_put_off) + count_rows(answer.pairs, is_put_off);
   if (late > 0)
     return "Inconclusive: after " + std::to_string(late) + " of " + counted(tried, "fault") +
            " your consumer still refuses a payment. If a lease is in the way, make it shorter than 30 s for "
            "the trial; if not, the payment is lost.";
+  for (const auto* const rows : {&answer.rows, &answer.pairs}) {
+    for (const trial::TrialRow& row : *rows) {
+      if (row.doubt == trial::Doubt::other_call)
+        return "Inconclusive. " + trial::fault_sentence(row.faults, answer.transport) + ": " + row.found +
+               ". That does not happen without faults, and Ackboard cannot tell whether it moves money.";
+    }
+  }
   if (unhit > 0)
     return "Inconclusive: " + std::to_string(unhit) + " of " + counted(tried, "fault") +
            " did not hit. The others break nothing.";
@@ -136,6 +143,10 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
     advice.emplace_back(
         "Only a violated unique key (23505) says that a payment is a repeat. After any other error of the "
         "database roll back, and let it come again.");
+  if (any([&](const trial::TrialRow& row) { return has(row, "taken back"); }))
+    advice.emplace_back(
+        "Take no charge back while its payment can come again: the repeat gets the first answer for its key, "
+        "and looks paid.");
   if (any([&](const trial::TrialRow& row) { return has(row, "never published"); }))
     advice.emplace_back(
         "So that no message is lost: write it into a table in the same transaction as the effect, from where "
@@ -166,7 +177,9 @@ namespace {
 
 // "twice", or "twice: payment 2" where the fault was at another one.
 std::string cell_text(const trial::TrialRow& row) {
-  std::string text = row.is_put_off ? "refused" : outcome_word(row.outcome);
+  if (row.doubt != trial::Doubt::not_hit)
+    return row.doubt == trial::Doubt::put_off ? "refused" : "other call";
+  std::string text = outcome_word(row.outcome);
   if (!is_broken(row) ||
       (row.broken_jobs.size() == 1 && row.broken_jobs.front() == row.faults.front().moment.job))
     return text;

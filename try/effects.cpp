@@ -3,6 +3,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <cstdio>
 
 #include "try/harness.hpp"
@@ -145,7 +146,23 @@ std::string payments(const std::vector<std::uint32_t>& numbers) {
   return text;
 }
 
+bool takes_back(const std::string& operation) {
+  constexpr std::array<std::string_view, 4> kWords{"refund", "cancel", "void", "revers"};
+  return std::any_of(kWords.begin(), kWords.end(),
+                     [&](std::string_view word) { return operation.find(word) != std::string::npos; });
+}
+
 }  // namespace
+
+// What the provider did for it, and does not do without faults.
+std::vector<std::string> Harness::other_calls_of(const Job& job) const {
+  std::vector<std::string> others;
+  for (const auto& [operation, count] : job.charges) {
+    if (std::find(operations_.begin(), operations_.end(), operation) == operations_.end())
+      others.push_back(operation);
+  }
+  return others;
+}
 
 std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
   std::vector<Finding> findings;
@@ -162,6 +179,9 @@ std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
       const std::uint32_t count = count_of(job.charges, operation);
       if (count != 1) add(job, count, {.word = done_word(operation, operations_.size())});
     }
+    for (const std::string& operation : other_calls_of(job)) {
+      if (takes_back(operation)) add(job, 0, {.word = "taken back at " + operation, .is_undone = true});
+    }
     for (const std::string& destination : destinations_) {  // a repeat is for the reader to know
       if (count_of(job.messages, destination) == 0)
         add(job, 0, {.word = "published to " + destination, .is_message = true});
@@ -175,6 +195,8 @@ std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
 
 namespace {
 
+std::string lack_of(const Finding& finding) { return (finding.is_undone ? "" : "never ") + finding.word; }
+
 // "payments 1 and 3 charged twice, payment 2 never counted".
 std::string text_of(const std::vector<Finding>& findings) {
   std::string text;
@@ -183,7 +205,7 @@ std::string text_of(const std::vector<Finding>& findings) {
     const bool is_same = before != nullptr && before->jobs == finding.jobs;
     text += before == nullptr ? "" : is_same ? " and " : ", ";
     text += is_same ? "" : payments(finding.jobs) + " ";
-    text += finding.count == 0 ? "never " + finding.word : finding.word + " " + times(finding.count);
+    text += finding.count == 0 ? lack_of(finding) : finding.word + " " + times(finding.count);
     before = &finding;
   }
   return text;
@@ -196,7 +218,7 @@ std::string text_of_crowd(const std::vector<Finding>& findings) {
       findings.begin(), findings.end(),
       [](const Finding& left, const Finding& right) { return (left.count > 1) < (right.count > 1); });
   return worst->count > 1 ? "payments are " + worst->word + " more than once"
-                          : "payments are never " + worst->word;
+                          : "payments are " + lack_of(*worst);
 }
 
 Outcome outcome_of(const std::vector<Finding>& findings) {
@@ -220,7 +242,15 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
       !findings.empty() &&
       std::all_of(findings.begin(), findings.end(), [](const Finding& each) { return each.is_message; });
   if (schedule.is_stuck && !schedule.is_crowd) judge_end(schedule, row);
+  for (const Job& job : schedule.jobs) {
+    const std::vector<std::string> others = other_calls_of(job);
+    if (others.empty() || row.outcome != Outcome::holds) continue;
+    row.outcome = Outcome::inconclusive;
+    row.doubt = Doubt::other_call;
+    row.found = payment(job) + " also sent to " + others.front();
+  }
   if (schedule.has_hit()) return;
+  row.doubt = Doubt::not_hit;
   row.outcome = Outcome::inconclusive;
   row.found = "the guest never came to this moment again";
 }
@@ -238,10 +268,11 @@ void Harness::judge_end(const Schedule& schedule, TrialRow& row) const {
                 (options_.transport == Transport::webhook ? "accepted" : "acknowledged") + " (" +
                 schedule.trouble + ")";
   }
-  row.is_put_off = row.outcome == Outcome::lost && options_.transport == Transport::webhook &&
-                   std::all_of(schedule.jobs.begin(), schedule.jobs.end(),
-                               [](const Job& job) { return job.is_settled || job.refused_at; });
-  if (!row.is_put_off) return;
+  const bool is_put_off = row.outcome == Outcome::lost && options_.transport == Transport::webhook &&
+                          std::all_of(schedule.jobs.begin(), schedule.jobs.end(),
+                                      [](const Job& job) { return job.is_settled || job.refused_at; });
+  if (!is_put_off) return;
+  row.doubt = Doubt::put_off;
   row.outcome = Outcome::inconclusive;
   row.found += ": a lease that takes longer, or a payment that is lost";
 }

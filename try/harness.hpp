@@ -97,6 +97,7 @@ struct Finding {
   std::string word{};       // "charged"
   std::uint32_t count = 0;  // so often
   bool is_message = false;  // that the guest publishes
+  bool is_undone = false;   // it was done, and taken back
   std::vector<std::uint32_t> jobs{};
 };
 
@@ -268,6 +269,7 @@ class Harness {
   [[nodiscard]] std::vector<Finding> findings_in(const Schedule& schedule) const;
   void judge(const Schedule& schedule, TrialRow& row) const;
   void judge_end(const Schedule& schedule, TrialRow& row) const;
+  [[nodiscard]] std::vector<std::string> other_calls_of(const Job& job) const;
   std::optional<std::string> fault_of_quiet_run(const Schedule& schedule);
 
   void spawn(Task<> task);

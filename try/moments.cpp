@@ -38,7 +38,8 @@ StoryLine line_of(const Moment& moment, const Sight& sight, Transport transport)
   line.text = moment_sentence(moment, transport);
   line.crossing = crossing_of(moment, transport);
   if (sight.kind != MomentKind::requested) return line;
-  const std::string detail = sight.key.empty() ? ", without a key" : ", with the key " + sight.key;
+  const std::string where = sight.operation.ends_with("/charges") ? "" : ", at " + sight.operation;
+  const std::string detail = where + (sight.key.empty() ? ", without a key" : ", with the key " + sight.key);
   line.text.insert(line.text.size() - 1, detail);
   line.crossing.what += detail;
   return line;

@@ -47,9 +47,16 @@ struct TrialOptions {
 
 enum class Outcome : std::uint8_t {
   holds,
-  twice,         // an effect more than once
-  lost,          // an effect not at all
-  inconclusive,  // the fault did not hit
+  twice,  // an effect more than once
+  lost,   // an effect not at all
+  inconclusive,
+};
+
+// Why it is inconclusive.
+enum class Doubt : std::uint8_t {
+  not_hit,
+  put_off,     // the guest still wants to be asked later: a long lease, or it is lost
+  other_call,  // the provider did something that it does not do without faults
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -79,7 +86,7 @@ struct TrialRow {
   std::vector<std::uint32_t> broken_jobs;
   bool lacks_only_messages = false;  // its effects are right, but it did not publish what it should
   bool was_refused = false;          // the provider met a key that had been used for another request
-  bool is_put_off = false;           // the guest still wants to be asked later: a long lease, or it is lost
+  Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};

@@ -127,6 +127,18 @@ TEST_CASE("all that is wrong with a command line is told at once") {
   CHECK(bare.out.find("the payload names no payment") != std::string::npos);
 }
 
+TEST_CASE("what the provider does only under a fault is not passed over") {
+  NEEDS("node --version");
+  const std::string words =
+      "--webhook /webhook --jobs 1 --fault 'cut after the charge of job 1' -- node "
+      "tests/try/guests/endpoint.js second_call ";
+  const Said refund = ackboard_try(words + "/v1/refunds"), other = ackboard_try(words + "/v2/payments");
+  CHECK(refund.status == 1);
+  CHECK(refund.out.find("taken back at /v1/refunds") != std::string::npos);
+  CHECK(other.status == 3);
+  CHECK(other.out.find("also sent to /v2/payments") != std::string::npos);
+}
+
 TEST_CASE("a server on another machine is used only where that machine is allowed by name") {
   // 127.1 is a name for Ackboard, and this machine for the resolver.
   const auto said_with = [](const std::string& words) {

@@ -3,10 +3,10 @@ const fs = require("node:fs");
 const http = require("node:http");
 const { randomUUID } = require("node:crypto");
 
-function charge(order, key, looks = true) {
+function charge(order, key, looks = true, path = "/v1/charges") {
   return new Promise((resolve, reject) => {
     const headers = key ? { "Idempotency-Key": key } : {};
-    const request = http.request(process.env.PAYMENTS_URL + "/v1/charges", { method: "POST", headers }, (answer) => {
+    const request = http.request(process.env.PAYMENTS_URL + path, { method: "POST", headers }, (answer) => {
       answer.resume();
       answer.on("end", () => (answer.statusCode < 300 || !looks ? resolve() : reject(new Error(`status ${answer.statusCode}`))));
     });
@@ -71,6 +71,8 @@ const designs = {
     handled.add(event.id);
     return 200;
   },
+  // After an error it calls the path that follows its name: a refund, or another way to charge.
+  second_call: (event, order) => charge(order, order).then(() => 200, () => charge(order, "", true, process.argv[3]).then(() => 500)),
   // what holds
   keyed: async (event, order) => (await charge(order, `charge-${order}`), 200),
   keyed_by_event: async (event, order) => (await charge(order, event.id), 200),
