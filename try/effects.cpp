@@ -270,7 +270,7 @@ void Harness::judge_end(const Schedule& schedule, TrialRow& row) const {
   }
   const bool is_put_off = row.outcome == Outcome::lost && options_.transport == Transport::webhook &&
                           std::all_of(schedule.jobs.begin(), schedule.jobs.end(),
-                                      [](const Job& job) { return job.is_settled || job.refused_at; });
+                                      [](const Job& job) { return job.is_settled || job.is_wanted_later; });
   if (!is_put_off) return;
   row.doubt = Doubt::put_off;
   row.outcome = Outcome::inconclusive;

@@ -38,11 +38,12 @@ struct Job {
   JobId id = 0;
   bool is_out = false;  // a guest has it, and has not settled it
   bool is_settled = false;
-  bool is_answered = false;  // whatever the answer was
+  bool is_answered = false;      // whatever the answer was
+  bool is_wanted_later = false;  // the status of an answer said so
   std::uint32_t attempts = 0;
   MomentCounts seen, seen_of_copy;  // the latter while the first copy was held
   LoopClock::time_point settled_at, last_seen_at;
-  std::optional<LoopClock::time_point> refused_at;  // the first time that the guest wanted it later
+  std::optional<LoopClock::time_point> refused_at;  // the first time
   std::map<std::string, std::uint32_t> charges;     // by operation of the provider
   std::map<std::string, std::uint32_t> messages;    // that the guest published, by whom they are for
   std::vector<Sight> sights;

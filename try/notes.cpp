@@ -9,8 +9,8 @@ namespace ackboard::trial {
 using namespace std::chrono_literals;
 
 void Harness::add_notes() {
-  tell_what_was_not_seen();
   tell_what_was_odd();
+  tell_what_was_not_seen();
 }
 
 // A window that nobody looked into may be open.

@@ -113,7 +113,9 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
       schedule.trouble =
           "it answered the event of payment " + std::to_string(job.number) + " with status " + status;
       schedule.tell("The guest answers with status " + status + ", so the event will come again.");
-      if (wants_it_later(answer->status) && !job.refused_at) job.refused_at = LoopClock::now();
+      job.is_wanted_later = job.is_wanted_later || wants_it_later(answer->status);
+      // Behind any status there may be a lease; but a key that the provider has refused stays so.
+      if (!job.refused_at && !schedule.was_refused) job.refused_at = LoopClock::now();
     } else {
       job.is_settled = co_await at(MomentKind::acknowledged, &job, guest, link);
       if (job.is_settled) co_await at(MomentKind::settled, &job, guest, link);

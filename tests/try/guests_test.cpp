@@ -75,16 +75,18 @@ TEST_CASE("an endpoint that remembers in memory forgets when it is killed") {
                                                   "kill before the answer"});
 }
 
-TEST_CASE("a lease that a dead copy left is waited for") {
+TEST_CASE("a lease that a dead copy left is waited for, whatever status says so") {
   NEEDS("node --version");
-  const TemporaryFolder folder;
-  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "lease"});
-  options.environment = {{"LEASES", folder.file("")}};
-  options.fault = "kill after the charge of job 1";
-  const TrialAnswer answer = run_trial(options);
-  INFO(answer.trouble << answer.output);
-  CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
-  CHECK(answer.notes.back().find("as a lease makes it") != std::string::npos);
+  for (const char* const status : {"409", "500"}) {
+    const TemporaryFolder folder;
+    TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "lease", status});
+    options.environment = {{"LEASES", folder.file("")}};
+    options.fault = "kill after the charge of job 1";
+    const TrialAnswer answer = run_trial(options);
+    INFO(status << ": " << answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
+    CHECK(answer.notes.at(0).find("as a lease makes it") != std::string::npos);
+  }
 }
 
 TEST_CASE("a payment that is done but never accepted again is no success") {
