@@ -191,6 +191,9 @@ void Harness::learn_of_lease(const Job& job) {
 // the first has ended.
 bool Harness::is_seen_through(const Job& job) const {
   const Job& usual = schedules_.front().jobs[job.number - 1];
+  // Who works after the answer may do so once more for each copy that it has answered.
+  const bool was_repeated = job.attempts > usual.attempts || !job.seen_of_copy.empty();
+  if (was_repeated && !usual.was_settled_last()) return false;
   const auto has_all = [&](const MomentCounts& seen) {
     return std::all_of(usual.seen.begin(), usual.seen.end(), [&](const auto& pair) {
       const auto found = seen.find(pair.first);

@@ -148,6 +148,13 @@ TEST_CASE("an endpoint that charges long after its answer loses the charge when 
   CHECK(names_of(answer, Outcome::lost) == Names{"kill after the answer"});
 }
 
+TEST_CASE("an endpoint that charges after its answer is given the time to charge for a repeat too") {
+  NEEDS("node --version");
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "later_without_key"});
+  options.fault = "cut before the answer of job 1";
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"cut before the answer"});
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

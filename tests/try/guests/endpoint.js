@@ -25,6 +25,7 @@ const designs = {
   naive: async (event, order) => (await charge(order), 200),
   answer_first: async (event, order) => (void charge(order, order).catch(() => {}), 200),
   answer_soon: async (event, order) => (setTimeout(() => charge(order, order).catch(() => {}), 30), 200),
+  later_without_key: async (event, order) => (setTimeout(() => charge(order), 100), 200),
   answer_late: async (event, order) => (setTimeout(() => charge(order, order).catch(() => {}), 700), 200),
   // Its first payment after a start is answered before it is done, as where a connection has to be made first.
   late_at_first: async (event, order) => {
