@@ -21,9 +21,9 @@ Task<> Harness::serve_provider(GuestPointer guest) {
 
 namespace {
 
-ProviderRequest asked_of(const HttpRequest& request) {
+ProviderRequest asked_of(const HttpRequest& request, const Job* named) {
   return {request.method, request.target.substr(0, request.target.find('?')), request.body,
-          request.field("Idempotency-Key")};
+          request.field("Idempotency-Key"), named == nullptr ? "" : std::to_string(named->id)};
 }
 
 HttpAnswer http_answer(const ProviderAnswer& answer) { return {answer.status, answer.body}; }
@@ -49,7 +49,7 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
   for (;;) {
     const std::optional<HttpRequest> request = co_await read_request(link->socket, rest);
     if (!request || guest->is_dead) break;
-    const ProviderRequest asked = asked_of(*request);
+    const ProviderRequest asked = asked_of(*request, job_named_in(request->target));
     const bool changes = asked.method != "GET" && asked.method != "HEAD";
     Job* const job = changes ? job_in(whole_request(*request), *guest) : nullptr;
     if (changes && job == nullptr) ++strangers_;

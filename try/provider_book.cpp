@@ -80,12 +80,25 @@ std::string operation_of(std::string_view path) {
   return operation;
 }
 
-ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
-  if (request.method == "GET" || request.method == "HEAD") {
-    const auto found = objects_.find(request.path);
-    if (found != objects_.end()) return {200, found->second};
+// One object by its id, or those of a path as Stripe lists them, the newest first.
+ProviderAnswer ProviderBook::look_up(const ProviderRequest& request) const {
+  if (const auto found = objects_.find(request.path); found != objects_.end()) return {200, found->second};
+  if (operation_of(request.path).ends_with('*'))
     return {404, error_body("invalid_request_error", "There is no such object.")};
+  const bool is_search = request.path.ends_with("/search");
+  const std::string listed = is_search ? request.path.substr(0, request.path.rfind('/')) : request.path;
+  Fields data = Fields::array();
+  for (const auto& [path, body] : objects_) {
+    if (path.substr(0, path.rfind('/')) == listed && body.find(request.about) != std::string::npos)
+      data.insert(data.begin(), Fields::parse(body));
   }
+  return {
+      200,
+      Fields{{"object", is_search ? "search_result" : "list"}, {"data", data}, {"has_more", false}}.dump()};
+}
+
+ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
+  if (request.method == "GET" || request.method == "HEAD") return look_up(request);
   const std::string whole = request.method + " " + request.path + "\n" + request.body;
   if (rules_.requires_key && request.key.empty())
     return {400, error_body("invalid_request_error", "An Idempotency-Key is required. Nothing was done.")};

@@ -15,7 +15,8 @@ struct ProviderRequest {
   std::string method;
   std::string path;  // without what follows a question mark
   std::string body;
-  std::string key;  // of the header Idempotency-Key; empty: none
+  std::string key;      // of the header Idempotency-Key; empty: none
+  std::string about{};  // the digits of the job that its address names; empty: none
 };
 
 struct ProviderAnswer {
@@ -43,6 +44,8 @@ class ProviderBook {
   static ProviderAnswer error();
 
  private:
+  [[nodiscard]] ProviderAnswer look_up(const ProviderRequest& request) const;
+
   struct First {
     std::string request;
     std::string answer;

@@ -49,6 +49,20 @@ TEST_CASE(
   CHECK(provider.answer({"POST", "/v1/charges", "amount=999&metadata[order]=7&metadata=x", ""}).is_new);
 }
 
+TEST_CASE("the provider can be asked what has become of a payment") {
+  ProviderBook provider;
+  provider.answer({"POST", "/v1/charges", "order=123456789", ""});
+  provider.answer({"POST", "/v1/charges", "order=123456790", ""});
+  const auto listed = [&](const std::string& path, const std::string& about) {
+    return nlohmann::json::parse(provider.answer({"GET", path, "", "", about}).body).at("data").size();
+  };
+  CHECK(listed("/v1/charges", "") == 2);
+  CHECK(listed("/v1/charges/search", "123456789") == 1);
+  CHECK(listed("/v1/charges", "123456791") == 0);
+  CHECK(listed("/v1/refunds", "") == 0);
+  CHECK(provider.answer({"GET", "/v1/charges/ch_9999", "", ""}).status == 404);
+}
+
 TEST_CASE("no two charges of a trial have one id") {
   const ProviderBook empty;
   const ProviderRequest charge{"POST", "/v1/charges", R"({"amount": 999})", "payment-1"};
