@@ -58,6 +58,9 @@ void Harness::tell_what_was_odd() {
         "Under " + counted(static_cast<std::size_t>(repeated), "fault") +
         " a message of the guest's own was published more than once: whoever reads it has "
         "to know a repeat.");
+  if (!destinations_.empty() && !own_broker_)
+    answer_.notes.push_back("What the guest published to " + destinations_.front() +
+                            " stays at your broker: Ackboard empties no queue but " + options_.queue + ".");
   const auto waited =
       std::count_if(tried_.begin(), tried_.end(), [](const Schedule* each) { return each->was_waited_for; });
   if (waited > 0)

@@ -191,9 +191,11 @@ std::string without_numbers(const std::string& key) {
 std::string destination_of(const Frame& publish) {
   FieldReader fields(std::string_view(publish.payload).substr(4));
   fields.number(2);
-  const std::string exchange = fields.short_text(), key = without_numbers(fields.short_text());
-  if (exchange.empty()) return key.starts_with("amq.") ? "a queue for answers" : key;
-  return key.empty() ? exchange : exchange + ", " + key;
+  const std::string exchange = fields.short_text(), key = fields.short_text();
+  if (exchange.empty() && key.starts_with("amq.")) return "a queue for answers";
+  if (exchange.empty())
+    return without_numbers(key) == "*" ? "a queue with a number in its name" : without_numbers(key);
+  return key.empty() ? exchange : exchange + ", " + without_numbers(key);
 }
 
 }  // namespace
