@@ -190,7 +190,8 @@ bool keeps_books(const Steps& steps) {
 }
 
 Json worker_with(const Design& design) {
-  Json worker = {{"kind", "worker"}, {"requeue_after", "1 s"}, {"handler", design.steps}};
+  Json worker = {{"kind", "worker"}, {"handler", design.steps}};
+  worker.update(design.acks_failures ? Json{{"on_failure", "ack"}} : Json{{"requeue_after", "1 s"}});
   worker.update(design.auto_ack ? Json{{"auto_ack", true}} : Json{{"prefetch", 1}});
   return worker;
 }
@@ -255,12 +256,20 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
 std::optional<Design> design_of(const TrialAnswer& answer) {
   std::optional<Design> best;
   Misfit least;
-  for (const Steps& steps : possible_handlers(answer)) {
-    Design design{.steps = Json(steps), .auto_ack = answer.auto_ack, .has_database = keeps_books(steps)};
+  const auto consider = [&](Design design) {
     const Misfit misfit = judge_design(design, answer);
-    if (design.compared == 0 || (best && misfit >= least)) continue;
+    if (design.compared == 0 || (best && misfit >= least)) return;
     best = std::move(design);
     least = misfit;
+  };
+  const bool loses_at_error = std::any_of(answer.rows.begin(), answer.rows.end(), [](const TrialRow& row) {
+    return row.faults.front().action == FaultAction::fail && row.outcome == Outcome::lost;
+  });
+  for (const Steps& steps : possible_handlers(answer)) {
+    Design design{.steps = Json(steps), .auto_ack = answer.auto_ack, .has_database = keeps_books(steps)};
+    consider(design);
+    design.acks_failures = loses_at_error && !answer.auto_ack;
+    if (design.acks_failures) consider(design);
   }
   return best;
 }
@@ -272,6 +281,7 @@ std::string design_text(const Design& design) {
     if (step.is_object() && step.contains("key"))
       text += " with the key " + step.at("key").get<std::string>();
   }
+  if (design.acks_failures) text += "; what fails does not come again";
   return text + (design.auto_ack ? ", with automatic acknowledgments" : "");
 }
 

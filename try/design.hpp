@@ -11,10 +11,11 @@
 namespace ackboard::trial {
 
 struct Design {
-  Json steps;                 // as a scenario writes a handler
-  bool auto_ack = false;      // what it is handed counts as acknowledged
-  bool has_database = false;  // it has rows of its own
-  std::size_t agrees = 0;     // of so many faults that a board can say
+  Json steps;                  // as a scenario writes a handler
+  bool auto_ack = false;       // what it is handed counts as acknowledged
+  bool acks_failures = false;  // a handler that fails acknowledges all the same
+  bool has_database = false;   // it has rows of its own
+  std::size_t agrees = 0;      // of so many faults that a board can say
   std::size_t compared = 0;
 };
 

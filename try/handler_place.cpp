@@ -88,10 +88,18 @@ std::optional<std::string> with_design(std::string_view text, std::string_view p
   const Node* const owner = owner_in(document);
   if (owner == nullptr) return std::nullopt;
   const Node* const auto_ack = owner->find("auto_ack");
-  std::string changed = with_member(std::string(text), *owner, "handler", list_text(design.steps));
-  if (design.auto_ack == (auto_ack != nullptr && auto_ack->boolean)) return changed;
-  const ParsedDocument again = parse_document(changed);  // places have moved
-  return with_member(changed, *owner_in(again), "auto_ack", design.auto_ack ? "true" : "false");
+  const Node* const on_failure = owner->find("on_failure");
+  std::string changed(text);
+  const auto set = [&](std::string_view name, const std::string& value) {
+    const ParsedDocument again = parse_document(changed);  // places move
+    changed = with_member(changed, *owner_in(again), name, value);
+  };
+  set("handler", list_text(design.steps));
+  if (design.auto_ack != (auto_ack != nullptr && auto_ack->boolean))
+    set("auto_ack", design.auto_ack ? "true" : "false");
+  if (design.acks_failures != (on_failure != nullptr && on_failure->text == "ack"))
+    set("on_failure", design.acks_failures ? R"("ack")" : R"("requeue")");
+  return changed;
 }
 
 }  // namespace ackboard::trial

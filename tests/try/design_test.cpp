@@ -111,6 +111,19 @@ TEST_CASE("a consumer that one fault breaks is no board that looks safe") {
   CHECK(design_text(design_of(answer).value()) == "check, effect, record, ack");
 }
 
+TEST_CASE("a consumer that swallows errors is a board that does, with no step that it has not") {
+  TrialAnswer answer = answer_with(charge_and_acknowledge("{id}"));
+  for (TrialRow& row : answer.rows) {
+    if (row.name == "cut before the charge of job 1" || row.name == "fail before the charge of job 1")
+      row.outcome = Outcome::lost;
+  }
+  const Design design = design_of(answer).value();
+  CHECK(design_text(design) == "call with the key business_id, ack; what fails does not come again");
+  CHECK(design.agrees == 11);
+  CHECK(with_design(R"({"board": {"w": {}}})", "w", design).value().find(R"("on_failure": "ack")") !=
+        std::string::npos);
+}
+
 TEST_CASE("another handler is put into a scenario's text, and all else stays as it was") {
   const Design design{.steps = Json::parse(R"(["call", {"step": "effect", "name": "row"}, "ack"])")};
   const Design only_ack{.steps = Json::parse(R"(["ack"])")};
