@@ -45,8 +45,8 @@ using FilePointer = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
 
 }  // namespace
 
-// False: the command failed, and the trial ends.
-Task<bool> Harness::count_effects() {
+// False: the command failed, and the trial ends unless it may: a guest that runs can hold a lock.
+Task<bool> Harness::count_effects(bool may_fail) {
   if (options_.effects.empty()) co_return true;
   const FilePointer output(std::tmpfile(), std::fclose), errors(std::tmpfile(), std::fclose);
   if (!output || !errors) {
@@ -65,6 +65,7 @@ Task<bool> Harness::count_effects() {
   }
   kill_group(launched.group);
   guard_.forget(launched.group);
+  if (status != 0 && may_fail) co_return false;
   if (status != 0) {
     answer_.output = whole_text(errors.get());
     fail(TrialEnd::guest_failed, "The command that counts effects fails: " + options_.effects);
@@ -88,6 +89,25 @@ Task<bool> Harness::count_effects() {
     rows_[job->id] += *count;
   }
   co_return true;
+}
+
+// Until each job that is settled has its row. False: one has none in that time.
+Task<bool> Harness::until_counted(Schedule& schedule, std::chrono::milliseconds patience) {
+  const auto end = LoopClock::now() + patience;
+  const auto lacks_row = [this](const Job& job) { return job.is_settled && rows_[job.id] == 0; };
+  while (answer_.end == TrialEnd::tried && LoopClock::now() < end) {
+    const bool is_counted = co_await count_effects(true);
+    if (is_counted && std::none_of(schedule.jobs.begin(), schedule.jobs.end(), lacks_row)) co_return true;
+    if (&schedule == &schedules_.front()) {
+      if (!is_counted) break;  // the count at its end tells why
+      rows_come_late_ = true;
+      schedule.current->last_seen_at = LoopClock::now();
+    }
+    const GuestPointer guest = co_await running_guest(schedule);
+    if (!guest) break;
+    co_await pause(50ms);
+  }
+  co_return false;
 }
 
 namespace {

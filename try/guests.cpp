@@ -139,8 +139,7 @@ bool Harness::may_wait_for_copy(const Schedule& schedule) const {
   const bool has_copies =
       std::any_of(schedule.faults.begin(), schedule.faults.end(),
                   [](const TrialFault& fault) { return fault.action == FaultAction::twin; });
-  const bool settles_last = schedules_.front().jobs.back().was_settled_last();
-  return has_copies && (options_.transport == Transport::webhook || has_two_guests() || !settles_last);
+  return has_copies && (options_.transport == Transport::webhook || has_two_guests() || works_after_answer());
 }
 
 // Its schedule is over, but what it still does is done and counted.

@@ -48,9 +48,6 @@ struct Job {
   std::map<std::string, std::uint32_t> messages;    // that the guest published, by whom they are for
   std::vector<Sight> sights;
 
-  [[nodiscard]] bool was_settled_last() const {
-    return !sights.empty() && sights.back().kind == MomentKind::settled;
-  }
   // Until the last that was seen of it.
   [[nodiscard]] std::chrono::milliseconds time_after_answer() const {
     return std::chrono::duration_cast<std::chrono::milliseconds>(last_seen_at - settled_at);
@@ -194,6 +191,7 @@ class Harness {
   Task<> until_gone(GuestPointer guest);
   Task<> at_rest(GuestPointer guest, std::chrono::milliseconds window, std::chrono::milliseconds most,
                  std::function<bool()> is_enough = {});
+  [[nodiscard]] bool works_after_answer() const;
   [[nodiscard]] bool is_seen_through(const Job& job) const;
   Task<bool> until_seen_through(const Job& job);
   Task<> settled_down(const Job& job, const Job& next);
@@ -266,7 +264,8 @@ class Harness {
   Task<> pass_from_database(DatabaseLinkPointer link);
 
   // effects.cpp
-  Task<bool> count_effects();
+  Task<bool> count_effects(bool may_fail = false);
+  Task<bool> until_counted(Schedule& schedule, std::chrono::milliseconds patience);
   [[nodiscard]] std::vector<Finding> findings_in(const Schedule& schedule) const;
   void judge(const Schedule& schedule, TrialRow& row) const;
   void judge_end(const Schedule& schedule, TrialRow& row) const;
@@ -294,9 +293,11 @@ class Harness {
   std::vector<std::string> destinations_;  // who is to have a message for each job, once or more often
   bool counts_rows_ = false;               // the user's command counts
   std::unordered_map<JobId, std::uint32_t> rows_;  // what it counted last
-  bool never_rests_ = false;                       // the guest, even when it has nothing to do
-  std::size_t strangers_ = 0;                      // requests to the provider that named no job
-  std::chrono::milliseconds longest_pause_{0};     // between two moments of a job, without faults
+  bool rows_come_late_ = false;                    // after the answer, as from an inbox
+  int vain_waits_for_rows_ = 0;
+  bool never_rests_ = false;                    // the guest, even when it has nothing to do
+  std::size_t strangers_ = 0;                   // requests to the provider that named no job
+  std::chrono::milliseconds longest_pause_{0};  // between two moments of a job, without faults
   std::chrono::milliseconds afterwards_{
       0};  // how long a guest without faults went on working after its answer
   // A copy that died may have left a lease, and until it ends a careful guest refuses that payment.

@@ -187,13 +187,21 @@ void Harness::learn_of_lease(const Job& job) {
   }
 }
 
+bool Harness::works_after_answer() const {
+  const auto is_late = [](const Job& job) {
+    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
+  };
+  const std::deque<Job>& usual = schedules_.front().jobs;
+  return rows_come_late_ || std::any_of(usual.begin(), usual.end(), is_late);
+}
+
 // All that was seen of it without faults was seen again, after its answer too; or of its second copy, where
 // the first has ended.
 bool Harness::is_seen_through(const Job& job) const {
   const Job& usual = schedules_.front().jobs[job.number - 1];
   // Who works after the answer may do so once more for each copy that it has answered.
   const bool was_repeated = job.attempts > usual.attempts || !job.seen_of_copy.empty();
-  if (was_repeated && !usual.was_settled_last()) return false;
+  if (was_repeated && works_after_answer()) return false;
   const auto has_all = [&](const MomentCounts& seen) {
     return std::all_of(usual.seen.begin(), usual.seen.end(), [&](const auto& pair) {
       const auto found = seen.find(pair.first);
@@ -220,6 +228,8 @@ Task<bool> Harness::until_seen_through(const Job& job) {
     fail_for_want_of_effects();
     co_return true;
   }
+  const bool may_write = !options_.effects.empty() && (&first == &job || rows_[first.id] > 0);
+  if (is_quiet && may_write) co_await until_counted(*job.schedule, 10s);
   // The first one shows how late something may come.
   if (is_quiet && &first != &job) afterwards_ = std::max(afterwards_, first.time_after_answer());
   const std::chrono::milliseconds least = &first == &job ? 250ms : is_quiet ? 100ms : 50ms;
@@ -269,6 +279,9 @@ Task<> Harness::finish_work(Schedule& schedule) {
   }
   if (was_missing) vain_waits_ = is_missing_something(schedule) ? vain_waits_ + 1 : 0;
   if (is_message && vain_waits_ > 0) patience_with_relay_ = 2s;
+  if (!counts_rows_ || !works_after_answer() || vain_waits_for_rows_ >= kMostInVain) co_return;
+  const bool is_counted = co_await until_counted(schedule, 2s + 2 * afterwards_);
+  if (!is_counted) ++vain_waits_for_rows_;
 }
 
 }  // namespace ackboard::trial

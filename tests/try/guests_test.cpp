@@ -155,6 +155,18 @@ TEST_CASE("an endpoint that charges after its answer is given the time to charge
   CHECK(names_of(run_trial(options), Outcome::twice) == Names{"cut before the answer"});
 }
 
+TEST_CASE("rows that come from an inbox, long after the answer, are waited for") {
+  NEEDS("node --version");
+  const TemporaryFolder inbox, books;
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "inbox"});
+  options.environment = {{"LEASES", inbox.file("")}, {"BOOKS", books.file("")}};
+  options.effects = "ls " + books.file("");
+  options.fault = "kill after the answer of job 1";
+  const TrialAnswer answer = run_trial(options);
+  INFO(answer.trouble << answer.output);
+  CHECK(names_of(answer, Outcome::holds) == Names{"kill after the answer"});
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

@@ -75,6 +75,8 @@ const designs = {
   // After an error it calls the path that follows its name: a refund, or another way to charge.
   second_call: (event, order) => charge(order, order).then(() => 200, () => charge(order, "", true, process.argv[3]).then(() => 500)),
   // what holds
+  // Writes events down, and books them when it looks there.
+  inbox: async (event, order) => (fs.writeFileSync(`${process.env.LEASES}/${order}`, ""), 200),
   keyed: async (event, order) => (await charge(order, `charge-${order}`), 200),
   keyed_by_event: async (event, order) => (await charge(order, event.id), 200),
   // Whoever has the lease does it; all others are to come later. It ends by itself.
@@ -99,6 +101,10 @@ if (process.argv[2] === "inbox_from_now") {
   const known = new Set(fs.readdirSync(process.env.LEASES));
   const take = (order) => known.has(order) || (known.add(order), charge(order, order).catch(() => known.delete(order)));
   setInterval(() => fs.readdirSync(process.env.LEASES).forEach(take), 200);
+}
+if (process.argv[2] === "inbox") {
+  const book = (order) => fs.renameSync(`${process.env.LEASES}/${order}`, `${process.env.BOOKS}/${order}`);
+  setInterval(() => fs.readdirSync(process.env.LEASES).forEach(book), 800);
 }
 http
   .createServer((request, response) => {
