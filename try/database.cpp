@@ -1,5 +1,7 @@
 // The proxy between a guest and its PostgreSQL: sees when a commit is asked for and when it is done, which no
 // other wire shows. A death between two commits breaks many consumers that look careful.
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "try/database_session.hpp"
 #include "try/harness.hpp"
 
@@ -17,6 +19,8 @@ struct DatabaseLink {
   tcp::socket server;
   DatabaseSession session;
   bool has_ended = false;
+  // Of a commit that is to fail: what the server will say of that next.
+  enum class Awaited : std::uint8_t { nothing, error, readiness, rollback } awaited = Awaited::nothing;
   Job* job = nullptr;  // whose id was last seen in this transaction
 };
 
@@ -72,11 +76,30 @@ DatabaseMessage failing(const DatabaseMessage& query) {
                            : message_with('P', {kNonsense, kNonsense, "", ""});
 }
 
-std::string for_the_guest(const DatabaseMessage& answer) {
-  if (answer.type != 'E' || answer.bytes.find(kNonsense) == std::string::npos) return answer.bytes;
-  return message_with('E',
-                      {"SERROR", "VERROR", "C57014", "Mcanceling statement due to statement timeout", ""})
-      .bytes;
+// An open transaction is spoiled behind the guest's back, so that its COMMIT is a rollback.
+std::string failing_commit(DatabaseLink& link, const DatabaseMessage& commit, bool was_idle) {
+  const DatabaseMessage sync = message_with('S', {});
+  if (was_idle) return failing(commit).bytes + (commit.type == 'Q' ? "" : commit.bytes);
+  link.awaited = DatabaseLink::Awaited::error;
+  return failing(sync).bytes + sync.bytes + commit.bytes;
+}
+
+std::string for_the_guest(DatabaseLink& link, const DatabaseMessage& answer) {
+  using Awaited = DatabaseLink::Awaited;
+  const auto error = [](std::string_view code, std::string_view text) {
+    return message_with('E', {"SERROR", "VERROR", code, text, ""}).bytes;
+  };
+  const auto goes_on = [&](Awaited from, bool is_it, Awaited to) {
+    if (link.awaited != from || !is_it) return false;
+    link.awaited = to;
+    return true;
+  };
+  const bool is_ours = answer.type == 'E' && answer.bytes.find(kNonsense) != std::string::npos;
+  if (goes_on(Awaited::error, is_ours, Awaited::readiness)) return "";
+  if (goes_on(Awaited::readiness, answer.type == 'Z', Awaited::rollback)) return "";
+  if (goes_on(Awaited::rollback, answer.type == 'C' || answer.type == 'E', Awaited::nothing))
+    return error("C40001", "Mcould not serialize access due to read/write dependencies among transactions");
+  return is_ours ? error("C57014", "Mcanceling statement due to statement timeout") : answer.bytes;
 }
 
 }  // namespace
@@ -155,16 +178,20 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
     Job* const named = job_named_in(message->bytes + sql);
     if (named != nullptr) link->job = named;
     const Query query = read_query(sql);
+    is_serializable_ = is_serializable_ || boost::icontains(sql, "serializable");
     // What only reads and names no job may be a relay's, and come at any time.
     if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
       const bool may_pass = co_await at(MomentKind::queried, link->job, link->guest, link->guest_side);
       if (!may_pass) co_return;
       if (std::exchange(link->guest_side->fails, false)) message = failing(*message);
     }
+    const bool was_idle = link->session.is_idle();
     if (link->session.asks_for_commit(message->type, message->body())) {
       Job* const job = job_of_commit(*link);
       const bool may_pass = co_await at(MomentKind::committing, job, link->guest, link->guest_side);
       if (!may_pass) co_return;
+      if (std::exchange(link->guest_side->fails, false))
+        message->bytes = failing_commit(*link, *message, was_idle);
     }
     const bool is_written = co_await write_bytes(link->server, message->bytes);
     if (!is_written) co_return;
@@ -177,7 +204,7 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
   for (;;) {
     const std::optional<DatabaseMessage> message = co_await read_message(link->server, true);
     if (!message) break;
-    held += for_the_guest(*message);
+    held += for_the_guest(*link, *message);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
     if (found != nullptr && found == link->guest->schedule->current)
       link->job = found;  // a relay has found work

@@ -311,6 +311,7 @@ class Harness {
   DatabaseAddress database_;
   std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
   int ending_sessions_ = 0;                // of a database, that it has not ended yet
+  bool is_serializable_ = false;           // the guest has asked for such transactions
   bool uses_database_ = false;             // the guest has connected to it
   bool wanted_tls_ = false;                // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;

@@ -76,11 +76,12 @@ std::string_view action_name(FaultAction action) {
   return kNames.at(static_cast<std::size_t>(action));
 }
 
-bool makes_sense(FaultAction action, MomentKind kind) {
+bool makes_sense(FaultAction action, MomentKind kind, bool commits_fail) {
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::queried) return action == FaultAction::fail;
-  if (action == FaultAction::fail) return kind == MomentKind::requested;
+  if (action == FaultAction::fail)
+    return kind == MomentKind::requested || (kind == MomentKind::committing && commits_fail);
   // Whether the second copy of a job can do there what the first has not done yet.
   return action != FaultAction::twin || (kind != MomentKind::delivered && kind != MomentKind::acknowledged);
 }
@@ -168,7 +169,7 @@ std::string moment_sentence(const Moment& moment, Transport transport) {
   return text + ".";
 }
 
-std::vector<TrialFault> single_faults(const std::vector<Moment>& moments) {
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, bool commits_fail) {
   std::vector<Moment> ordered = moments;
   std::stable_sort(ordered.begin(), ordered.end(),
                    [](const Moment& left, const Moment& right) { return left.job < right.job; });
@@ -176,7 +177,7 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments) {
   for (const Moment& moment : ordered) {
     for (const FaultAction action :
          {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin}) {
-      if (makes_sense(action, moment.kind)) faults.push_back({action, moment});
+      if (makes_sense(action, moment.kind, commits_fail)) faults.push_back({action, moment});
     }
   }
   return faults;

@@ -78,7 +78,8 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, Transport tran
 // What had happened, for a story: "The provider has charged payment 2."
 std::string moment_sentence(const Moment& moment, Transport transport);
 
-// The faults that make sense at those moments, job by job, the earliest first.
-std::vector<TrialFault> single_faults(const std::vector<Moment>& moments);
+// The faults that make sense at those moments, job by job, the earliest first. `commits_fail`: the database
+// may refuse a commit, as it does with serializable transactions.
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, bool commits_fail = false);
 
 }  // namespace ackboard::trial

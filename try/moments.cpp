@@ -129,8 +129,8 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       link->reset();
       co_return false;
     case FaultAction::fail:
-      schedule.tell(fault.moment.kind == MomentKind::queried
-                        ? "The database answers with an error: a timeout."
+      schedule.tell(fault.moment.kind != MomentKind::requested
+                        ? "The database answers with an error."
                         : "The provider answers with an error, and charges nothing.",
                     StoryLine::Kind::fault);
       link->fails = true;

@@ -79,7 +79,7 @@ void Harness::fail_for_want_of_effects() {
 }
 
 Task<> Harness::try_asked() {
-  const std::vector<TrialFault> all = single_faults(schedules_.front().moments);
+  const std::vector<TrialFault> all = single_faults(schedules_.front().moments, is_serializable_);
   std::vector<std::vector<TrialFault>> singles;
   std::vector<std::string> names;
   // "kill after the charge of job 1, then ...": the first one shows which can follow it.
@@ -196,7 +196,7 @@ std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
   for (const Schedule* const first : tried_) {
     if (!first->has_hit() || (is_done_wrongly(*first) && options_.fault.empty())) continue;
     const auto after = first->moments.begin() + static_cast<std::ptrdiff_t>(first->seen_at_hit);
-    for (const TrialFault& second : single_faults({after, first->moments.end()}))
+    for (const TrialFault& second : single_faults({after, first->moments.end()}, is_serializable_))
       pairs.push_back({first->faults.front(), second});
   }
   std::stable_partition(pairs.begin(), pairs.end(), [](const std::vector<TrialFault>& pair) {

@@ -147,6 +147,9 @@ TEST_CASE(
   options.fault = "kill before the commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"mark_elsewhere", Outcome::lost}});
+  options.fault = "fail before the commit of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"conflict_is_a_repeat", Outcome::lost}, {"conflict_is_tried_again"}});
   options.fault = "fail at the query of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"any_error_is_a_repeat", Outcome::lost}, {"commit_twice"}});

@@ -158,6 +158,22 @@ def any_error_is_a_repeat(channel, method, order):
     acknowledge(channel, method)
 
 
+def conflict_is_a_repeat(channel, method, order, tries=1):
+    for _ in range(tries):
+        rows(store, "set transaction isolation level serializable")
+        book(store, order)
+        try:
+            store.commit()
+            break
+        except store.DatabaseError as error:
+            assert error.pgcode == "40001"
+    acknowledge(channel, method)
+
+
+def conflict_is_tried_again(channel, method, order):
+    conflict_is_a_repeat(channel, method, order, tries=2)
+
+
 def mark_elsewhere(channel, method, order):
     """As with SETNX of Redis: the mark is taken back after an error, but nobody does that after a death."""
     mark = "%s/%s" % (os.environ["NOTES"], order)
