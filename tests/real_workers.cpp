@@ -18,8 +18,8 @@ constexpr const char* kHead = R"(
 
 `ackboard try --all` runs a small worker (Python, pika 1.2.0, psycopg2 2.9.5) that does the steps of a board's handler on
 RabbitMQ 3.10.8, PostgreSQL 15.18 and Ackboard's mock of a payment provider. It is killed, cut off and given the same payment a second
-time at each moment that a wire shows, commits too: one fault in each run. The same faults hit the simulated worker. The columns say how many of the faults
-ended how; that each single one ended the same way is tested. Two more runs, all three at once on two cores, gave the same for all of these boards. To repeat it, with a
+time at each moment that a wire shows, commits too, and each query fails once: one fault in each run. The same faults hit the simulated worker. The columns say how many of the faults
+ended how; that each single one ended the same way is tested. Two more runs, on two busy cores, gave the same for all of these boards. To repeat it, with a
 PostgreSQL for tests:
 `ackboard try --all scenarios --all levels/data --all tests/try/boards --jobs 1 --database postgres://... --report json=tests/data/real-workers.json`.
 )";
