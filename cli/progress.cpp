@@ -19,12 +19,13 @@ constexpr std::string_view kEraseLine = "\r\x1b[K";
 
 }  // namespace
 
-ProgressLine::ProgressLine(std::ostream& stream, bool is_terminal, Text text)
-    : stream_(stream), text_(std::move(text)) {
+ProgressLine::ProgressLine(const Console& console, Text text)
+    : stream_(console.error), text_(std::move(text)) {
+  if (console.progress == ProgressShown::never) return;
   try {
-    writer_ = std::thread([this, is_terminal] {
-      if (is_terminal) {
-        redraw_until_stopped();
+    writer_ = std::thread([this, shown = console.progress, columns = console.error_style.columns] {
+      if (shown == ProgressShown::in_place) {
+        redraw_until_stopped(columns);
       } else {
         add_lines_until_stopped();
       }
@@ -48,11 +49,11 @@ std::chrono::milliseconds ProgressLine::passed() const {
   return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_);
 }
 
-void ProgressLine::redraw_until_stopped() {
+void ProgressLine::redraw_until_stopped(std::size_t columns) {
   std::unique_lock lock(mutex_);
   if (changed_.wait_for(lock, kPatience, [this] { return stopped_; })) return;
   do {
-    stream_ << kEraseLine << text_(passed()) << std::flush;
+    stream_ << kEraseLine << fitted_progress(text_(passed()), columns) << std::flush;
   } while (!changed_.wait_for(lock, kRedraw, [this] { return stopped_; }));
   stream_ << kEraseLine << std::flush;
 }
@@ -64,12 +65,19 @@ void ProgressLine::add_lines_until_stopped() {
   }
 }
 
+std::string fitted_progress(std::string text, std::size_t columns) {
+  const std::size_t bar = text.starts_with('[') ? bar_text(0, 0).size() + 1 : 0;
+  while (text.size() > columns && text.rfind(", ") != text.npos) text.erase(text.rfind(", "));
+  if (text.size() > columns) text.erase(0, bar);
+  return wrapped(text, columns).front();
+}
+
 std::chrono::milliseconds pause_between_lines(std::chrono::milliseconds passed) {
   return std::clamp<std::chrono::milliseconds>(passed / 10, 5s, 60s);
 }
 
-ProgressBar::ProgressBar(std::ostream& stream, bool is_terminal, std::size_t runs)
-    : line_(stream, is_terminal, [this, runs](std::chrono::milliseconds passed) {
+ProgressBar::ProgressBar(const Console& console, std::size_t runs)
+    : line_(console, [this, runs](std::chrono::milliseconds passed) {
         return progress_text(finished_, thousandths_, runs, static_cast<std::size_t>(passed / 1s));
       }) {}
 

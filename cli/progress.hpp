@@ -13,6 +13,8 @@
 #include <string>
 #include <thread>
 
+#include "cli/terminal.hpp"
+
 namespace ackboard {
 
 // Says how far the work is. On a terminal that is a line that is drawn again and again, if the work takes
@@ -23,7 +25,7 @@ class ProgressLine {
   // What it says after so long; one line without a line break. Called by the writing thread.
   using Text = std::function<std::string(std::chrono::milliseconds passed)>;
 
-  ProgressLine(std::ostream& stream, bool is_terminal, Text text);
+  ProgressLine(const Console& console, Text text);
   ~ProgressLine();
   ProgressLine(const ProgressLine&) = delete;
   ProgressLine& operator=(const ProgressLine&) = delete;
@@ -31,7 +33,7 @@ class ProgressLine {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void redraw_until_stopped();
+  void redraw_until_stopped(std::size_t columns);
   void add_lines_until_stopped();
   [[nodiscard]] std::chrono::milliseconds passed() const;
 
@@ -44,13 +46,17 @@ class ProgressLine {
   std::thread writer_;
 };
 
+// What fits of a line of progress into that many columns: without its last clauses, then without its bar. A
+// line that the terminal breaks could not be erased.
+std::string fitted_progress(std::string text, std::size_t columns);
+
 // How long it takes until the next line where there is no terminal: 5 s at first, later less often.
 std::chrono::milliseconds pause_between_lines(std::chrono::milliseconds passed);
 
 // "[#####.....] run 3 of 6, 4 s".
 class ProgressBar {
  public:
-  ProgressBar(std::ostream& stream, bool is_terminal, std::size_t runs);
+  ProgressBar(const Console& console, std::size_t runs);
 
   // How far the run is that goes on, in thousandths; it never goes back.
   void run_advanced(std::uint64_t done, std::uint64_t all);

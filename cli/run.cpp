@@ -162,7 +162,7 @@ class ScenarioRun {
   ScenarioRun(const Scenario& scenario, const RunnerOptions& options, Console& console)
       : scenario_(scenario),
         options_(options),
-        progress_(console.error, console.shows_progress,
+        progress_(console,
                   scenario.variants.size() * (options.seeds + std::size_t{options.check_determinism})) {}
 
   // Nothing if an interrupt came before its end.

@@ -217,7 +217,7 @@ void search_variants(const std::vector<Variant>& variants, const SearchLimit& li
   };
   options.progress = [&schedules](std::uint64_t more) { schedules += more; };
   const double expected = announce(variants, limit, search, console);
-  const ProgressLine line(console.error, console.shows_progress, [&](std::chrono::milliseconds passed) {
+  const ProgressLine line(console, [&](std::chrono::milliseconds passed) {
     return search_progress_text({schedules, passed, limit.budget(), expected, begun, variants.size()});
   });
   std::uint64_t judged = 0;

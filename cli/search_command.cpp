@@ -176,7 +176,7 @@ std::uint64_t most_work(const VariantSearch& of) {
 Shrunk shrunk_with_progress(const VariantSearch& of, const SearchLimit& limit, SearchOptions options,
                             Console& console) {
   options.stop = [&limit] { return limit.reached(); };
-  const ProgressLine line(console.error, console.shows_progress, [](std::chrono::milliseconds passed) {
+  const ProgressLine line(console, [](std::chrono::milliseconds passed) {
     return "looking for fewer jobs that show it, " + std::to_string(passed.count() / 1000) + " s";
   });
   return shrink(*of.variant, options, of.broken.front().found, most_work(of));

@@ -36,6 +36,12 @@ Style style_of(int descriptor) {
   return {.colour = wanted && isatty(descriptor) != 0, .columns = columns_of(descriptor)};
 }
 
+ProgressShown progress_on(int descriptor) {
+  if (!environment("ACKBOARD_NO_PROGRESS").empty()) return ProgressShown::never;
+  const bool can_redraw = isatty(descriptor) != 0 && environment("TERM") != "dumb";
+  return can_redraw ? ProgressShown::in_place : ProgressShown::in_lines;
+}
+
 }  // namespace
 
 Console process_console() {
@@ -45,7 +51,7 @@ Console process_console() {
       .error = std::cerr,
       .out_style = style_of(STDOUT_FILENO),
       .error_style = style_of(STDERR_FILENO),
-      .shows_progress = isatty(STDERR_FILENO) != 0 && environment("TERM") != "dumb",
+      .progress = progress_on(STDERR_FILENO),
   };
 }
 

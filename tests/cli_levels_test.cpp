@@ -249,10 +249,6 @@ TEST_CASE("no line of levels is wider than its terminal") {
   for (const std::vector<std::string>& command :
        {std::vector<std::string>{"levels", "list"},
         std::vector<std::string>{"levels", "check", "--level", "5"}}) {
-    const Answer answer = terminal_says(command, 60, "1");
-    std::size_t from = 0;
-    for (std::size_t end = 0; (end = answer.out.find('\n', from)) != std::string::npos; from = end + 1) {
-      CHECK(end - from - 1 <= 60);  // a terminal ends lines with two characters
-    }
+    CHECK(widest_shown(terminal_says(command, 60, "1").out) <= 60);
   }
 }

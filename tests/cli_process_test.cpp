@@ -214,8 +214,8 @@ TEST_CASE("a file that is too large for the memory does not stop the others") {
 }
 
 TEST_CASE("colour appears on a terminal only, and not against NO_COLOR") {
-  CHECK(contains(terminal_says({"run", mini_board()}, 100).out, "\x1b["));
-  CHECK_FALSE(contains(terminal_says({"run", mini_board()}, 100, "1").out, "\x1b["));
+  CHECK(contains(terminal_says({"run", mini_board()}, 100).out, "\x1b[0m"));
+  CHECK_FALSE(contains(terminal_says({"run", mini_board()}, 100, "1").out, "\x1b[0m"));
   CHECK_FALSE(contains(shell_says("\"$ACKBOARD\" run '" + mini_board() + "'").out, "\x1b["));
 }
 

@@ -244,22 +244,25 @@ TEST_CASE("how much there is to try is exact for single faults and rough for set
 }
 
 TEST_CASE("where there is no terminal, progress is a line now and then, without control characters") {
-  const Answer answer = shell_says("\"$ACKBOARD\" search '" + mini_board() +
-                                   "' --variant id-check --faults 6 --budget 6s --threads 1 2>&1 >/dev/null");
+  const std::string search = "\"$ACKBOARD\" search '" + mini_board() +
+                             "' --variant id-check --faults 6 --budget 6s --threads 1 2>&1 >/dev/null";
+  const Answer answer =
+      shell_says(search + " | sed 's/^/turned off: /' & unset ACKBOARD_NO_PROGRESS; " + search + "; wait");
   INFO(answer.out);
   CHECK(contains(answer.out, "schedules, "));
+  CHECK_FALSE(contains(answer.out, "turned off: ["));
   CHECK(std::none_of(answer.out.begin(), answer.out.end(),
                      [](char c) { return c != '\n' && c < ' ' && c >= 0; }));
 }
 
 TEST_CASE("no line of a search is wider than its terminal") {
   const Answer answer = terminal_says({"search", mini_board(), "--variant", "every-delivery"}, 50, "1");
-  std::size_t widest = 0;
-  std::size_t from = 0;
-  for (std::size_t end = 0; (end = answer.out.find('\n', from)) != std::string::npos; from = end + 1) {
-    widest = std::max(widest, end - from - 1);  // a terminal ends lines with two characters
-  }
-  CHECK(widest <= 50);
+  CHECK(widest_shown(answer.out) <= 50);
+  const Answer slow = terminal_says(
+      {"search", mini_board(), "--variant", "id-check", "--faults", "6", "--budget", "3s", "--threads", "1"},
+      50, "1");
+  CHECK(contains(slow.out, "\r\x1b[K"));
+  CHECK(widest_shown(slow.out) <= 50);
 }
 
 TEST_CASE("a search lets a part hang for longer than the lease, however long that is") {

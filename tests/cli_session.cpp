@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -46,6 +47,7 @@ struct FakeTerminal {
   dup2(terminal, STDOUT_FILENO);
   dup2(terminal, STDERR_FILENO);
   unsetenv("COLUMNS");
+  unsetenv("ACKBOARD_NO_PROGRESS");
   setenv("NO_COLOR", no_color, 1);
   setenv("TERM", "xterm", 1);
   std::vector<char*> words{const_cast<char*>(ACKBOARD_COMMAND)};
@@ -76,7 +78,8 @@ Answer ackboard_says(const std::vector<std::string>& arguments, const std::strin
 }
 
 Answer shell_says(const std::string& line) {
-  const std::string whole = "ACKBOARD='" ACKBOARD_COMMAND "'; exec 2>&1; " + line;
+  const std::string whole =
+      "ACKBOARD='" ACKBOARD_COMMAND "'; export ACKBOARD_NO_PROGRESS=1; exec 2>&1; " + line;
   FILE* pipe = popen(whole.c_str(), "r");
   if (pipe == nullptr) throw std::runtime_error("no shell");
   Answer answer;
@@ -98,6 +101,18 @@ Answer terminal_says(const std::vector<std::string>& arguments, unsigned short c
   waitpid(child, &status, 0);
   answer.status = status_of(status);
   return answer;
+}
+
+std::size_t widest_shown(const std::string& output) {
+  std::size_t widest = 0;
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line, '\r');) {
+    for (const std::string_view start : {"\n", "\x1b[K"}) {
+      if (line.starts_with(start)) line.erase(0, start.size());
+    }
+    widest = std::max(widest, display_width(line));
+  }
+  return widest;
 }
 
 std::string source_path(const std::string& path) { return ACKBOARD_SOURCE_DIR "/" + path; }

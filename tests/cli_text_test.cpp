@@ -1,6 +1,7 @@
 // Problems, progress and plain text on a terminal.
 #include <algorithm>
 #include <chrono>
+#include <iostream>
 #include <sstream>
 #include <thread>
 
@@ -12,6 +13,14 @@
 
 using namespace ackboard;
 using namespace ackboard::testing;
+
+namespace {
+
+Console watched(std::ostream& terminal) {
+  return {.in = std::cin, .out = terminal, .error = terminal, .progress = ProgressShown::in_place};
+}
+
+}  // namespace
 
 TEST_CASE("a problem names its place, and shows the line with a caret") {
   const Problem problem{{2, 4}, "board.a", "Expected a number.", "b"};
@@ -74,7 +83,7 @@ TEST_CASE("progress moves within a run, and never back") {
   CHECK(progress_text(1, 500, 2, 3) == "[###############.....] run 2 of 2, 3 s");
   std::ostringstream slow;
   {
-    ProgressBar bar(slow, true, 1);
+    ProgressBar bar(watched(slow), 1);
     bar.run_advanced(1, 2);
     bar.run_advanced(1, 4);
     std::this_thread::sleep_for(std::chrono::milliseconds(1200));
@@ -82,14 +91,23 @@ TEST_CASE("progress moves within a run, and never back") {
   CHECK(contains(slow.str(), "[##########..........] run 1 of 1"));
 }
 
+TEST_CASE("a line of progress gives up its last clauses, and then its bar, to fit") {
+  const std::string line =
+      "[##..................] 1,234 of about 9,800 schedules, 411/s, 3 s, variant 1 of 2";
+  CHECK(fitted_progress(line, 81) == line);
+  CHECK(fitted_progress(line, 80) == "[##..................] 1,234 of about 9,800 schedules, 411/s, 3 s");
+  CHECK(fitted_progress(line, 50) == "1,234 of about 9,800 schedules");
+  CHECK(fitted_progress(line, 7) == "1,234");
+}
+
 TEST_CASE("progress is shown only after a second, and leaves nothing behind") {
   CHECK(progress_text(2, 0, 4, 3) == "[##########..........] run 3 of 4, 3 s");
   std::ostringstream quick;
-  { ProgressBar bar(quick, true, 2); }
+  { ProgressBar bar(watched(quick), 2); }
   CHECK(quick.str().empty());
   std::ostringstream slow;
   {
-    ProgressBar bar(slow, true, 2);
+    ProgressBar bar(watched(slow), 2);
     std::this_thread::sleep_for(std::chrono::milliseconds(1200));
   }
   CHECK(contains(slow.str(), "run 1 of 2, 1 s"));

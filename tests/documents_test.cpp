@@ -135,9 +135,7 @@ TEST_CASE("the commands of the documents print what stands below them", "[docume
         contains(shell_says("\"$ACKBOARD\" try --help").out, "This build of Ackboard is without it"))
       continue;
     Follower follower;
-    // A search tells how far it is after some seconds, so only on a slow machine.
-    const std::regex progress(R"(\[[#.]{20}\] .* schedules, .*\n)");
-    const std::string right = std::regex_replace(follower.follow(text), progress, "");
+    const std::string right = follower.follow(text);
     commands += follower.commands();
     if (std::getenv("ACKBOARD_APPROVE") != nullptr && right != text) std::ofstream(file) << right;
     INFO(file.filename().string() << ": ACKBOARD_APPROVE=1 writes down what is printed now");
