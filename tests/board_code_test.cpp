@@ -6,8 +6,7 @@
 
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::board_code_test {
 namespace {
 
 constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -123,3 +122,5 @@ TEST_CASE("base64url is the one of RFC 4648, and only the one way to write it") 
   CHECK_FALSE(bytes_of_base64url("Z"));
   CHECK_FALSE(bytes_of_base64url("Z+8"));
 }
+
+}  // namespace ackboard::board_code_test

@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/drafts.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::board_faults_test {
 namespace {
 
 FaultDraft loss(std::string_view what) {
@@ -117,3 +116,5 @@ TEST_CASE("what is wrong with parts, links and faults is told together") {
   CHECK(tells("board.payments.workers"));
   CHECK(tells("faults.0.link"));
 }
+
+}  // namespace ackboard::board_faults_test

@@ -11,8 +11,7 @@
 #include "tests/catch.hpp"
 #include "tests/drafts.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::board_test {
 namespace {
 
 BoardDraft with_handler(std::initializer_list<std::string_view> steps) {
@@ -182,3 +181,5 @@ TEST_CASE("the three-part board costs 12 USD a month and a part may state its ow
   set(draft.parts[1], "price", std::int64_t{0});
   CHECK(cost->of({}, must_make(draft)) == 7'250'000);
 }
+
+}  // namespace ackboard::board_test

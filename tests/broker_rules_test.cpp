@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::broker_rules_test {
 namespace {
 
 // Three jobs at once on a queue with leases of 10 s, three workers, a second for each job.
@@ -317,3 +316,5 @@ TEST_CASE("who publishes over a connection that was given up gets an error, and 
   CHECK(told_of(run.board()).at(0).find("events closed the connection at 180 s") != std::string::npos);
   CHECK(run_board(board, R"({"board": {"worker": {"blocks_connection": false}}})").count("duplicates") == 0);
 }
+
+}  // namespace ackboard::broker_rules_test

@@ -12,9 +12,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_catalog_test {
 namespace {
 
 template <class Kinds>
@@ -91,3 +89,5 @@ TEST_CASE("an unknown kind is answered with the nearest name") {
   CHECK(json.status == 2);
   CHECK(nlohmann::json::parse(json.out)["errors"][0]["nearest"] == "broker");
 }
+
+}  // namespace ackboard::testing::cli_catalog_test

@@ -7,7 +7,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-namespace ackboard::testing {
+namespace ackboard::testing::cli_conditions_test {
 namespace {
 
 // The ID check looks perfect: it has half the jobs and no fault.
@@ -59,4 +59,4 @@ TEST_CASE("the JSON says for each variant whether it met the traffic and the fau
   CHECK(same(4) == std::pair(true, true));
 }
 
-}  // namespace ackboard::testing
+}  // namespace ackboard::testing::cli_conditions_test

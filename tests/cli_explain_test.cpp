@@ -8,7 +8,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard::testing;
+namespace ackboard::testing::cli_explain_test {
 
 TEST_CASE("explain tells what went wrong in each variant, or that nothing did") {
   const Answer answer = ackboard_says({"explain", mini_board()});
@@ -196,3 +196,5 @@ TEST_CASE("the help of explain shows examples that work") {
   CHECK(contains(help.out, "ackboard explain scenarios/mini-board.json --variant every-delivery --job 4"));
   CHECK(contains(ackboard_says({"--help"}).out, "explain"));
 }
+
+}  // namespace ackboard::testing::cli_explain_test

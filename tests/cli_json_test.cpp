@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/cli_reports.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::cli_json_test {
 
 TEST_CASE("JSON has every amount in its unit, and null for what does not exist") {
   CHECK(amount_json(Unit::duration, 10'146'000'000).dump() == "10.146");
@@ -76,3 +75,5 @@ TEST_CASE("no JSON holds a character that steers a terminal, and none is lost") 
   write_json(out, "caf\xC3\xA9 \xF0\x9F\x92\xB3");
   CHECK(out.str() == "\"caf\xC3\xA9 \xF0\x9F\x92\xB3\"\n");
 }
+
+}  // namespace ackboard::testing::cli_json_test

@@ -11,9 +11,7 @@
 #include "tests/level_samples.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_levels_test {
 namespace {
 
 Answer levels(std::vector<std::string> options, const std::string& input = "") {
@@ -252,3 +250,5 @@ TEST_CASE("no line of levels is wider than its terminal") {
     CHECK(widest_shown(terminal_says(command, 60, "1").out) <= 60);
   }
 }
+
+}  // namespace ackboard::testing::cli_levels_test

@@ -6,9 +6,7 @@
 #include "tests/scenario_samples.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_notes_test {
 namespace {
 
 const std::string kFault =
@@ -92,3 +90,5 @@ TEST_CASE("standard input can be given once") {
   CHECK(answer.status == 2);
   CHECK(contains(answer.error, "standard input (-) can be read only once"));
 }
+
+}  // namespace ackboard::testing::cli_notes_test

@@ -9,8 +9,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::cli_process_test {
 
 TEST_CASE("bad usage is status 2 and says what is wrong") {
   const std::vector<std::vector<std::string>> wrong{
@@ -226,3 +225,5 @@ TEST_CASE("the table fits the width of the terminal") {
   const Answer narrow = terminal_says({"run", mini_board()}, 50);
   CHECK_FALSE(contains(narrow.out, "Every delivery runs the effect"));
 }
+
+}  // namespace ackboard::testing::cli_process_test

@@ -10,9 +10,7 @@
 #include "tests/cli_reports.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_render_test {
 namespace {
 
 std::string table(const ScenarioResult& scenario, std::size_t columns) {
@@ -167,3 +165,5 @@ TEST_CASE("exit statuses follow the verdicts") {
   interrupted.asked = 2;
   CHECK(status_of(interrupted) == ExitStatus::interrupted);
 }
+
+}  // namespace ackboard::testing::cli_render_test

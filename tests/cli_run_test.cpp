@@ -12,9 +12,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_run_test {
 namespace {
 
 std::string mini_board_text() { return file_text(mini_board()); }
@@ -274,3 +272,5 @@ TEST_CASE("no command of the player is printed that could not open the file agai
   result.variants[0].name = "a\tb";
   CHECK(player_hint("mine.json", result).empty());
 }
+
+}  // namespace ackboard::testing::cli_run_test

@@ -7,7 +7,8 @@
 #include "tests/texts.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::cli_search_causes_test {
+
 using ackboard::testing::ackboard_says;
 using ackboard::testing::Answer;
 using ackboard::testing::says;
@@ -101,3 +102,5 @@ TEST_CASE("faults that a sentence leaves out are told in the order of time") {
   CHECK(tell_untold_faults(board, trace, faults, {"", {}, EntryId{static_cast<std::uint32_t>(trace.size())}})
             .starts_with("Before that, "));
 }
+
+}  // namespace ackboard::cli_search_causes_test

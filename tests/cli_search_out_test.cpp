@@ -11,8 +11,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_search_out_test {
 namespace {
 
 // What a search of a board says, and the counterexample that it wrote, which is gone after that.
@@ -299,3 +298,5 @@ TEST_CASE("a search replaces a counterexample that one wrote and no scenario of 
   CHECK(status(written) == 1);
   CHECK(status(written) == 1);
 }
+
+}  // namespace ackboard::testing::cli_search_out_test

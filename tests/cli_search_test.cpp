@@ -11,9 +11,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_search_test {
 namespace {
 
 Answer search_says(std::vector<std::string> options, const std::string& file = mini_board()) {
@@ -286,3 +284,5 @@ TEST_CASE("a search lets a part hang for longer than the lease, however long tha
   CHECK(status(R"(["check", "effect", "record", "ack"])") == 1);
   CHECK(status(R"(["begin", "record", "effect", "commit", "ack"])") == 0);
 }
+
+}  // namespace ackboard::testing::cli_search_test

@@ -11,9 +11,7 @@
 #include "tests/catch.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::cli_text_test {
 namespace {
 
 Console watched(std::ostream& terminal) {
@@ -120,3 +118,5 @@ TEST_CASE("a log gets a line of progress every 5 seconds, and after minutes less
   CHECK(pause_between_lines(2min) == 12s);
   CHECK(pause_between_lines(10h) == 1min);
 }
+
+}  // namespace ackboard::testing::cli_text_test

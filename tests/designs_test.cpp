@@ -7,7 +7,8 @@
 #include "tests/cli_session.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::designs_test {
+
 using ackboard::testing::ackboard_says;
 
 namespace {
@@ -239,3 +240,5 @@ TEST_CASE("a board of SQS without a lease is an error, for nothing else brings i
   CHECK(answer.status == 2);
   CHECK(answer.error.find("a message comes back when its lease ends; say `lease`") != std::string::npos);
 }
+
+}  // namespace ackboard::designs_test

@@ -4,8 +4,7 @@
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 
-using namespace ackboard::testing;
-
+namespace ackboard::testing::dev_script_test {
 namespace {
 
 // What is said of a build of that many steps; `from` is empty or "nothing".
@@ -34,3 +33,5 @@ TEST_CASE("a build of a few changed files says only that it is one") {
 TEST_CASE("a build from nothing says so before its first step is done") {
   CHECK(announced(0, "nothing") == "dev: building; from nothing this takes some minutes\n");
 }
+
+}  // namespace ackboard::testing::dev_script_test

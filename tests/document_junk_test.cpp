@@ -10,7 +10,8 @@
 #include "tests/node_text.hpp"
 #include "tests/reading_check.hpp"
 
-using namespace ackboard;
+namespace ackboard::document_junk_test {
+
 using namespace std::string_literals;
 
 namespace {
@@ -136,3 +137,5 @@ TEST_CASE("what a message repeats is harmless and short") {
   CHECK(in_quotes(std::string(1'000'000, 'x')) == '"' + std::string(60, 'x') + "...\"");
   CHECK(in_quotes("") == "\"\"");
 }
+
+}  // namespace ackboard::document_junk_test

@@ -8,7 +8,8 @@
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 
-using namespace ackboard;
+namespace ackboard::document_test {
+
 using namespace std::string_literals;
 
 namespace {
@@ -188,3 +189,5 @@ TEST_CASE("one reading tells all that can be known") {
   for (const Problem& problem : document.problems) lines.push_back(problem.place.line);
   CHECK(lines == std::vector<std::uint32_t>{1, 2, 2, 3, 4});  // the third "a" is behind the syntax error
 }
+
+}  // namespace ackboard::document_test

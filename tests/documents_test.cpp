@@ -17,9 +17,9 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
+namespace ackboard::testing::documents_test {
+
 namespace fs = std::filesystem;
-using namespace ackboard;
-using namespace ackboard::testing;
 
 namespace {
 
@@ -154,3 +154,5 @@ TEST_CASE("every link from a document to a file of the project leads somewhere",
     }
   }
 }
+
+}  // namespace ackboard::testing::documents_test

@@ -4,8 +4,7 @@
 #include "sim/event_queue.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::event_order_test {
 namespace {
 
 using Queue = EventQueue<std::uint64_t>;
@@ -36,3 +35,5 @@ TEST_CASE("taking leaves a hole that the next event fills or that is closed") {
   for (std::uint64_t expected = 4; expected <= 9; ++expected) REQUIRE(queue.take().payload == expected);
   REQUIRE(queue.take().payload == 100);
 }
+
+}  // namespace ackboard::event_order_test

@@ -10,8 +10,7 @@
 #include "tests/catch.hpp"
 #include "tests/dice.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::event_queue_test {
 namespace {
 
 using Queue = EventQueue<std::uint64_t>;
@@ -189,3 +188,5 @@ TEST_CASE("a copy of the queue goes on as the queue does") {
     original.drain();
   }
 }
+
+}  // namespace ackboard::event_queue_test

@@ -7,8 +7,7 @@
 #include "sim/ziggurat_tables.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::exponential_test {
 namespace {
 
 Stream test_stream() { return {1, hash_name("test"), Purpose::test}; }
@@ -89,3 +88,5 @@ TEST_CASE("an exponential says how many draws it took") {
   CHECK(draws < 105'000);  // but few: 98.9 of 100 are taken at once
   CHECK(most >= 3);
 }
+
+}  // namespace ackboard::exponential_test

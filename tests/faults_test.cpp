@@ -5,8 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::faults_test {
 namespace {
 
 // The payment board with these faults; payment 4 is the one that they hit.
@@ -94,3 +93,5 @@ TEST_CASE("a user who asks twice has one job with two messages") {
       kBoard, R"({"board": {"payments": {"handler": "id_check"}}, )" + repeat + R"(, "new_id": true}]})");
   CHECK(new_id.charged_twice() == "p1");
 }
+
+}  // namespace ackboard::faults_test

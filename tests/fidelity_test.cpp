@@ -12,8 +12,7 @@
 #include "tests/real_lease_offset.hpp"
 #include "tests/real_workers.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::fidelity_test {
 namespace {
 
 constexpr std::size_t kMeasured = 186;  // records in all, of which the file of the tests holds what they use
@@ -119,3 +118,5 @@ TEST_CASE("the page on fidelity is current") {
   INFO("docs/fidelity.md is stale. To refresh it: ACKBOARD_WRITE_DOCS=1 ./dev test \"the page on fidelity\"");
   CHECK((testing::file_text(path) == text));
 }
+
+}  // namespace ackboard::fidelity_test

@@ -9,8 +9,7 @@
 #include "tests/drafts.hpp"
 #include "tests/random_boards.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::fingerprint_test {
 namespace {
 
 constexpr const char* kWhy =
@@ -82,3 +81,5 @@ TEST_CASE("the fingerprints of random boards are pinned", "[determinism]") {
               random_boards()[number]);
   }
 }
+
+}  // namespace ackboard::fingerprint_test

@@ -5,7 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/properties.hpp"
 
-using namespace ackboard;
+namespace ackboard::found_on_random_boards_test {
 
 TEST_CASE("a transaction without a record is rolled back by a crash and done again") {
   const Run run = run_board(kBoard, R"({
@@ -95,3 +95,5 @@ TEST_CASE("what was lost with a broker that crashed just before the end follows 
     CHECK(broken(measures_follow_from_the_trace, number) == "");
   }
 }
+
+}  // namespace ackboard::found_on_random_boards_test

@@ -9,9 +9,7 @@
 #include "tests/random_boards.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::gate_test {
 namespace {
 
 std::string gate(const std::string& name) { return source_path("tests/data/gate/" + name + ".json"); }
@@ -314,3 +312,5 @@ TEST_CASE("order that was kept proves nothing where the broker promises none") {
   CHECK(status_at("sqs-standard") == 3);
   CHECK(status_at("sqs-fifo") == 0);
 }
+
+}  // namespace ackboard::testing::gate_test

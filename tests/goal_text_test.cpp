@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::goal_text_test {
 namespace {
 
 const MeasureKind& measure(std::string_view name) { return *find_measure_kind(name); }
@@ -122,3 +121,5 @@ TEST_CASE("amounts are told in the unit of their measure") {
   CHECK(exact_text(Unit::count, 2000) == "2000");
   CHECK(rounded_text(Unit::truth, 1) == "yes");
 }
+
+}  // namespace ackboard::goal_text_test

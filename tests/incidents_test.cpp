@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/fidelity.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::incidents_test {
 namespace {
 
 Run run_incident(const std::string& name, const std::string& variant) {
@@ -361,3 +360,5 @@ TEST_CASE("each variant of an incident misses its goals exactly if it is there t
   }
   CHECK(files >= 28);
 }
+
+}  // namespace ackboard::incidents_test

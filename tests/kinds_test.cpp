@@ -11,8 +11,7 @@
 #include "sim/measure_kind.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::kinds_test {
 namespace {
 
 struct Named {
@@ -109,3 +108,5 @@ TEST_CASE("every kind is named in a test") {
   INFO("Add a test to tests/ that shows what it does.");
   CHECK(missing_in(texts_under("tests", "_test.cpp")) == std::string());
 }
+
+}  // namespace ackboard::kinds_test

@@ -7,8 +7,7 @@
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::large_input_test {
 namespace {
 
 constexpr std::size_t kMany = 60'000;
@@ -103,3 +102,5 @@ TEST_CASE("a patch of very many members is merged member by member") {
   // Half of what both have is taken away, half of what only the patch has is added.
   CHECK(merge_patch(target, patch).members.size() == kMany - kMany / 4 + kMany / 4);
 }
+
+}  // namespace ackboard::large_input_test

@@ -6,8 +6,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::lease_table_test {
 namespace {
 
 const std::string kNoKey = R"(["effect", "ack"])";
@@ -91,3 +90,5 @@ TEST_CASE("with the key inserted at the end two runs happen and one effect") {
   CHECK(run.times(What::applied) == 1);
   CHECK(run.times(What::rolled_back) == 1);
 }
+
+}  // namespace ackboard::lease_table_test

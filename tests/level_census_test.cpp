@@ -5,8 +5,7 @@
 #include "levels/level/census.hpp"
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::level_census_test {
 namespace {
 
 // Handlers of up to four steps: one more than the solution has.
@@ -130,3 +129,5 @@ TEST_CASE("what is built in is found by the name of the level, if it is of the l
   CHECK(census_of("no such level") == nullptr);
   CHECK_FALSE(has_fresh_census(sound_level()));
 }
+
+}  // namespace ackboard::level_census_test

@@ -4,8 +4,7 @@
 #include "levels/document/document.hpp"
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::level_judge_test {
 namespace {
 
 const std::string kUsers = R"("users": {"kind": "users", "jobs": 8, "arrivals": "at once"})";
@@ -152,3 +151,5 @@ TEST_CASE("the document of the changes is read back as the same changes") {
     CHECK(read.changes == changes);
   }
 }
+
+}  // namespace ackboard::level_judge_test

@@ -8,8 +8,7 @@
 #include "levels/level/level.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::level_list_test {
 namespace {
 
 std::set<std::string> files_in_the_folder() {
@@ -61,3 +60,5 @@ TEST_CASE("a level is found by its name and by its place") {
   CHECK_FALSE(find_level("01x"));
   CHECK(nearest_level("deliverd-twice") == "delivered-twice");
 }
+
+}  // namespace ackboard::level_list_test

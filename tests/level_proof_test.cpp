@@ -6,8 +6,7 @@
 #include "levels/level/proof.hpp"
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::level_proof_test {
 namespace {
 
 // The claims that fail, one a line.
@@ -155,3 +154,5 @@ TEST_CASE("a proof that is stopped claims nothing more") {
   CHECK_FALSE(proof.holds());
   CHECK(proof.claims.size() < prove(level, {}).claims.size());
 }
+
+}  // namespace ackboard::level_proof_test

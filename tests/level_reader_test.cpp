@@ -3,8 +3,7 @@
 
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::level_reader_test {
 namespace {
 
 constexpr std::string_view kLevel = R"({
@@ -229,3 +228,5 @@ TEST_CASE("the fault that breaks an answer is read as one of the board's") {
         "34:55 level.answers.less.broken_by: Only an answer that loses the star for faults is broken by "
         "one.\n");
 }
+
+}  // namespace ackboard::level_reader_test

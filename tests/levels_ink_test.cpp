@@ -5,7 +5,7 @@
 
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
+namespace ackboard::levels_ink_test {
 
 TEST_CASE(
     "somebody-elses-books: a rollback leaves the charge at the bank, and a number there makes notes "
@@ -113,3 +113,5 @@ TEST_CASE("the-queue-that-forgets: a late click comes through, and a lost answer
   CHECK(runs.count(kSolution, "suppressed") == 1);
   CHECK(runs.count(kSolution, "deliveries") == 7);
 }
+
+}  // namespace ackboard::levels_ink_test

@@ -5,8 +5,7 @@
 
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::levels_pencil_test {
 namespace {
 
 // Whole seconds: the ways between the parts take some milliseconds.
@@ -100,3 +99,5 @@ TEST_CASE("the-wrong-fix: who waits longer sends again when the note is gone") {
   CHECK(count.count(kSolution, "effects") == 10);
   CHECK(count.count(kSolution, "deliveries") == 12);
 }
+
+}  // namespace ackboard::levels_pencil_test

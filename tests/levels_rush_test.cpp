@@ -6,7 +6,7 @@
 #include "levels/level/changes.hpp"
 #include "tests/level_samples.hpp"
 
-using namespace ackboard;
+namespace ackboard::levels_rush_test {
 
 TEST_CASE("slow-hands: a lease below the work charges everybody as often as there are tries") {
   const LevelRuns level("slow-hands");
@@ -132,3 +132,5 @@ TEST_CASE("the-pile-that-moved: who takes a pile over begins where the last one 
   CHECK(runs.count("in-the-book", "suppressed") == 7);
   CHECK(runs.count(kSolution, "suppressed") == 1);
 }
+
+}  // namespace ackboard::levels_rush_test

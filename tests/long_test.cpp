@@ -10,8 +10,7 @@
 #include "tests/drafts.hpp"
 #include "tests/properties.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::long_test {
 namespace {
 
 constexpr Duration kMeanService = 1ms;
@@ -167,3 +166,5 @@ TEST_CASE("a board with one worker at load 0.9 makes jobs wait as M/M/1 does", "
 TEST_CASE("a board with three workers at load 0.8 makes jobs wait as M/M/3 does", "[long]") {
   check_board_against_formula(3, 0.8);
 }
+
+}  // namespace ackboard::long_test

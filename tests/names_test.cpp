@@ -9,6 +9,7 @@
 
 #include "tests/catch.hpp"
 
+namespace ackboard::names_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -56,3 +57,5 @@ TEST_CASE("what the files of a library keep to themselves has names of its own")
     }
   }
 }
+
+}  // namespace ackboard::names_test

@@ -8,8 +8,7 @@
 
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::nearest_test {
 namespace {
 
 constexpr std::array<std::string_view, 14> kNames = {"duplicates",   "completion_time",
@@ -100,3 +99,5 @@ TEST_CASE("each of our words to which others lead is a word of the catalog") {
     CHECK(is_there);
   }
 }
+
+}  // namespace ackboard::nearest_test

@@ -9,8 +9,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::new_test {
 
 TEST_CASE("a new scenario is valid, runs, and shows a fault and its remedy") {
   const TemporaryFolder folder;
@@ -54,3 +53,5 @@ TEST_CASE("a --set with the name of a part alone suggests the whole path") {
   CHECK(answer.status == 2);
   CHECK(contains(answer.error, "did you mean \"board.payments.workers\"?"));
 }
+
+}  // namespace ackboard::testing::new_test

@@ -5,8 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::outbox_test {
 namespace {
 
 // Ten orders; a relay that hears at once of what lies in the outbox; and who packs the parcels.
@@ -158,3 +157,5 @@ TEST_CASE("a board whose messages come from nowhere, or from themselves, is refu
                             {"from": "worker", "to": "db", "protocol": "sql"}]})")
             .find("nobody who sends it on") != std::string::npos);
 }
+
+}  // namespace ackboard::outbox_test

@@ -7,8 +7,7 @@
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::patch_test {
 namespace {
 
 std::string merged(std::string_view target, std::string_view patch) {
@@ -141,3 +140,5 @@ TEST_CASE("the text of --set is a JSON value if it can be one") {
   CHECK(list.items[0].members[0].place == Place{});
   CHECK(list.items[0].members[0].value.place == Place{});
 }
+
+}  // namespace ackboard::patch_test

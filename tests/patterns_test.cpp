@@ -12,8 +12,8 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::patterns_test {
+
 using Json = nlohmann::ordered_json;
 
 namespace {
@@ -174,3 +174,5 @@ TEST_CASE("the table of patterns is what a search finds", "[patterns]") {
   }
   if (std::getenv("ACKBOARD_APPROVE") != nullptr) std::ofstream(file) << document;
 }
+
+}  // namespace ackboard::testing::patterns_test

@@ -4,8 +4,7 @@
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::problem_origins_test {
 namespace {
 
 // The mini board with a third variant, on line 20.
@@ -92,3 +91,5 @@ TEST_CASE("one place has one error, which names the bounds that are declared") {
   CHECK(told("\"at once\"", "\"every -5 ms\"") ==
         "8:56 board.users.arrivals: Expected 1 ns to 36525 d, found \"every -5 ms\".\n");
 }
+
+}  // namespace ackboard::problem_origins_test

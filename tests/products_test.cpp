@@ -5,8 +5,8 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::products_test {
+
 using Json = nlohmann::ordered_json;
 
 namespace {
@@ -147,3 +147,5 @@ TEST_CASE("a worker that sends no heartbeats loses nothing on a queue that does 
   CHECK(deliveries("sqs-standard") == 2);
   CHECK(deliveries("rabbitmq-3.13-classic") > 2);
 }
+
+}  // namespace ackboard::testing::products_test

@@ -2,8 +2,7 @@
 #include "tests/catch.hpp"
 #include "tests/properties.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::property_test {
 namespace {
 
 constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000;
@@ -69,3 +68,5 @@ TEST_CASE("the cause of an entry lies behind it and can have caused it") {
 TEST_CASE("every measure of a random board follows from its trace") {
   must_hold(measures_follow_from_the_trace);
 }
+
+}  // namespace ackboard::property_test

@@ -5,7 +5,8 @@
 #include "tests/cli_session.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::provider_call_test {
+
 using ackboard::testing::ackboard_says;
 using ackboard::testing::source_path;
 
@@ -159,3 +160,5 @@ TEST_CASE("slower than every repeated request waits, a provider breaks the board
   INFO(stories.front());
   CHECK(has(stories.front(), "each time bank was still busy with the first request, so worker gave it back"));
 }
+
+}  // namespace ackboard::provider_call_test

@@ -8,8 +8,7 @@
 
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::random_test {
 namespace {
 
 using Block = std::array<std::uint64_t, 2>;
@@ -126,3 +125,5 @@ TEST_CASE("a scaled draw is rounded down and never longer than the longest durat
   CHECK(scaled(kLongestDuration, 1.0) == kLongestDuration);
   CHECK(scaled(kLongestDuration, 1000.0) == kLongestDuration);
 }
+
+}  // namespace ackboard::random_test

@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/dice.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::ready_set_test {
 namespace {
 
 std::uint32_t place(std::uint64_t number) { return static_cast<std::uint32_t>(number); }
@@ -64,3 +63,5 @@ TEST_CASE("a copy of the ready messages is drained as the original") {
   REQUIRE(copy.empty());
   REQUIRE(ready.size() == 4);
 }
+
+}  // namespace ackboard::ready_set_test

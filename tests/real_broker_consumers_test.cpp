@@ -6,7 +6,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_consumers_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -96,3 +97,5 @@ COMPARISON("a delivery limit of L is reached by L + 1 deliveries that end with a
     CHECK(run.count("lost_writes") == (setup.at("dlx") == true ? 0 : 1));
   }
 }
+
+}  // namespace ackboard::real_broker_consumers_test

@@ -8,7 +8,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_crash_windows_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -83,3 +84,5 @@ COMPARISON("an effect that was not committed, or whose record came first, is a l
   CHECK(lost_writes("H.one_tx.before_commit") == 0);
   CHECK(lost_writes("H.none.after_commit") == 0);
 }
+
+}  // namespace ackboard::real_broker_crash_windows_test

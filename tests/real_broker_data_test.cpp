@@ -6,8 +6,7 @@
 #include "tests/real_broker.hpp"
 #include "tests/real_lease_offset.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::real_broker_data_test {
 namespace {
 
 // Each row of the file is in one list, and each of a list is in the file.
@@ -68,3 +67,5 @@ TEST_CASE("the file of measured rows holds exactly those that tests use") {
 
   check_rows("tests/data/real-broker.json", used);
 }
+
+}  // namespace ackboard::real_broker_data_test

@@ -8,7 +8,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_limits_test {
+
 using fidelity::agree;
 using nlohmann::json;
 
@@ -236,3 +237,5 @@ COMPARISON("what a channel held when it ended comes back in its old order") {
     }
   }
 }
+
+}  // namespace ackboard::real_broker_limits_test

@@ -10,7 +10,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_lost_ack_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -89,3 +90,5 @@ COMPARISON(
   }
   CHECK(found == "A.classic.kill.P3 A.classic.swallow_reset_now.P3 A.quorum.kill.P3 ");
 }
+
+}  // namespace ackboard::real_broker_lost_ack_test

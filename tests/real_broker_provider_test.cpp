@@ -9,7 +9,8 @@
 #include "tests/real_broker.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_provider_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -128,3 +129,5 @@ COMPARISON("until a silent link is noticed the client works on what it holds, an
   const std::string sent = run.sent();
   agree("delivered then", sent.substr(sent.size() - again.size()), again);
 }
+
+}  // namespace ackboard::real_broker_provider_test

@@ -9,7 +9,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_publishing_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -108,3 +109,5 @@ COMPARISON("what was unsettled when the broker died comes back first and in its 
       "faults": [{"kind": "crash", "part": "broker", "at": "1 s"}]})");
   agree("delivered", run.sent(), "p1 p2 p3 " + real_broker::words(observed.at("order")));
 }
+
+}  // namespace ackboard::real_broker_publishing_test

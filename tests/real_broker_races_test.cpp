@@ -10,7 +10,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_races_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -90,3 +91,5 @@ COMPARISON("a look-up does not wait for a transaction that has inserted the key,
   CHECK(run.moments(What::waiting_for_key) == std::vector<Duration>{6ms});
   CHECK(run.moments(What::suppressed) == std::vector<Duration>{151ms});
 }
+
+}  // namespace ackboard::real_broker_races_test

@@ -7,7 +7,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_refusing_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 using nlohmann::json;
@@ -127,3 +128,5 @@ COMPARISON("one acknowledgment for five brings back all five, and what was prefe
     agree("applied twice", run.charged_twice(), real_broker::words(observed.at("applied_twice")));
   }
 }
+
+}  // namespace ackboard::real_broker_refusing_test

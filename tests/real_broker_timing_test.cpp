@@ -10,7 +10,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_broker.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_broker_timing_test {
+
 using fidelity::agree;
 using fidelity::agree_nearly;
 
@@ -96,3 +97,5 @@ COMPARISON("prefetch, workers and round trip decide the throughput as they do wi
     CHECK(std::abs(median_gap_ms(run) - measured_gap) <= kTolerance * measured_gap);
   }
 }
+
+}  // namespace ackboard::real_broker_timing_test

@@ -9,7 +9,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_lease_offset.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_group_test {
+
 using fidelity::agree;
 using nlohmann::json;
 
@@ -139,3 +140,5 @@ COMPARISON("a group that has committed no position begins behind what is there, 
   const Run after = run_board(kTopic, board + R"("after": "ack", "job": 1, "restart_after": "0 s"}]})");
   CHECK(after.count("lost_writes") == 0);
 }
+
+}  // namespace ackboard::real_group_test

@@ -10,7 +10,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_lease_offset.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_lease_boards_test {
+
 using fidelity::agree;
 using nlohmann::json;
 
@@ -167,3 +168,5 @@ COMPARISON("a client that keeps a request open is handed what it still holds, on
     agree("duplicates", run.count("duplicates"), observed.at("duplicates"));
   }
 }
+
+}  // namespace ackboard::real_lease_boards_test

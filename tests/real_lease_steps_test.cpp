@@ -10,7 +10,8 @@
 #include "tests/lease_clients.hpp"
 #include "tests/real_lease_offset.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_lease_steps_test {
+
 using nlohmann::json;
 
 namespace {
@@ -102,3 +103,5 @@ COMPARISON("a lease broker hands out the same messages to clients that read at t
                     reads_of(steps, observed.at("results")).dump());
   }
 }
+
+}  // namespace ackboard::real_lease_steps_test

@@ -11,7 +11,8 @@
 #include "tests/fidelity.hpp"
 #include "tests/real_lease_offset.hpp"
 
-using namespace ackboard;
+namespace ackboard::real_topic_test {
+
 using fidelity::agree;
 using nlohmann::json;
 
@@ -158,3 +159,5 @@ COMPARISON("a topic knows what a producer's library sends once more, if that num
       agree("its user was told that it failed", run.times(What::told_failed) == 1, true);
   }
 }
+
+}  // namespace ackboard::real_topic_test

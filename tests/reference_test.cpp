@@ -3,7 +3,7 @@
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 
-using namespace ackboard;
+namespace ackboard::reference_test {
 
 TEST_CASE("the reference page is current") {
   const bool is_current =
@@ -13,3 +13,5 @@ TEST_CASE("the reference page is current") {
       "docs/reference.md");
   CHECK(is_current);
 }
+
+}  // namespace ackboard::reference_test

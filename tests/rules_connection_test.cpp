@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_connection_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -163,3 +162,5 @@ TEST_CASE(
   CHECK(run.sent() == "p1 p2 p3 p2* p3* p4");
   CHECK(run.count("deliveries") == 4 + 2);  // jobs, and the prefetch for the cut
 }
+
+}  // namespace ackboard::rules_connection_test

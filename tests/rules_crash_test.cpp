@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_crash_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -141,3 +140,5 @@ TEST_CASE(
   CHECK(run.times(What::settled_nothing) == 3);
   CHECK(run.count("effects") == 6);
 }
+
+}  // namespace ackboard::rules_crash_test

@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_defaults_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -118,3 +117,5 @@ TEST_CASE("more than 50 workers for each processor are an error of the file") {
   REQUIRE(problems.size() == 1);
   CHECK(problems.at(0).path.ends_with("board.payments.workers"));
 }
+
+}  // namespace ackboard::rules_defaults_test

@@ -6,8 +6,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_lease_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -162,3 +161,5 @@ TEST_CASE("a job whose last copy is on its way to a consumer is not a lost write
   CHECK(whole.count("applied") == 1);
   CHECK(whole.count("lost_writes") == 0);
 }
+
+}  // namespace ackboard::rules_lease_test

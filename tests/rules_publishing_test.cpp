@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_publishing_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -216,3 +215,5 @@ TEST_CASE("a message that fails for ever may be published on more often than a s
                             "{}");
   CHECK(run.count("deliveries") > 0x10000);
 }
+
+}  // namespace ackboard::rules_publishing_test

@@ -6,8 +6,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_selector_test {
 namespace {
 
 // Ten jobs at once, ten workers, and a lease board, on which each loss stays alone.
@@ -207,3 +206,5 @@ TEST_CASE("a crash at a step can be selected like a loss") {
   CHECK(crashes(R"("from": "5 s", "to": "6 s")") == "p2");
   CHECK(crashes(R"("probability": 0)") == "");
 }
+
+}  // namespace ackboard::rules_selector_test

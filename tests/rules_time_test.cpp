@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_time_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -121,3 +120,5 @@ TEST_CASE("a run that is cut while only a handler is at work knows when its brok
   CHECK(run.count("effects") == 1);
   CHECK(run.time("drain_time") == 45s);
 }
+
+}  // namespace ackboard::rules_time_test

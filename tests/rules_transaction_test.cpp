@@ -4,8 +4,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::rules_transaction_test {
 namespace {
 
 using Moments = std::vector<Duration>;
@@ -144,3 +143,5 @@ TEST_CASE("handler time of a repeat is wasted time") {
   CHECK(run_two_copies(R"("every_delivery_runs_the_effect")").time("wasted_time") == 150ms);
   CHECK(run_one(R"("id_check")").time("wasted_time") == 0ms);
 }
+
+}  // namespace ackboard::rules_transaction_test

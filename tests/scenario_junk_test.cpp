@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::scenario_junk_test {
 namespace {
 
 bool has_place(const Problem& problem) { return problem.place.line > 0 && problem.place.column > 0; }
@@ -144,3 +143,5 @@ TEST_CASE("a thousand variants are judged in one go") {
   REQUIRE(result.problems.size() == 1);  // the first has no prefetch at all
   CHECK(result.problems[0].message.ends_with(" (in variant \"v0\")."));
 }
+
+}  // namespace ackboard::scenario_junk_test

@@ -4,8 +4,7 @@
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::scenario_notes_test {
 namespace {
 
 // "line:column path: message" of every note, one a line.
@@ -155,3 +154,5 @@ TEST_CASE("what --set brings is noted with its setting") {
   CHECK(noted(std::string(kMiniBoard), {.set = {{"board.broker.lease", "2 s"}}})
             .ends_with("leases need \"redelivery\": \"lease\" (with --set \"board.broker.lease=2 s\")\n"));
 }
+
+}  // namespace ackboard::scenario_notes_test

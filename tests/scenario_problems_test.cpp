@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::scenario_problems_test {
 namespace {
 
 std::string told_of_set(const std::string& path, const std::string& value) {
@@ -196,3 +195,5 @@ TEST_CASE("a syntax error is told with its place") {
   CHECK(told("").starts_with("1:1 : "));
   CHECK(told("\"seed\": 7,", "\"seed\": 7").starts_with("7:3 "));
 }
+
+}  // namespace ackboard::scenario_problems_test

@@ -10,8 +10,7 @@
 #include "tests/node_text.hpp"
 #include "tests/scenario_samples.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::scenario_test {
 namespace {
 
 Scenario scenario_of(std::string_view text, const ReadOptions& options = {}) {
@@ -169,3 +168,5 @@ TEST_CASE("a value given by --set of a part that only one variant has is for tha
   CHECK(told(text, {.set = {set}, .variants = {"id-check"}}).empty());
   CHECK_FALSE(told(text, {.set = {set}}).empty());
 }
+
+}  // namespace ackboard::scenario_test

@@ -11,8 +11,7 @@
 #include "tests/plain_search.hpp"
 #include "tests/random_boards.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::search_cross_check_test {
 namespace {
 
 // A random board with at most so many jobs of each of its users, and without faults of its own, or with those
@@ -150,3 +149,5 @@ TEST_CASE("three faults at a time are found too") {
     if (draft.parts.size() <= 3) compare(draft, 3, 3ms);
   }
 }
+
+}  // namespace ackboard::search_cross_check_test

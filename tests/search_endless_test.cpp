@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::search_endless_test {
 namespace {
 
 SearchOptions single_faults() {
@@ -69,3 +68,5 @@ TEST_CASE("what never settles for a search does not settle in a run") {
   CHECK(simulation.run({}).ending == Ending::event_limit);
   CHECK(simulation.state().counters.events == default_event_limit(board));
 }
+
+}  // namespace ackboard::search_endless_test

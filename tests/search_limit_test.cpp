@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::search_limit_test {
 namespace {
 
 SearchOptions options_with(std::uint32_t faults, std::uint64_t most_schedules = UINT64_MAX) {
@@ -83,3 +82,5 @@ TEST_CASE("the single faults are counted before they are tried") {
                                                            "payments": {"handling_time": "10 s"}}})");
   CHECK(!count_single_faults(endless, options));
 }
+
+}  // namespace ackboard::search_limit_test

@@ -12,9 +12,7 @@
 #include "tests/catch.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::search_test {
 namespace {
 
 using Settings = std::vector<std::pair<std::string, std::string>>;
@@ -183,3 +181,5 @@ TEST_CASE("a schedule that never settles is a break of its own") {
   CHECK(std::any_of(result.breaks.begin(), result.breaks.end(),
                     [](const Break& each) { return each.bit == kUnsettled; }));
 }
+
+}  // namespace ackboard::testing::search_test

@@ -11,8 +11,7 @@
 #include "tests/goals_without_faults.hpp"
 #include "tests/random_boards.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::search_threads_test {
 namespace {
 
 // Three payments, handled twice if an acknowledgment is lost.
@@ -94,3 +93,5 @@ TEST_CASE("a search that is told to stop stops, on all threads") {
   CHECK(judged > 1000);
   CHECK(judged < 10'000);
 }
+
+}  // namespace ackboard::search_threads_test

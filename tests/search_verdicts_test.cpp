@@ -5,7 +5,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard::testing;
+namespace ackboard::testing::search_verdicts_test {
 
 TEST_CASE("a search judges the designs of real teams as reality does") {
   const auto designs = nlohmann::json::parse(file_text(source_path("tests/data/designs.json")));
@@ -21,3 +21,5 @@ TEST_CASE("a search judges the designs of real teams as reality does") {
     CHECK(answer.status == status);
   }
 }
+
+}  // namespace ackboard::testing::search_verdicts_test

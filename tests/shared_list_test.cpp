@@ -5,7 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 
-using namespace ackboard;
+namespace ackboard::shared_list_test {
 
 TEST_CASE("a list that is changed leaves its copies as they were") {
   SharedList<int> list{1, 2, 3};
@@ -38,3 +38,5 @@ TEST_CASE("a patch copies the way to what it changes, and nothing else") {
   CHECK(changed.find("a")->find("x")->items.shares_with(base.find("a")->find("x")->items));
   CHECK(merge_patch(base, value_from_text("{}")).members.shares_with(base.members));
 }
+
+}  // namespace ackboard::shared_list_test

@@ -3,8 +3,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::state_hash_test {
 namespace {
 
 // Three payments, room for two at the consumer; leases of 1 s, far shorter than the work.
@@ -76,3 +75,5 @@ TEST_CASE("a run that goes round in circles has the same recurrence hash again, 
   CHECK(!same_state);
   CHECK(same_recurrence);
 }
+
+}  // namespace ackboard::state_hash_test

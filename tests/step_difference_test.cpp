@@ -6,8 +6,7 @@
 #include "sim/step_kind.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::step_difference_test {
 namespace {
 
 std::vector<HandlerStep> steps(const std::string& names) {
@@ -54,3 +53,5 @@ TEST_CASE("a step with another time is another step: one removed, one added") {
   slow[0].takes = Duration{1'000'000};
   CHECK(step_changes(steps("effect ack"), slow).size() == 2);
 }
+
+}  // namespace ackboard::step_difference_test

@@ -5,8 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::story_causes_test {
 namespace {
 
 struct Pieces {
@@ -193,3 +192,5 @@ TEST_CASE("a loss after the last lease is told: without it the job would have ha
           "s after its only try, for there is no dead-letter queue, and the broker crashed at 0.05 s before "
           "it was handled."});
 }
+
+}  // namespace ackboard::story_causes_test

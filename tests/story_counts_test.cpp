@@ -11,8 +11,7 @@
 #include "tests/drafts.hpp"
 #include "tests/random_boards.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::story_counts_test {
 namespace {
 
 std::vector<Variant> variants_of(const std::string& text) {
@@ -88,3 +87,5 @@ TEST_CASE("every measure of random boards has its cause told, and every moment o
     }
   }
 }
+
+}  // namespace ackboard::story_counts_test

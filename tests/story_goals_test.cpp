@@ -6,8 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::story_goals_test {
 namespace {
 
 std::string cause_in(const Board& board, std::string_view measure) {
@@ -124,10 +123,10 @@ TEST_CASE("a sentence goes on in the order of time, and tells a crash once") {
 }
 
 TEST_CASE("who finishes without a connection is not told to acknowledge before the repeat that came first") {
-  CHECK(told(kBoard, R"({"board": {"users": {"jobs": 2}, "payments": {"handler":
+  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 2}, "payments": {"handler":
       "every_delivery_runs_the_effect", "workers": 2, "on_connection_loss": "finish", "handling_time":
       "exponential 150 ms"}}, "faults": [)" +
-                         lose_acknowledgment(1) + "]}")
+                                 lose_acknowledgment(1) + "]}")
             .back() ==
         "Job 2 was charged at 0.104 s and again at 0.186 s: its connection was lost at 0.052 s with the "
         "acknowledgment of job 1, payments worked on all the same, the broker delivered it again at 0.059 s, "
@@ -145,3 +144,5 @@ TEST_CASE("a lease that ran on through a crash that is told is told with the cra
         "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, the users "
         "published it again at 1.069 s, and its lease ended at 2.005 s after that crash.");
 }
+
+}  // namespace ackboard::story_goals_test

@@ -2,12 +2,12 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::story_lost_test {
 
 TEST_CASE("a lost publish is a lost write without confirms") {
   CHECK(told_in_file("lost-publish.json", "no-confirms").front() ==
         "Job 7 was lost: its publish was lost at 0.12 s, and without confirms nobody noticed.");
-  CHECK(told(kBoard, R"({"board": {"users": {"jobs": 2, "confirms": false, "arrivals": "every 1 ms"}},
+  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "confirms": false, "arrivals": "every 1 ms"}},
                          "faults": [{"kind": "lose", "what": "publish", "job": 1}]})") ==
         Sentences{"Job 1 was lost: its publish was lost with the users' connection at 0 s, and without "
                   "confirms nobody noticed.",
@@ -16,21 +16,23 @@ TEST_CASE("a lost publish is a lost write without confirms") {
 }
 
 TEST_CASE("a full broker refuses, and without confirms nobody is told") {
-  CHECK(told(kBoard,
-             R"({"board": {"users": {"jobs": 101, "confirms": false}, "broker": {"memory": "1 MB"}}})") ==
+  CHECK(told_patched(
+            kBoard,
+            R"({"board": {"users": {"jobs": 101, "confirms": false}, "broker": {"memory": "1 MB"}}})") ==
         Sentences{"Job 101 was lost: the broker was full at 0.001 s and refused it, and without confirms "
                   "nobody was told."});
 }
 
 TEST_CASE("a job that looks like another one is told with that one, where the broker compares contents") {
-  CHECK(told(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 200 ms", "content": "alike"},
+  CHECK(
+      told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 200 ms", "content": "alike"},
                                    "broker": {"product": "sqs-fifo", "known_by": "content"}}})") ==
-        Sentences{"Job 2 was lost: it had the same content as job 1, by which the broker knows repeats, and "
-                  "the broker took it for a repeat at 0.201 s, confirmed it and dropped it."});
+      Sentences{"Job 2 was lost: it had the same content as job 1, by which the broker knows repeats, and "
+                "the broker took it for a repeat at 0.201 s, confirmed it and dropped it."});
 }
 
 TEST_CASE("a broker forgets in a crash what it never confirmed") {
-  CHECK(told(kBoard, R"({"board": {"users": {"jobs": 1, "confirms": false}}, "faults": [
+  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 1, "confirms": false}}, "faults": [
                          {"kind": "crash", "part": "broker", "at": "100 ms"}]})") ==
         Sentences{"Job 1 was lost: the broker crashed at 0.1 s before it was settled, and without confirms "
                   "no message outlives that."});
@@ -67,7 +69,7 @@ TEST_CASE("dead letters tell why each try came back, what is alike once") {
       {"kind": "lose", "what": "delivery", "job": 1, "delivery": 1},
       {"kind": "crash", "part": "payments", "before": "effect", "job": 1, "delivery": 2},
       {"kind": "crash", "part": "payments", "before": "effect", "job": 1, "delivery": 3}]})";
-  CHECK(told(kLeaseBoard, mixed) ==
+  CHECK(told_patched(kLeaseBoard, mixed) ==
         Sentences{"Job 1 was dead-lettered at 120.001 s after its fourth try: the first time its delivery "
                   "was lost at 0.001 "
                   "s, so its lease ended at 30.001 s, twice payments crashed before step `effect`, so its "
@@ -78,9 +80,12 @@ TEST_CASE("dead letters tell why each try came back, what is alike once") {
 
 TEST_CASE("what stopped an attempt after its message was dropped is told after that") {
   CHECK(
-      told(kLeaseBoard, R"({"board": {"broker": {"lease": "100 ms", "tries": 1}}, "faults": [{"kind": "crash",
+      told_patched(kLeaseBoard,
+                   R"({"board": {"broker": {"lease": "100 ms", "tries": 1}}, "faults": [{"kind": "crash",
              "part": "payments", "at": "120 ms"}]})") ==
       Sentences{"Job 1 was lost: its lease ended at 0.101 s while its handler was still running, the broker "
                 "dropped it at 0.101 s after its only try, for there is no dead-letter queue, and payments "
                 "crashed at 0.12 s during step `effect`."});
 }
+
+}  // namespace ackboard::story_lost_test

@@ -5,8 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::story_moments_test {
 namespace {
 
 std::vector<Moment> moments_of(const Board& board, std::uint32_t job = 1) {
@@ -122,3 +121,5 @@ TEST_CASE("what was sent over a connection that is gone is told as not got") {
   INFO(lines);
   CHECK(lines.find("payments did not get it, for its connection was gone\n") != std::string::npos);
 }
+
+}  // namespace ackboard::story_moments_test

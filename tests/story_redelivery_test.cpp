@@ -2,7 +2,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::story_redelivery_test {
 
 TEST_CASE("a lost acknowledgment on a connection board is told as the model sentence") {
   CHECK(told_in_file("mini-board.json", "every-delivery") ==
@@ -13,19 +13,20 @@ TEST_CASE("a lost acknowledgment on a connection board is told as the model sent
 }
 
 TEST_CASE("a lost acknowledgment on a lease board ends the lease") {
-  CHECK(told(kLeaseBoard, R"({"faults": [)" + lose_acknowledgment(1) + "]}") ==
+  CHECK(told_patched(kLeaseBoard, R"({"faults": [)" + lose_acknowledgment(1) + "]}") ==
         Sentences{"Job 1 was charged at 0.151 s and again at 30.151 s: its acknowledgment was lost at 0.151 "
                   "s, so its lease ended at 30.0005 s, the broker delivered it again at 30.001 s, and "
                   "nothing remembered the first charge."});
 }
 
 TEST_CASE("a lost delivery between two effects is told in its place") {
-  CHECK(told(kLeaseBoard, R"({"faults": [)" + lose_acknowledgment(1) +
-                              R"(, {"kind": "lose", "what": "delivery", "job": 1, "delivery": 2}]})") ==
-        Sentences{"Job 1 was charged at 0.151 s and again at 60.151 s: its acknowledgment was lost at 0.151 "
-                  "s, so its lease ended at 30.0005 s, the broker sent it again at 30.0005 s, its delivery "
-                  "was lost at 30.0005 s, so its lease ended at 60.0005 s, the broker delivered it a third "
-                  "time at 60.001 s, and nothing remembered the first charge."});
+  CHECK(
+      told_patched(kLeaseBoard, R"({"faults": [)" + lose_acknowledgment(1) +
+                                    R"(, {"kind": "lose", "what": "delivery", "job": 1, "delivery": 2}]})") ==
+      Sentences{"Job 1 was charged at 0.151 s and again at 60.151 s: its acknowledgment was lost at 0.151 "
+                "s, so its lease ended at 30.0005 s, the broker sent it again at 30.0005 s, its delivery "
+                "was lost at 30.0005 s, so its lease ended at 60.0005 s, the broker delivered it a third "
+                "time at 60.001 s, and nothing remembered the first charge."});
 }
 
 TEST_CASE("a lease that is shorter than the work gives each copy away") {
@@ -45,16 +46,17 @@ TEST_CASE("a delivery ages in the buffer, and its lease ends there or soon after
         "Job 7 was charged at 12 s and again at 16 s: it waited in the buffer of payments until 6 s, so its "
         "lease ended at 10 s while its handler was still running, the broker delivered it again at 10 s, and "
         "nothing remembered the first charge.");
-  CHECK(told(kLeaseBoard, R"({"board": {"users": {"jobs": 3}, "broker": {"lease": "140 ms", "tries": 2},
+  CHECK(
+      told_patched(kLeaseBoard, R"({"board": {"users": {"jobs": 3}, "broker": {"lease": "140 ms", "tries": 2},
                              "payments": {"prefetch": 3, "handling_time": "100 ms"}}})")
-            .back() ==
-        "Job 3 was charged at 0.301 s and again at 0.502 s: its lease ended at 0.141 s while it waited in "
-        "the buffer of payments, the broker delivered it again at 0.302 s, and nothing remembered the first "
-        "charge.");
+          .back() ==
+      "Job 3 was charged at 0.301 s and again at 0.502 s: its lease ended at 0.141 s while it waited in "
+      "the buffer of payments, the broker delivered it again at 0.302 s, and nothing remembered the first "
+      "charge.");
 }
 
 TEST_CASE("an acknowledgment arrives after the lease has ended") {
-  CHECK(told(kLeaseBoard, R"({"board": {"broker": {"lease": "151 ms"}}})") ==
+  CHECK(told_patched(kLeaseBoard, R"({"board": {"broker": {"lease": "151 ms"}}})") ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.302 s: its lease ended at 0.1515 s before its "
                   "acknowledgment arrived, the broker delivered it again at 0.152 s, and nothing remembered "
                   "the first charge.",
@@ -70,7 +72,7 @@ TEST_CASE("an acknowledgment arrives after the lease has ended") {
 }
 
 TEST_CASE("a partition is told to move from who read it, whatever led its next reader there") {
-  const Sentences all = told(R"({"version": 1, "name": "late-polls", "board": {
+  const Sentences all = told_patched(R"({"version": 1, "name": "late-polls", "board": {
       "users": {"kind": "users", "jobs": 4},
       "broker": {"kind": "broker", "product": "kafka", "begins_at": "earliest", "partitions": 1},
       "w": {"kind": "worker", "handler": ["effect", "ack"], "replicas": 2, "batch": 4, "handling_time": "40 s",
@@ -79,9 +81,11 @@ TEST_CASE("a partition is told to move from who read it, whatever led its next r
     "links": [{"from": "users", "to": "broker", "protocol": "kafka"},
               {"from": "broker", "to": "w", "protocol": "kafka"},
               {"from": "w", "to": "pg", "protocol": "sql"}], "until": "201 s"})",
-                             "{}");
+                                     "{}");
   REQUIRE(!all.empty());
   CHECK(all.back().starts_with(
       "Job 1 was applied at 40.0015 s and a third time at 200.0065 s: w 2 had worked for too long on what it "
       "had read at 120.002 s, the partition moved to w 1 at 160.0055 s"));
 }
+
+}  // namespace ackboard::story_redelivery_test

@@ -4,7 +4,7 @@
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 
-using namespace ackboard;
+namespace ackboard::story_test {
 
 TEST_CASE("a kind without words of its own applies an effect") {
   Board board = patched(kBoard, one_job("", lose_acknowledgment(1)));
@@ -24,7 +24,7 @@ TEST_CASE("one of several effects is named, and a handler that does one twice is
   const std::string ledger =
       R"("handler": ["effect", {"step": "effect", "name": "ledger", "takes": "10 ms"}, "ack"])";
   CHECK(
-      told(kBoard, one_job(ledger, crash_once("before", "ack"))) ==
+      told_patched(kBoard, one_job(ledger, crash_once("before", "ack"))) ==
       Sentences{
           "Job 1 was charged at 0.151 s and again at 0.318 s: payments crashed at 0.161 s after the second "
           "step `effect` and before step `ack`, the broker delivered it again at 0.168 s, and nothing "
@@ -33,7 +33,7 @@ TEST_CASE("one of several effects is named, and a handler that does one twice is
           "the "
           "second step `effect` and before step `ack`, the broker delivered it again at 0.168 s, and nothing "
           "remembered the first effect."});
-  CHECK(told(kBoard, one_job(R"("handler": ["effect", "effect", "ack"])", "")) ==
+  CHECK(told_patched(kBoard, one_job(R"("handler": ["effect", "effect", "ack"])", "")) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.301 s: the handler of payments has 2 steps "
                   "that do it, "
                   "and runs each of them for every delivery."});
@@ -104,3 +104,5 @@ TEST_CASE("seconds have three decimals at most, and more where they would hide a
   CHECK(decimals_to_tell_apart({at(151'500us), at(152ms)}) == 4);
   CHECK(decimals_to_tell_apart({at(1ns), at(2ns)}) == 9);
 }
+
+}  // namespace ackboard::story_test

@@ -27,7 +27,7 @@ Sentences told_of(const Board& board) {
   return sentences;
 }
 
-Sentences told(std::string_view scenario, const std::string& patch) {
+Sentences told_patched(std::string_view scenario, const std::string& patch) {
   return told_of(patched(scenario, patch));
 }
 

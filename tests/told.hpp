@@ -19,7 +19,7 @@ std::vector<Variant> variants_of(const std::string& text);
 Board patched(std::string_view scenario, const std::string& patch);
 
 Sentences told_of(const Board& board);
-Sentences told(std::string_view scenario, const std::string& patch);
+Sentences told_patched(std::string_view scenario, const std::string& patch);
 // Of a variant of a file in the folder scenarios/.
 Sentences told_in_file(const std::string& file, const std::string& name);
 

@@ -5,8 +5,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::topic_test {
 namespace {
 
 const std::string kTopic = R"({
@@ -79,3 +78,5 @@ TEST_CASE("a consumer that goes back while it is not connected repeats all that 
   CHECK(run.count("lost_writes") == 0);
   CHECK(run.charged_twice() == "p2 p3 p4 p5 p6 p7 p8 p9 p10");
 }
+
+}  // namespace ackboard::topic_test

@@ -8,8 +8,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::trace_measures_test {
 namespace {
 
 struct TracedRun {
@@ -93,3 +92,5 @@ TEST_CASE("a record adds rows to the mini board and takes its duplicate and its 
   CHECK(measures.at("completion_time") == 1508 * kMs);
   CHECK(measures.at("throughput") == 6'631'299);
 }
+
+}  // namespace ackboard::trace_measures_test

@@ -5,8 +5,7 @@
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::two_boards_test {
 namespace {
 
 const std::string kBig = "idempotent-consumer.json";
@@ -118,3 +117,5 @@ TEST_CASE(
   CHECK(run.moments(What::received, 4).at(1) == 608ms);
   CHECK(run.moments(What::applied_again, 4) == Moments{758ms});
 }
+
+}  // namespace ackboard::two_boards_test

@@ -7,7 +7,8 @@
 
 #include "tests/catch.hpp"
 
-using namespace ackboard;
+namespace ackboard::unit_text_test {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -142,3 +143,5 @@ TEST_CASE("money, ratios, counts, processors and rates are read") {
   CHECK(sentence(Q::rate, "0.001/h") ==
         R"("0.001/h" is finer than 0.000001/s; expected a multiple of that.)");
 }
+
+}  // namespace ackboard::unit_text_test

@@ -9,7 +9,8 @@
 #include "levels/text/unit_text.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
+namespace ackboard::unit_writing_test {
+
 using namespace std::chrono_literals;
 
 namespace {
@@ -124,3 +125,5 @@ TEST_CASE("a rounded amount is never more than half of its third digit away") {
     }
   }
 }
+
+}  // namespace ackboard::unit_writing_test

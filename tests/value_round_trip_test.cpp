@@ -8,8 +8,7 @@
 #include "sim/part_kind.hpp"
 #include "tests/catch.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::value_round_trip_test {
 namespace {
 
 const ParamSpec kHandler{.name = "handler", .type = ParamType::handler};
@@ -70,3 +69,5 @@ TEST_CASE("any mean gap of random arrivals is read back as itself") {
     CHECK(there_and_back(arrivals, first, node).value == Value{first});
   }
 }
+
+}  // namespace ackboard::value_round_trip_test

@@ -8,8 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 
-using namespace ackboard;
-
+namespace ackboard::value_text_test {
 namespace {
 
 constexpr std::array<std::string_view, 2> kColours{"red", "green"};
@@ -166,3 +165,5 @@ TEST_CASE("steps that cannot follow one another are told where they stand") {
   CHECK(told.find("1:29 handler.3: Step 4, \"ack\", ") != std::string::npos);
   CHECK(faults(spec_of(ParamType::handler), "[]").starts_with("1:1 handler: The handler has no steps"));
 }
+
+}  // namespace ackboard::value_text_test

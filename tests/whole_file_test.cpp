@@ -13,9 +13,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::whole_file_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -146,3 +144,5 @@ TEST_CASE("a link that was planted where a temporary file was expected is not wr
   CHECK(file_text(folder.file("mine.json")) == kOld);
   CHECK(file_text(folder.file("victim")) == "precious");
 }
+
+}  // namespace ackboard::testing::whole_file_test

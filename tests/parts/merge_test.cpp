@@ -7,9 +7,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::merge_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -111,3 +109,5 @@ TEST_CASE("the example for GNU parallel gives the answer of one search") {
   CHECK(example.status == whole.status);
   CHECK(contains(example.out, whole.out));
 }
+
+}  // namespace ackboard::testing::merge_test

@@ -3,7 +3,7 @@
 
 #include "tests/catch.hpp"
 
-namespace ackboard {
+namespace ackboard::clock_test {
 namespace {
 
 const auto kAlone = [](Time) { return Surroundings{}; };
@@ -76,4 +76,4 @@ TEST_CASE("speeds go from watching over 0.1x to 1000x and back", "[player][clock
   CHECK_FALSE(clock.speed());
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::clock_test

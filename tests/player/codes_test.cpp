@@ -2,7 +2,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::codes_test {
 
 TEST_CASE("the solution is shown on the board, can be undone, and solves nothing", "[player][dialogs]") {
   Driver driver;
@@ -56,4 +56,4 @@ TEST_CASE("a directory and a wrong name in a file are told", "[player][dialogs]"
   CHECK(driver.player.notice->words.find("Did you mean \"users\"?") != std::string::npos);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::codes_test

@@ -5,7 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::dialogs_test {
 namespace {
 
 // Level 1 as a file: its text.
@@ -265,4 +265,4 @@ TEST_CASE("a step that was added by the mouse has the focus, so that Ctrl+Up mov
   CHECK(driver.sees("step 1 begin"));
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::dialogs_test

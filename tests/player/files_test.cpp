@@ -17,7 +17,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::files_test {
 namespace {
 
 Progress some_progress(int size) {
@@ -361,4 +361,4 @@ TEST_CASE("each wrong word of the command line gets a sentence", "[player][files
   }
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::files_test

@@ -5,7 +5,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::flights_test {
 namespace {
 
 const Lane& lane(const Flights& flights, std::uint16_t link, Crossing kind) {
@@ -94,4 +94,4 @@ TEST_CASE("a part crashes right after what a person has seen, not before it", "[
   CHECK(playback.trace()[crash].at - (kStart + 451ms) <= 1us);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::flights_test

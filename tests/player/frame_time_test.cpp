@@ -8,7 +8,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::frame_time_test {
 
 TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[player][frame]") {
   Driver driver;
@@ -49,4 +49,4 @@ TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[pl
 #endif
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::frame_time_test

@@ -5,7 +5,7 @@
 
 #include "tests/catch.hpp"
 
-namespace ackboard {
+namespace ackboard::input_queue_test {
 namespace {
 
 constexpr int kControl = 341, kEnter = 257;
@@ -95,4 +95,4 @@ TEST_CASE("a key that is held repeats at once", "[player][input]") {
   CHECK(queue.empty());
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::input_queue_test

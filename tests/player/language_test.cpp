@@ -17,7 +17,7 @@
 #include "tests/player/player_texts.hpp"
 #include "tests/player/screen.hpp"
 
-namespace ackboard {
+namespace ackboard::language_test {
 namespace {
 
 // "a" is U+00E0, "A" is U+00C0, and so on: the fonts have them all. Places and names in code stay.
@@ -291,4 +291,4 @@ TEST_CASE("no text of a dialog is drawn without being said", "[player][language]
   reader.check();
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::language_test

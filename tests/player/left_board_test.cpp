@@ -3,7 +3,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::left_board_test {
 namespace {
 
 std::string board_of(Driver& driver) {
@@ -113,4 +113,4 @@ TEST_CASE("a board that was left by another version of the level is not put on i
   CHECK_FALSE(driver.player.session.edits().can_undo());
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::left_board_test

@@ -8,7 +8,7 @@
 #include "sim/report.hpp"
 #include "tests/catch.hpp"
 
-namespace ackboard {
+namespace ackboard::levels_test {
 namespace {
 
 // As `ackboard run` reads the level's file and runs it.
@@ -79,4 +79,4 @@ TEST_CASE("who goes on at once loses no star, however many levels are left", "[p
   CHECK(stars(0) == kStars);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::levels_test

@@ -3,7 +3,7 @@
 
 #include "tests/catch.hpp"
 
-namespace ackboard {
+namespace ackboard::marks_test {
 namespace {
 
 std::vector<PlacedMark> placed(const std::vector<Mark>& marks) {
@@ -37,4 +37,4 @@ TEST_CASE("marks of one kind stay in one row, and on one spot there is one of th
   CHECK(at[1].row == 0);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::marks_test

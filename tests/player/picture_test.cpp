@@ -14,7 +14,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::picture_test {
 namespace {
 
 constexpr int kFarOff = 48;            // of 255, in any channel
@@ -167,4 +167,4 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0005);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::picture_test

@@ -9,7 +9,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::playback_test {
 namespace {
 
 // The state hash at each position of a straight run.
@@ -144,4 +144,4 @@ TEST_CASE("steps back undo steps forwards, over two boards on one clock", "[play
   CHECK(cursor.now() == kStart);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::playback_test

@@ -12,7 +12,7 @@
 #include "tests/catch.hpp"
 #include "tests/temporary_folder.hpp"
 
-namespace ackboard {
+namespace ackboard::process_test {
 namespace {
 
 struct Said {
@@ -106,4 +106,4 @@ TEST_CASE("progress that was set aside is told on standard error", "[player][pro
   CHECK(read_whole_file(folder.path() / "ackboard/progress.json.damaged-1") == "{");
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::process_test

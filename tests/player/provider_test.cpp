@@ -11,7 +11,7 @@
 #include "tests/player/driver.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::provider_test {
 namespace {
 
 constexpr const char* kFile = "charge-at-a-provider";
@@ -192,4 +192,4 @@ TEST_CASE("in a small upright window one of two large boards is shown at a time"
   CHECK_FALSE(driver.sees("card bank"));
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::provider_test

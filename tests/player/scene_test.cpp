@@ -6,7 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::scene_test {
 namespace {
 
 // Three payments whose worker runs that handler, and one fault.
@@ -125,4 +125,4 @@ TEST_CASE("a film of 2,000 payments with 200 mishaps ends in time", "[player][st
   CHECK(film.lasts() > 20s);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::scene_test

@@ -6,7 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::session_test {
 
 TEST_CASE("a change of the variant in hand leaves the others alone", "[player][session]") {
   Session session;
@@ -148,4 +148,4 @@ TEST_CASE("a preset that is edited step by step keeps the key of its call") {
   CHECK(handler_of(without).kind == Node::Kind::array);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::session_test

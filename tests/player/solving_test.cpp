@@ -12,7 +12,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 
-namespace ackboard {
+namespace ackboard::solving_test {
 TEST_CASE("every level is won by the mouse alone, and nothing is won before its run was seen",
           "[player][stage]") {
   for (std::size_t place = 0; place < level_files().size(); ++place) {
@@ -208,4 +208,4 @@ TEST_CASE("mishaps that were taken to the workbench stay there, and win nothing"
   CHECK(driver.player.session.board(0).playback.board().faults.size() == faults);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::solving_test

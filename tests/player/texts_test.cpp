@@ -18,7 +18,7 @@
 #include "tests/catch.hpp"
 #include "tests/player/player_texts.hpp"
 
-namespace ackboard {
+namespace ackboard::texts_test {
 namespace {
 
 std::string quoted(const std::string& text) {
@@ -129,4 +129,4 @@ TEST_CASE("a translation orders the values as it likes, and a language that is n
   use_language("en");
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::texts_test

@@ -7,7 +7,7 @@
 #include "levels/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 
-namespace ackboard {
+namespace ackboard::verdict_test {
 namespace {
 
 // The level as it is found, or with that handler.
@@ -41,4 +41,4 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
   CHECK(why("twelve-dollars").find("its lease ended") != std::string::npos);
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::verdict_test

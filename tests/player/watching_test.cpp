@@ -6,7 +6,7 @@
 #include "tests/player/driver.hpp"
 #include "tests/player/open_board.hpp"
 
-namespace ackboard {
+namespace ackboard::watching_test {
 namespace {
 
 std::string scenario(const std::string& name) {
@@ -257,4 +257,4 @@ TEST_CASE("progress is kept for the next start, settings too", "[player]") {
   CHECK(driver.player.settings.theme == "light");
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::watching_test

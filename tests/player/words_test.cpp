@@ -7,7 +7,7 @@
 #include "tests/player/driver.hpp"
 #include "tests/texts.hpp"
 
-namespace ackboard {
+namespace ackboard::words_test {
 
 TEST_CASE("a text breaks at spaces, and not within a number or between it and its unit", "[player][words]") {
   Driver driver;
@@ -38,4 +38,4 @@ TEST_CASE("a text breaks at spaces, and not within a number or between it and it
   CHECK(in_lines(font, "", 100).empty());
 }
 
-}  // namespace ackboard
+}  // namespace ackboard::words_test

@@ -8,9 +8,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::baseline_test {
 namespace {
 
 // Runs the mini board with these settings, compares it with a run with those, and says what came of it.
@@ -127,3 +125,5 @@ TEST_CASE("a variant that is there to miss now, and a scenario that is gone, are
   CHECK(gone.status == 1);
   CHECK(says(gone.out, "two.jsonc: it is gone"));
 }
+
+}  // namespace ackboard::testing::baseline_test

@@ -8,9 +8,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::report_test {
 namespace {
 
 // The mini board, with the variant that misses its goal no longer there to miss it.
@@ -218,3 +216,5 @@ TEST_CASE("a report that goes to standard output stands there alone") {
   // Annotations are found by whoever reads the log of a job.
   CHECK(says(ackboard_says({"run", mini_board(), "--report", "github=-"}).out, "2 variants"));
 }
+
+}  // namespace ackboard::testing::report_test

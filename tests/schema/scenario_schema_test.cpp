@@ -18,9 +18,7 @@
 #include "tests/schema/json_schema.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
-
+namespace ackboard::testing::scenario_schema_test {
 namespace {
 
 const JsonSchema& schema() {
@@ -194,3 +192,5 @@ TEST_CASE("every member that a file may have says in the schema what it is for")
     CHECK(document["definitions"]["fault_" + std::string(kind->name)]["properties"].size() ==
           kind->params().size() + 1);
 }
+
+}  // namespace ackboard::testing::scenario_schema_test

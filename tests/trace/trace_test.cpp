@@ -9,8 +9,7 @@
 #include "tests/scenario_samples.hpp"
 #include "tests/texts.hpp"
 
-using namespace ackboard;
-using namespace ackboard::testing;
+namespace ackboard::testing::trace_test {
 
 TEST_CASE("a trace in lines of JSON has every entry, with what led to it") {
   const ReadResult read = read_scenario(file_text(mini_board()), {});
@@ -73,3 +72,5 @@ TEST_CASE("two variants are compared by the first thing that differs, and by wha
   CHECK(says(same.out,
              "things that happen are the same in both. Nothing differs in the file but their goals."));
 }
+
+}  // namespace ackboard::testing::trace_test
