@@ -138,7 +138,8 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "that is unique.");
   if (any([&](const trial::TrialRow& row) {
         return has(row, "never") && !row.faults.empty() &&
-               row.faults.back().moment.kind == trial::MomentKind::queried;
+               (row.faults.back().moment.kind == trial::MomentKind::queried ||
+                row.faults.back().moment.kind == trial::MomentKind::connecting);
       }))
     advice.emplace_back(
         "Only a violated unique key (23505) says that a payment is a repeat. After any other error of the "

@@ -21,7 +21,8 @@ struct DatabaseLink {
   bool has_ended = false;
   // Of a commit that is to fail: what the server will say of that next.
   enum class Awaited : std::uint8_t { nothing, error, readiness, rollback } awaited = Awaited::nothing;
-  Job* job = nullptr;  // whose id was last seen in this transaction
+  Job* job = nullptr;              // whose id was last seen in this transaction
+  Job* opened_for = guest->given;  // maybe; until a query shows whether it is so
 };
 
 namespace {
@@ -102,6 +103,18 @@ std::string for_the_guest(DatabaseLink& link, const DatabaseMessage& answer) {
   return is_ours ? error("C57014", "Mcanceling statement due to statement timeout") : answer.bytes;
 }
 
+// The server, the database, the user and the address can each make it so, and nobody is told. To be asked
+// when a session has begun, and before the guest hears of that.
+Task<bool> is_serializable_by_default(tcp::socket& server) {
+  const std::string question = message_with('Q', {"show default_transaction_isolation"}).bytes;
+  co_await write_bytes(server, question);
+  for (bool is_so = false;;) {
+    const std::optional<DatabaseMessage> answer = co_await read_message(server, true);
+    if (!answer || answer->type == 'Z') co_return is_so;
+    is_so = is_so || (answer->type == 'D' && answer->bytes.ends_with("serializable"));
+  }
+}
+
 }  // namespace
 
 Task<> Harness::serve_database(GuestPointer guest) {
@@ -149,7 +162,7 @@ Job* Harness::job_of_commit(const DatabaseLink& link) {
   return routine_queries_.contains(link.session.last_write()) ? nullptr : current;
 }
 
-// It may ask for encryption first. False: the guest has hung up.
+// It may ask for encryption first. False: the guest has hung up, or is refused.
 Task<bool> Harness::pass_start(DatabaseLinkPointer link) {
   for (bool is_refused = false;;) {
     const std::optional<DatabaseMessage> start = co_await read_message(link->guest_side->socket, false);
@@ -164,9 +177,25 @@ Task<bool> Harness::pass_start(DatabaseLinkPointer link) {
       co_await write_bytes(link->guest_side->socket, "N");
       continue;
     }
-    co_await write_bytes(link->server, start->bytes);
-    co_return true;
+    const bool is_let_in = co_await may_connect(link);
+    if (is_let_in) co_await write_bytes(link->server, start->bytes);
+    co_return is_let_in;
   }
+}
+
+// Pools and relays connect at any time, so a connection becomes a moment only with its first query for the
+// job. But a fault that waits for that moment has to hit now.
+Task<bool> Harness::may_connect(DatabaseLinkPointer link) {
+  Job* const job = link->opened_for;
+  if (job == nullptr || job->schedule->twin_runs) co_return true;
+  const auto before = job->seen.find(MomentKind::connecting);
+  const Moment next{MomentKind::connecting, job->number, before == job->seen.end() ? 1 : before->second + 1};
+  if (!job->schedule->hits_at(next)) co_return true;
+  co_await at(MomentKind::connecting, job, link->guest, link->guest_side);
+  const std::string refusal =
+      message_with('E', {"SFATAL", "VFATAL", "C53300", "Msorry, too many clients already", ""}).bytes;
+  co_await write_bytes(link->guest_side->socket, refusal);
+  co_return false;
 }
 
 Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
@@ -181,6 +210,8 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
     is_serializable_ = is_serializable_ || boost::icontains(sql, "serializable");
     // What only reads and names no job may be a relay's, and come at any time.
     if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
+      const bool is_opened_for_it = std::exchange(link->opened_for, nullptr) == link->job;
+      if (is_opened_for_it) co_await at(MomentKind::connecting, link->job, link->guest, link->guest_side);
       const bool may_pass = co_await at(MomentKind::queried, link->job, link->guest, link->guest_side);
       if (!may_pass) co_return;
       if (std::exchange(link->guest_side->fails, false)) message = failing(*message);
@@ -201,9 +232,13 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
 // The guest hears that something is done only when it has been seen here.
 Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
   std::string held;
-  for (;;) {
+  for (bool is_new = link->guest->schedule == &schedules_.front();;) {
     const std::optional<DatabaseMessage> message = co_await read_message(link->server, true);
     if (!message) break;
+    if (message->type == 'Z' && std::exchange(is_new, false)) {
+      const bool is_so = co_await is_serializable_by_default(link->server);
+      is_serializable_ = is_serializable_ || is_so;
+    }
     held += for_the_guest(*link, *message);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
     if (found != nullptr && found == link->guest->schedule->current)

@@ -133,6 +133,7 @@ struct Guest {
   bool is_reaped = false;
   std::uint16_t port = 0;
   Schedule* schedule = nullptr;
+  Job* given = nullptr;  // last, to this process
   tcp::acceptor provider, queue, database;
   std::vector<std::weak_ptr<Link>> links;
   bool consumes = false;    // it has asked for jobs of the queue
@@ -260,6 +261,7 @@ class Harness {
   Task<> serve_database_link(DatabaseLinkPointer link);
   Job* job_of_commit(const DatabaseLink& link);
   Task<bool> pass_start(DatabaseLinkPointer link);
+  Task<bool> may_connect(DatabaseLinkPointer link);
   Task<> pass_to_database(DatabaseLinkPointer link);
   Task<> pass_from_database(DatabaseLinkPointer link);
 
@@ -311,7 +313,7 @@ class Harness {
   DatabaseAddress database_;
   std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
   int ending_sessions_ = 0;                // of a database, that it has not ended yet
-  bool is_serializable_ = false;           // the guest has asked for such transactions
+  bool is_serializable_ = false;           // the guest has such transactions
   bool uses_database_ = false;             // the guest has connected to it
   bool wanted_tls_ = false;                // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;

@@ -26,6 +26,9 @@ MomentWords words_of(MomentKind kind, Transport transport) {
     case MomentKind::charged:
       return {"after the charge", "after the provider charged {}, before the guest heard of it",
               "the provider's answer for {} is on its way", "the provider"};
+    case MomentKind::connecting:
+      return {"at the connection", "when it connected to its database for {}",
+              "the guest connects to its database for {}", "its database"};
     case MomentKind::queried:
       return {"at the query", "when it sent its database a query for {}",
               "the guest sends its database a query for {}", "its database"};
@@ -79,7 +82,7 @@ std::string_view action_name(FaultAction action) {
 bool makes_sense(FaultAction action, MomentKind kind, bool commits_fail) {
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
-  if (kind == MomentKind::queried) return action == FaultAction::fail;
+  if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
   if (action == FaultAction::fail)
     return kind == MomentKind::requested || (kind == MomentKind::committing && commits_fail);
   // Whether the second copy of a job can do there what the first has not done yet.
@@ -98,6 +101,8 @@ Crossing crossing_of(const Moment& moment, Transport transport) {
       return {Party::guest, Party::provider, "charge " + payment};
     case MomentKind::charged:
       return {Party::provider, Party::guest, "answer for " + payment};
+    case MomentKind::connecting:
+      return {Party::guest, Party::database, "connect for " + payment};
     case MomentKind::queried:
       return {Party::guest, Party::database, "query for " + payment};
     case MomentKind::committing:

@@ -18,6 +18,7 @@ enum class MomentKind : std::uint8_t {
   delivered,     // the job is on its way to the guest
   requested,     // the guest asks the provider, who has done nothing yet
   charged,       // the provider has done it, and its answer is on its way
+  connecting,    // the guest opens a connection to its database, over which it will ask for the job
   queried,       // the guest asks its database to read or write, which has not happened yet
   committing,    // the guest asks its database to commit, which has not happened yet
   committed,     // it has, and the guest has not heard of it

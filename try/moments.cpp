@@ -79,6 +79,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   if (guest->is_dead) co_return false;
   if (job == nullptr) co_return true;
   Schedule& schedule = *job->schedule;
+  if (kind == MomentKind::delivered) guest->given = job;
   if (schedule.is_crowd) {
     ++job->seen[kind];
     // A settled job is of interest where its work is not done: several were acknowledged in one go.

@@ -29,7 +29,6 @@ void Harness::tell_what_was_not_seen() {
   const bool has_committed =
       std::any_of(answer_.sights.begin(), answer_.sights.end(),
                   [](const Sight& sight) { return sight.kind == MomentKind::committed; });
-  if (has_committed) answer_.notes.emplace_back("Not tried: a database that refuses a new connection.");
   if (answer_.sees_commits && !has_committed)
     answer_.notes.emplace_back("The guest committed nothing to its database for a payment.");
   const bool was_crowded = !tried_.empty() && tried_.back()->is_crowd;

@@ -153,6 +153,14 @@ TEST_CASE(
   options.fault = "fail at the query of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"any_error_is_a_repeat", Outcome::lost}, {"commit_twice"}});
+  options.fault = "fail at the connection of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"drops_without_connection", Outcome::lost}, {"connects_each_time"}});
+  REQUIRE(works("psql " + postgres.url() +
+                " -c 'alter database shop_test set default_transaction_isolation = serializable'"));
+  options.fault = "fail before the commit of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"conflict_is_unexpected", Outcome::lost}});
 }
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {

@@ -158,9 +158,24 @@ def any_error_is_a_repeat(channel, method, order):
     acknowledge(channel, method)
 
 
-def conflict_is_a_repeat(channel, method, order, tries=1):
+def connects_each_time(channel, method, order, gives_back=True):
+    try:
+        own = database()
+    except store.OperationalError as error:
+        assert "too many clients" in str(error)
+        return channel.basic_nack(method.delivery_tag, requeue=gives_back)
+    book(own, order)
+    own.commit()
+    acknowledge(channel, method)
+
+
+def drops_without_connection(channel, method, order):
+    connects_each_time(channel, method, order, gives_back=False)
+
+
+def conflict_is_a_repeat(channel, method, order, tries=1, begin="set transaction isolation level serializable"):
     for _ in range(tries):
-        rows(store, "set transaction isolation level serializable")
+        rows(store, begin)
         book(store, order)
         try:
             store.commit()
@@ -168,6 +183,10 @@ def conflict_is_a_repeat(channel, method, order, tries=1):
         except store.DatabaseError as error:
             assert error.pgcode == "40001"
     acknowledge(channel, method)
+
+
+def conflict_is_unexpected(channel, method, order):
+    conflict_is_a_repeat(channel, method, order, begin="select 1")
 
 
 def conflict_is_tried_again(channel, method, order):
