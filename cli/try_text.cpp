@@ -144,6 +144,13 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
     advice.emplace_back(
         "Only a violated unique key (23505) says that a payment is a repeat. After any other error of the "
         "database roll back, and let it come again.");
+  if (any([&](const trial::TrialRow& row) {
+        return has(row, "never") && row.faults.size() > 1 &&
+               row.faults.front().action == trial::FaultAction::twin;
+      }))
+    advice.emplace_back(
+        "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
+        "come again.");
   if (any([&](const trial::TrialRow& row) { return has(row, "taken back"); }))
     advice.emplace_back(
         "Take no charge back while its payment can come again: the repeat gets the first answer for its key, "

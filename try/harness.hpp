@@ -168,6 +168,8 @@ class Harness {
   Task<> try_one(Schedule& schedule);
   Task<> try_crowds();
   std::vector<std::vector<TrialFault>> pairs_to_try() const;
+  std::vector<std::vector<TrialFault>> suspicious_pairs() const;
+  [[nodiscard]] bool has_broken() const;
   void judge_all();
   TrialRow row_of(const Schedule& schedule) const;
   [[nodiscard]] bool is_missing_charge(const Schedule& schedule) const;

@@ -136,11 +136,13 @@ std::string fault_name(const std::vector<TrialFault>& faults, Transport transpor
 
 namespace {
 
-std::string sentence_of(const TrialFault& fault, Transport transport) {
+// `is_held`: at a moment that has been told already.
+std::string sentence_of(const TrialFault& fault, Transport transport, bool is_held) {
   const MomentWords words = words_of(fault.moment.kind, transport);
   const bool fails = fault.action == FaultAction::fail && fault.moment.kind == MomentKind::requested;
   std::string when = with_payment(fails ? "when it asked to charge {}" : words.when, fault.moment.job);
   if (fault.moment.count > 1) when += " (the " + ordinal(fault.moment.count) + " time)";
+  if (is_held) when = "while the first copy still waited there";
   switch (fault.action) {
     case FaultAction::kill:
       return "Killed " + when;
@@ -159,7 +161,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport) {
 std::string fault_sentence(const std::vector<TrialFault>& faults, Transport transport) {
   std::string sentence;
   for (const TrialFault& fault : faults) {
-    std::string next = sentence_of(fault, transport);
+    const bool is_held = !sentence.empty() && fault.moment == faults.front().moment;
+    std::string next = sentence_of(fault, transport, is_held);
     if (!sentence.empty()) next.front() = static_cast<char>(next.front() - 'A' + 'a');
     sentence += (sentence.empty() ? "" : "; then ") + next;
   }

@@ -113,7 +113,9 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   bell_.ring();
   if (!hits) co_return true;
   schedule.seen_at_hit = schedule.moments.size();
-  const bool may_pass = co_await hit(schedule.faults[schedule.hits++], *job, guest, link);
+  bool may_pass = true;
+  while (may_pass && schedule.hits_at(moment))  // who is held for a twin can meet another fault there
+    may_pass = co_await hit(schedule.faults[schedule.hits++], *job, guest, link);
   co_return may_pass;
 }
 
@@ -146,6 +148,7 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
         co_await hand_to_second(job, guest);
       }
       schedule.twin_runs = false;
+      if (schedule.hits_at(fault.moment)) co_return true;
       // Many end when their broker is gone. A request that was on its way arrives all the same.
       schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
                                    : "The first copy goes on.");

@@ -103,18 +103,16 @@ Task<> Harness::try_asked() {
   answer_.faults = singles.size();
   co_await try_schedules(singles);
   const bool is_pair = first != options_.fault;
-  if (is_pair || options_.most_faults > 1) {
-    std::vector<std::vector<TrialFault>> pairs = pairs_to_try();
-    if (is_pair) {
-      names.clear();
-      for (const auto& pair : pairs) names.push_back(fault_name(pair, options_.transport));
-      std::erase_if(pairs,
-                    [&](const auto& pair) { return fault_name(pair, options_.transport) != options_.fault; });
-      if (pairs.empty()) co_return refuse(options_.fault);
-    }
-    answer_.faults += pairs.size();
-    co_await try_schedules(pairs);
+  auto pairs = is_pair || options_.most_faults > 1 ? pairs_to_try() : suspicious_pairs();
+  if (is_pair) {
+    names.clear();
+    for (const auto& pair : pairs) names.push_back(fault_name(pair, options_.transport));
+    std::erase_if(pairs,
+                  [&](const auto& pair) { return fault_name(pair, options_.transport) != options_.fault; });
+    if (pairs.empty()) co_return refuse(options_.fault);
   }
+  answer_.faults += pairs.size();
+  co_await try_schedules(pairs);
   const bool tries_crowds = options_.tries_many_at_once && options_.fault.empty();
   if (tries_crowds && answer_.end == TrialEnd::tried) co_await try_crowds();
   const bool is_counted = co_await count_effects();
@@ -164,13 +162,16 @@ bool Harness::is_done_wrongly(const Schedule& schedule) const {
          });
 }
 
+bool Harness::has_broken() const {
+  return std::any_of(tried_.begin(), tried_.end(),
+                     [this](const Schedule* each) { return is_done_wrongly(*each); });
+}
+
 // Many jobs at once. Events come several times each; of a queue the guest takes what its own prefetch and
 // pool allow, and is hit in the middle of it. Only where no single fault broke anything: those are easier to
 // understand.
 Task<> Harness::try_crowds() {
-  const bool is_broken = std::any_of(tried_.begin(), tried_.end(),
-                                     [this](const Schedule* each) { return is_done_wrongly(*each); });
-  if (is_broken) co_return;
+  if (has_broken()) co_return;
   std::vector<std::vector<TrialFault>> schedules{{}};
   if (options_.transport == Transport::queue) {
     const auto& seen = schedules_.front().jobs.back().seen;
@@ -195,13 +196,35 @@ std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
   std::vector<std::vector<TrialFault>> pairs;
   for (const Schedule* const first : tried_) {
     if (!first->has_hit() || (is_done_wrongly(*first) && options_.fault.empty())) continue;
-    const auto after = first->moments.begin() + static_cast<std::ptrdiff_t>(first->seen_at_hit);
-    for (const TrialFault& second : single_faults({after, first->moments.end()}, is_serializable_))
-      pairs.push_back({first->faults.front(), second});
+    const TrialFault& fault = first->faults.front();
+    auto after = first->moments.begin() + static_cast<std::ptrdiff_t>(first->seen_at_hit);
+    if (fault.action == FaultAction::twin) --after;  // it is still held there
+    for (const TrialFault& second : single_faults({after, first->moments.end()}, is_serializable_)) {
+      if (second != fault) pairs.push_back({fault, second});
+    }
   }
   std::stable_partition(pairs.begin(), pairs.end(), [](const std::vector<TrialFault>& pair) {
     return pair.front().moment.job == pair.back().moment.job;
   });
+  return pairs;
+}
+
+// A second copy was settled without the work that the first was about to do, as by "somebody is at it
+// already". All depends on the first then, and in life it is one fault that a process hangs and is killed for
+// that.
+std::vector<std::vector<TrialFault>> Harness::suspicious_pairs() const {
+  std::vector<std::vector<TrialFault>> pairs;
+  if (!options_.fault.empty() || has_broken()) return pairs;
+  for (const Schedule* const first : tried_) {
+    const TrialFault& twin = first->faults.front();
+    const MomentKind kind = twin.moment.kind;
+    const MomentCounts& copy = first->jobs[twin.moment.job - 1].seen_of_copy;
+    const MomentKind work = kind == MomentKind::committing ? MomentKind::committed : kind;
+    const bool is_before_work =
+        kind == MomentKind::requested || kind == MomentKind::committing || kind == MomentKind::published;
+    if (is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work))
+      pairs.push_back({twin, {FaultAction::kill, twin.moment}});
+  }
   return pairs;
 }
 

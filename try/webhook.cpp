@@ -112,13 +112,15 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
       const std::string status = std::to_string(answer->status);
       schedule.trouble =
           "it answered the event of payment " + std::to_string(job.number) + " with status " + status;
-      schedule.tell("The guest answers with status " + status + ", so the event will come again.");
+      schedule.tell("The guest answers with status " + status +
+                    (job.is_settled ? "." : ", so the event will come again."));
       job.is_wanted_later = job.is_wanted_later || wants_it_later(answer->status);
       // Behind any status there may be a lease; but a key that the provider has refused stays so.
       if (!job.refused_at && !schedule.was_refused) job.refused_at = LoopClock::now();
     } else {
-      job.is_settled = co_await at(MomentKind::acknowledged, &job, guest, link);
-      if (job.is_settled) co_await at(MomentKind::settled, &job, guest, link);
+      const bool is_heard = co_await at(MomentKind::acknowledged, &job, guest, link);
+      job.is_settled = job.is_settled || is_heard;
+      if (is_heard) co_await at(MomentKind::settled, &job, guest, link);
     }
     link->close();
   }
@@ -145,21 +147,20 @@ Task<> Harness::post_one(Job& job, GuestPointer guest, std::shared_ptr<int> miss
     const bool is_accepted = answer && answer->status / 100 == 2;
     // It may have waited for the first copy, and answer after that has gone on.
     if (is_accepted && job.schedule->twin_runs) co_await at(MomentKind::acknowledged, &job, guest, link);
-    if (is_accepted) job.is_settled = true;
+    if (is_accepted) job.is_settled = job.is_answered = true;
     link->close();
   }
   --*missing;
   bell_.ring();
 }
 
-// The same event while the first copy is held: until it is answered, or waits for the first.
+// The same event while the first copy is held: until it is answered, or waits for the first. If it is
+// accepted the event never comes again, whatever becomes of the first.
 Task<> Harness::send_copy(Job& job, GuestPointer guest) {
   const auto missing = std::make_shared<int>(1);
-  const bool was_settled = job.is_settled;
   spawn(post_one(job, guest, missing));
   const std::function<bool()> is_answered = [missing] { return *missing == 0; };
   co_await at_rest(guest, stillness(), 5s, is_answered);
-  job.is_settled = was_settled;  // the first copy is to be answered too
 }
 
 // Every event several times at the same moment, as when a sender, a proxy and a person all lose their

@@ -86,6 +86,24 @@ TEST_CASE("endpoints that people write get the right verdict", "[people][long]")
                   {"shared"}});
 }
 
+TEST_CASE("who accepts a repeat while the first copy runs loses the payment when that dies", "[people]") {
+  NEEDS("node --version");
+  TrialOptions options;
+  options.webhook = "/webhook";
+  options.jobs = 1;
+  options.tries_many_at_once = false;
+  options.command = {"node", guest_program("endpoint.js"), "running_is_done"};
+  const TrialAnswer answer = run_trial(options);
+  CHECK(worst_of(answer) == Outcome::holds);
+  REQUIRE(answer.pairs.size() == 1);
+  CHECK(answer.pairs.front().name == "twin before the charge of job 1, then kill before the charge of job 1");
+  CHECK(answer.pairs.front().found == "payment 1 never charged");
+
+  options.fault = answer.pairs.front().name;
+  options.command.back() = "shared";  // lets the repeat wait
+  CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
+}
+
 TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq][long]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });

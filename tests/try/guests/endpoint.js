@@ -66,6 +66,8 @@ const designs = {
     await charge(order, order);
     return 200;
   },
+  // Accepts a repeat of what is still running, and may yet fail.
+  running_is_done: async (event, order) => (running.has(order) ? 200 : designs.shared(event, order)),
   remember_last: async (event, order) => {
     if (handled.has(event.id)) return 200;
     await charge(order);
