@@ -35,8 +35,10 @@ done
 # What a workflow of GitHub and a hook of pre-commit run.
 export ACKBOARD_PACKAGE="$PWD/$(echo build/packages/ackboard-*.tgz)"
 : >"$folder/summary"
-! INPUT_FILES=scenarios/mini-board.json INPUT_OPTIONS=$'--set\nvariants.every-delivery.expect=meet' GITHUB_STEP_SUMMARY="$folder/summary" \
-  node package/action.cjs >"$folder/annotations"
+status=0
+INPUT_FILES=scenarios/mini-board.json INPUT_OPTIONS=$'--set\nvariants.every-delivery.expect=meet' GITHUB_STEP_SUMMARY="$folder/summary" \
+  node package/action.cjs >"$folder/annotations" || status=$?
+((status == 1))
 grep '^::error file=scenarios/mini-board.json,line=' "$folder/annotations" >/dev/null
 grep 'Duplicates' "$folder/summary" >/dev/null
 package/released.cjs check scenarios/mini-board.json
