@@ -64,9 +64,10 @@ std::string why_no_board_at(const std::string& path, const TrialBoard& board) {
   return why_unwritable(path, FileKind::scenario);
 }
 
-std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
-                           const std::string& written) {
-  if (!board.design) return "";
+namespace {
+
+std::string comparison_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
+                                const std::string& written) {
   const std::string steps = trial::design_text(*board.design);
   const Difference difference = difference_of(answer);
   if (board.file && board.part.empty())
@@ -88,6 +89,17 @@ std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& b
                                  : " It differs from that at " + of_all + ", for what a board cannot say.") +
          (written.empty() ? " --write-board FILE writes it, for `ackboard search` and the player."
                           : " " + written + " has it, for `ackboard search` and the player.");
+}
+
+}  // namespace
+
+std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
+                           const std::string& written) {
+  if (!board.design) return "";
+  const std::string comparison = comparison_sentence(answer, board, written);
+  if (board.design->unshown.empty()) return comparison;
+  return comparison + " But a board of these steps does not show \"" + board.design->unshown +
+         "\": your consumer is broken whatever a search of it says.";
 }
 
 std::string write_board(const std::string& path, const trial::TrialAnswer& answer, const TrialBoard& board,

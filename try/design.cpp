@@ -248,6 +248,11 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
     }
   }
   misfit.looks_safe = misfit.looks_safe && !breaks;
+  for (const auto* const rows : {&answer.rows, &answer.pairs}) {
+    for (const TrialRow& row : *rows) {
+      if (!breaks && is_break(row.outcome) && design.unshown.empty()) design.unshown = row.name;
+    }
+  }
   return misfit;
 }
 
@@ -290,6 +295,7 @@ Json scenario_of(const Design& design, const TrialAnswer& answer, const TrialOpt
   if (const std::size_t others = design.compared - design.agrees; others > 0)
     summary += ". It took " + std::to_string(others) + " of " + std::to_string(design.compared) +
                " faults in another way than this board";
+  if (!design.unshown.empty()) summary += ". This board does not show what broke it: " + design.unshown;
   Json scenario = {{"version", 1},
                    {"name", "my-consumer"},
                    {"summary", summary + "."},

@@ -17,6 +17,8 @@ struct Design {
   bool has_database = false;   // it has rows of its own
   std::size_t agrees = 0;      // of so many faults that a board can say
   std::size_t compared = 0;
+  std::string
+      unshown{};  // the name of a fault that broke the guest, where none that was compared breaks the board
 };
 
 // Nothing: too little was tried.

@@ -95,6 +95,18 @@ TEST_CASE("a consumer that many copies at once break is no board that looks safe
   CHECK(design_text(design_of(answer).value()) == "check, effect, record, ack");
 }
 
+TEST_CASE("a board that cannot show what broke its consumer says so") {
+  TrialAnswer answer =
+      answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}, {MomentKind::settled}});
+  answer.counts_charges = false;
+  answer.counts_rows = true;
+  CHECK(design_of(answer).value().unshown.empty());
+  answer.pairs.emplace_back().name = "twin, then kill";
+  answer.pairs.back().outcome = Outcome::lost;
+  const std::string summary = scenario_of(design_of(answer).value(), answer, {}).at("summary");
+  CHECK(summary.ends_with("This board does not show what broke it: twin, then kill."));
+}
+
 TEST_CASE("a consumer that one fault breaks is no board that looks safe") {
   // It looks and then writes, in one transaction and without a unique column: only a second copy breaks it.
   TrialAnswer answer = answer_with({{MomentKind::delivered},
