@@ -20,7 +20,13 @@ struct DatabaseLink {
   DatabaseSession session;
   bool has_ended = false;
   // Of a commit that is to fail: what the server will say of that next.
-  enum class Awaited : std::uint8_t { nothing, error, readiness, rollback } awaited = Awaited::nothing;
+  enum class Awaited : std::uint8_t {
+    nothing,
+    last_error,
+    error,
+    readiness,
+    rollback
+  } awaited = Awaited::nothing;
   Job* job = nullptr;              // whose id was last seen in this transaction
   Job* opened_for = guest->given;  // maybe; until a query shows whether it is so
 };
@@ -80,8 +86,8 @@ DatabaseMessage failing(const DatabaseMessage& query) {
 // An open transaction is spoiled behind the guest's back, so that its COMMIT is a rollback.
 std::string failing_commit(DatabaseLink& link, const DatabaseMessage& commit, bool was_idle) {
   const DatabaseMessage sync = message_with('S', {});
+  link.awaited = was_idle ? DatabaseLink::Awaited::last_error : DatabaseLink::Awaited::error;
   if (was_idle) return failing(commit).bytes + (commit.type == 'Q' ? "" : commit.bytes);
-  link.awaited = DatabaseLink::Awaited::error;
   return failing(sync).bytes + sync.bytes + commit.bytes;
 }
 
@@ -98,7 +104,8 @@ std::string for_the_guest(DatabaseLink& link, const DatabaseMessage& answer) {
   const bool is_ours = answer.type == 'E' && answer.bytes.find(kNonsense) != std::string::npos;
   if (goes_on(Awaited::error, is_ours, Awaited::readiness)) return "";
   if (goes_on(Awaited::readiness, answer.type == 'Z', Awaited::rollback)) return "";
-  if (goes_on(Awaited::rollback, answer.type == 'C' || answer.type == 'E', Awaited::nothing))
+  if (goes_on(Awaited::last_error, is_ours, Awaited::nothing) ||
+      goes_on(Awaited::rollback, answer.type == 'C' || answer.type == 'E', Awaited::nothing))
     return error("C40001", "Mcould not serialize access due to read/write dependencies among transactions");
   return is_ours ? error("C57014", "Mcanceling statement due to statement timeout") : answer.bytes;
 }

@@ -55,6 +55,13 @@ StoryLine line_of_copy(const Sight& sight, const Job& job, Transport transport) 
   return line;
 }
 
+std::string error_at(MomentKind kind) {
+  if (kind == MomentKind::connecting) return "The database refuses: too many clients (53300).";
+  if (kind == MomentKind::queried) return "The database answers with an error: a timeout (57014).";
+  if (kind == MomentKind::committing) return "The database rolls back: it could not serialize (40001).";
+  return "The provider answers with an error, and charges nothing.";
+}
+
 }  // namespace
 
 // What the guest wrote since the last look, in the story of a single fault.
@@ -132,10 +139,7 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       link->reset();
       co_return false;
     case FaultAction::fail:
-      schedule.tell(fault.moment.kind != MomentKind::requested
-                        ? "The database answers with an error."
-                        : "The provider answers with an error, and charges nothing.",
-                    StoryLine::Kind::fault);
+      schedule.tell(error_at(fault.moment.kind), StoryLine::Kind::fault);
       link->fails = true;
       break;
     case FaultAction::twin:

@@ -177,8 +177,9 @@ TEST_CASE(
   REQUIRE(works("psql " + postgres.url() +
                 " -c 'alter database shop_test set default_transaction_isolation = serializable'"));
   options.fault = "fail before the commit of job 1";
-  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
-                 {{"conflict_is_unexpected", Outcome::lost}});
+  check_verdicts(
+      options, {python_with_pika(), guest_program("worker.py")},
+      {{"conflict_is_unexpected", Outcome::lost}, {"conflict_without_transaction", Outcome::lost}});
 }
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {

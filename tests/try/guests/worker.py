@@ -189,6 +189,15 @@ def conflict_is_unexpected(channel, method, order):
     conflict_is_a_repeat(channel, method, order, begin="select 1")
 
 
+def conflict_without_transaction(channel, method, order):
+    store.autocommit = True
+    try:
+        book(store, order)
+    except store.DatabaseError as error:
+        assert error.pgcode == "40001"
+    acknowledge(channel, method)
+
+
 def conflict_is_tried_again(channel, method, order):
     conflict_is_a_repeat(channel, method, order, tries=2)
 
