@@ -3,6 +3,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <boost/asio/ip/udp.hpp>
+#include <deque>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -91,12 +93,19 @@ std::string why_unreachable(const BrokerAddress& address) {
 std::uint16_t free_port() {
   constexpr std::uint32_t kFirst = 10'000, kCount = 22'000, kSpread = 7'919;
   static std::uint32_t next = static_cast<std::uint32_t>(getpid()) * kSpread;
-  asio::io_context loop;
+  // Until its program listens there, a port looks free to a trial beside this one. Its twin in UDP says that
+  // it is not.
+  constexpr std::size_t kMostReserved = 16;
+  static asio::io_context loop;
+  static std::deque<asio::ip::udp::socket> reserved;
+  if (reserved.size() == kMostReserved) reserved.pop_front();
+  reserved.emplace_back(loop, asio::ip::udp::v4());
   boost::system::error_code taken;
   for (std::uint32_t tries = 0; tries < kCount; ++tries) {
     const auto port = static_cast<std::uint16_t>(kFirst + next++ % kCount);
     tcp::acceptor acceptor(loop, tcp::v4());
     acceptor.bind({asio::ip::address_v4::loopback(), port}, taken);
+    if (!taken) reserved.back().bind({asio::ip::address_v4::loopback(), port}, taken);
     if (!taken) return port;
   }
   throw std::runtime_error("no port is free on this machine");

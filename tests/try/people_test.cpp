@@ -1,6 +1,7 @@
 // Consumers that are broken in ways that people break them, and some that look broken and are not: each must
 // get the right verdict, and the same each time. ACKBOARD_TRY_PASSES=10 tries each so often.
 #include <algorithm>
+#include <boost/asio/ip/udp.hpp>
 #include <cstdlib>
 #include <fstream>
 
@@ -223,6 +224,18 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
     CHECK(answer.end == TrialEnd::guest_failed);
     CHECK(answer.trouble == "Without any fault payment 1 was charged twice, not once.");
   }
+}
+
+TEST_CASE("a port that another trial has given away is not given again") {
+  using boost::asio::ip::udp;
+  boost::asio::io_context loop;
+  udp::socket other(loop, udp::v4());
+  boost::system::error_code taken;
+  const std::uint16_t ours = free_port(), next = static_cast<std::uint16_t>(ours + 1);
+  other.bind({boost::asio::ip::address_v4::loopback(), ours}, taken);
+  CHECK(taken.failed());
+  other.bind({boost::asio::ip::address_v4::loopback(), next}, taken);
+  CHECK(free_port() != next);
 }
 
 TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq]") {
