@@ -214,6 +214,7 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
     Job* const named = job_named_in(message->bytes + sql);
     if (named != nullptr) link->job = named;
     const Query query = read_query(sql);
+    if (query.reads || query.writes || query.writes_unseen) relay_.last_query_at = LoopClock::now();
     is_serializable_ = is_serializable_ || boost::icontains(sql, "serializable");
     // What only reads and names no job may be a relay's, and come at any time.
     if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
@@ -248,7 +249,7 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
     }
     held += for_the_guest(*link, *message);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
-    if (found != nullptr && found == link->guest->schedule->current)
+    if (found != nullptr && (found == link->guest->schedule->current || !found->missed.empty()))
       link->job = found;  // a relay has found work
     if (link->session.tells_of_commit(message->type, message->body())) {
       Job* const job = job_of_commit(*link);

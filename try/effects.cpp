@@ -91,23 +91,21 @@ Task<bool> Harness::count_effects(bool may_fail) {
   co_return true;
 }
 
-// Until each job that is settled has its row. False: one has none in that time.
-Task<bool> Harness::until_counted(Schedule& schedule, std::chrono::milliseconds patience) {
-  const auto end = LoopClock::now() + patience;
-  const auto lacks_row = [this](const Job& job) { return job.is_settled && rows_[job.id] == 0; };
+std::uint32_t Harness::rows_of(const Job& job) const { return rows_.contains(job.id) ? rows_.at(job.id) : 0; }
+
+// Without faults: until each job that is settled has its row, which shows how late rows come.
+Task<> Harness::until_counted(Schedule& quiet) {
+  const auto end = LoopClock::now() + 10s;
+  const auto lacks_row = [this](const Job& job) { return job.is_settled && rows_of(job) == 0; };
   while (answer_.end == TrialEnd::tried && LoopClock::now() < end) {
-    const bool is_counted = co_await count_effects(true);
-    if (is_counted && std::none_of(schedule.jobs.begin(), schedule.jobs.end(), lacks_row)) co_return true;
-    if (&schedule == &schedules_.front()) {
-      if (!is_counted) break;  // the count at its end tells why
-      rows_come_late_ = true;
-      schedule.current->last_seen_at = LoopClock::now();
-    }
-    const GuestPointer guest = co_await running_guest(schedule);
+    const bool is_counted = co_await count_effects(true);  // if not, the count at its end tells why
+    if (!is_counted || std::none_of(quiet.jobs.begin(), quiet.jobs.end(), lacks_row)) break;
+    rows_come_late_ = true;
+    quiet.current->last_seen_at = LoopClock::now();
+    const GuestPointer guest = co_await running_guest(quiet);
     if (!guest) break;
     co_await pause(50ms);
   }
-  co_return false;
 }
 
 namespace {
@@ -196,18 +194,17 @@ std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
   };
   for (const Job& job : schedule.jobs) {
     for (const std::string& operation : operations_) {
-      const std::uint32_t count = count_of(job.charges, operation);
+      const std::uint32_t count = job.missed.contains(operation) ? 0 : count_of(job.charges, operation);
       if (count != 1) add(job, count, {.word = done_word(operation, operations_.size())});
     }
     for (const std::string& operation : other_calls_of(job)) {
       if (takes_back(operation)) add(job, 0, {.word = "taken back at " + operation, .is_undone = true});
     }
     for (const std::string& destination : destinations_) {  // a repeat is for the reader to know
-      if (count_of(job.messages, destination) == 0)
+      if (job.missed.contains(destination) || count_of(job.messages, destination) == 0)
         add(job, 0, {.word = "published to " + destination, .is_message = true});
     }
-    const auto rows = rows_.find(job.id);
-    const std::uint32_t count = rows == rows_.end() ? 0 : rows->second;
+    const std::uint32_t count = job.missed.contains(kRow) ? 0 : rows_of(job);
     if (counts_rows_ && count != 1) add(job, count, {.word = "counted"});
   }
   return findings;

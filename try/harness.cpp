@@ -238,6 +238,7 @@ Task<> Harness::run_schedule(Schedule& schedule) {
   // Never two at once: they share files and databases, and one would do, or take, the other's work.
   for (const GuestPointer& each : std::vector(guests_)) co_await retire(each);
   while (!guests_.empty()) co_await pause(1ms);
+  co_await note_what_is_missed(schedule);
   is_emptying_queue_ = has_queue;
   if (has_queue) spawn(empty_queue());
 }

@@ -32,6 +32,12 @@ inline std::uint32_t count_of(const std::map<std::string, std::uint32_t>& counts
 
 using MomentCounts = std::map<MomentKind, std::uint32_t>;
 
+// Where operations and destinations are named: what the user's command counts.
+inline constexpr const char* kRow = " row";
+
+// That a trial waits for.
+inline constexpr std::chrono::milliseconds kLongestLease{35'000};
+
 struct Job {
   Schedule* schedule = nullptr;
   std::uint32_t number = 1;
@@ -46,12 +52,26 @@ struct Job {
   std::optional<LoopClock::time_point> refused_at;  // the first time
   std::map<std::string, std::uint32_t> charges;     // by operation of the provider
   std::map<std::string, std::uint32_t> messages;    // that the guest published, by whom they are for
+  std::set<std::string> missed;  // of these, and its row: what it had not when its schedule ended
   std::vector<Sight> sights;
 
   // Until the last that was seen of it.
   [[nodiscard]] std::chrono::milliseconds time_after_answer() const {
     return std::chrono::duration_cast<std::chrono::milliseconds>(last_seen_at - settled_at);
   }
+};
+
+// The wait for work that was still lacking when all was settled.
+enum class GivenUp : std::uint8_t { no, early, patiently };
+
+// What is known of a part of the guest that does its work later.
+struct Relay {
+  bool is_known = false;       // there is one
+  bool has_failed = false;     // to do something in the longest wait, which is not made again
+  bool omits_commits = false;  // after some faults, so they are not waited for
+  int vain_waits = 0;          // in a row
+  std::chrono::milliseconds longest_delay{0}, longest_in_vain{0};
+  LoopClock::time_point last_query_at;  // of any part of the guest
 };
 
 // One run: some jobs, and the faults that they meet.
@@ -68,6 +88,7 @@ struct Schedule {
   bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
   std::string trouble;              // the last thing that went wrong with the guest
   ProviderBook provider;            // its own, so that no key of another schedule is known
+  GivenUp given_up = GivenUp::no;
   std::deque<Job> jobs;
   Job* current = nullptr;  // the one that the guest was given last
   std::vector<Moment> moments;
@@ -172,8 +193,7 @@ class Harness {
   [[nodiscard]] bool has_broken() const;
   void judge_all();
   TrialRow row_of(const Schedule& schedule) const;
-  [[nodiscard]] bool is_missing_charge(const Schedule& schedule) const;
-  [[nodiscard]] bool is_missing_something(const Schedule& schedule) const;
+  [[nodiscard]] bool is_out_of_time() const;
   [[nodiscard]] bool is_done_wrongly(const Schedule& schedule) const;
   void fail_for_want_of_effects();
 
@@ -198,7 +218,6 @@ class Harness {
   [[nodiscard]] bool is_seen_through(const Job& job) const;
   Task<bool> until_seen_through(const Job& job);
   Task<> settled_down(const Job& job, const Job& next);
-  Task<> finish_work(Schedule& schedule);
   [[nodiscard]] bool lacks_work(const Job& job) const;
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
   void learn_of_lease(const Job& job);
@@ -218,6 +237,18 @@ class Harness {
   void tell_output(Schedule& schedule);
   [[nodiscard]] Job* job_named_in(std::string_view text) const;
   Job* job_in(std::string_view text, const Guest& guest);  // else the one that it was given last
+
+  // late_work.cpp
+  [[nodiscard]] std::set<std::string> lacks_of(const Job& job) const;
+  [[nodiscard]] bool has_late_rows() const;
+  Task<std::size_t> count_lacks(const Schedule& schedule);
+  [[nodiscard]] std::chrono::milliseconds patience_with_relay(const Schedule& schedule) const;
+  Task<bool> listen_for_relay(Schedule& schedule, LoopClock::time_point since);
+  Task<bool> until_nothing_lacks(Schedule& schedule, std::size_t lacking);
+  Task<> until_written_down(Schedule& schedule);
+  Task<> finish_work(Schedule& schedule);
+  Task<> note_what_is_missed(Schedule& schedule);
+  Task<> try_again_with_patience();
 
   // provider.cpp
   Task<> serve_provider(GuestPointer guest);
@@ -269,7 +300,8 @@ class Harness {
 
   // effects.cpp
   Task<bool> count_effects(bool may_fail = false);
-  Task<bool> until_counted(Schedule& schedule, std::chrono::milliseconds patience);
+  [[nodiscard]] std::uint32_t rows_of(const Job& job) const;
+  Task<> until_counted(Schedule& quiet);
   [[nodiscard]] std::vector<Finding> findings_in(const Schedule& schedule) const;
   void judge(const Schedule& schedule, TrialRow& row) const;
   void judge_end(const Schedule& schedule, TrialRow& row) const;
@@ -298,14 +330,14 @@ class Harness {
   bool counts_rows_ = false;               // the user's command counts
   std::unordered_map<JobId, std::uint32_t> rows_;  // what it counted last
   bool rows_come_late_ = false;                    // after the answer, as from an inbox
-  int vain_waits_for_rows_ = 0;
+  Relay relay_;
   bool never_rests_ = false;                    // the guest, even when it has nothing to do
   std::size_t strangers_ = 0;                   // requests to the provider that named no job
   std::chrono::milliseconds longest_pause_{0};  // between two moments of a job, without faults
   std::chrono::milliseconds afterwards_{
       0};  // how long a guest without faults went on working after its answer
   // A copy that died may have left a lease, and until it ends a careful guest refuses that payment.
-  std::chrono::milliseconds patience_with_leases_{35'000}, longest_lease_{0};
+  std::chrono::milliseconds patience_with_leases_{kLongestLease}, longest_lease_{0};
   int output_ = -1;        // what guests write
   off_t told_output_ = 0;  // how much of it stories have told
   std::string path_;       // of the webhook
@@ -323,9 +355,7 @@ class Harness {
   bool is_emptying_queue_ = false;  // nobody may read from it meanwhile
   bool is_queue_checked_ = false;
   bool is_queue_ours_ = false;  // nobody had a message in it, or read from it, when the guest began to
-  int vain_waits_ = 0;          // for a relay of the guest that does the rest of its work later
-  std::chrono::milliseconds patience_with_relay_{12'000};
-  std::string other_queue_;  // that the guest reads from, and that is not the one asked for
+  std::string other_queue_;     // that the guest reads from, and that is not the one asked for
 };
 
 }  // namespace ackboard::trial

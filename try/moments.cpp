@@ -178,8 +178,7 @@ std::chrono::milliseconds Harness::stillness() const {
 
 bool Harness::may_wait_for_lease(const Job& job) const {
   const auto now = LoopClock::now();
-  const bool has_time = options_.budget == 0ms || now - start_ < options_.budget;
-  return job.refused_at && now - *job.refused_at < patience_with_leases_ && has_time &&
+  return job.refused_at && now - *job.refused_at < patience_with_leases_ && !is_out_of_time() &&
          !options_.interrupted() && job.schedule != &schedules_.front();
 }
 
@@ -189,7 +188,7 @@ void Harness::learn_of_lease(const Job& job) {
   const auto waited =
       std::chrono::duration_cast<std::chrono::milliseconds>(LoopClock::now() - *job.refused_at);
   if (job.is_settled) {
-    longest_lease_ = std::max(longest_lease_, waited);
+    if (job.attempts > 3) longest_lease_ = std::max(longest_lease_, waited);  // else it was the fault itself
   } else if (waited >= patience_with_leases_) {
     patience_with_leases_ = 0ms;
   }
@@ -237,7 +236,7 @@ Task<bool> Harness::until_seen_through(const Job& job) {
     co_return true;
   }
   const bool may_write = !options_.effects.empty() && (&first == &job || rows_[first.id] > 0);
-  if (is_quiet && may_write) co_await until_counted(*job.schedule, 10s);
+  if (is_quiet && may_write) co_await until_counted(*job.schedule);
   // The first one shows how late something may come.
   if (is_quiet && &first != &job) afterwards_ = std::max(afterwards_, first.time_after_answer());
   const std::chrono::milliseconds least = &first == &job ? 250ms : is_quiet ? 100ms : 50ms;
@@ -260,36 +259,6 @@ Task<> Harness::settled_down(const Job& job, const Job& next) {
   const GuestPointer guest = guest_;
   const bool is_still = co_await until_seen_through(job);
   if (!is_still && guest) co_await at_rest(guest, meets_fault ? kAtEase : 0ms, 5s);
-}
-
-// All is settled, but a relay of the guest's own may still have work in its outbox: it is started again if it
-// has ended, and given the time of a look or two. For a message that is long the first time, as many relays
-// look every 5 or 10 s, and from then on if it came. Where all was in vain thrice there is no relay.
-Task<> Harness::finish_work(Schedule& schedule) {
-  constexpr int kMostInVain = 3;
-  if (&schedule == &schedules_.front() || schedule.is_stuck || answer_.end != TrialEnd::tried) co_return;
-  const bool was_missing = is_missing_something(schedule);
-  const bool is_awaited = was_missing && vain_waits_ < kMostInVain;
-  if ((counts_rows_ || is_awaited) && guest_ && guest_->is_dead) {
-    const GuestPointer guest = co_await running_guest(schedule);
-    // The looks count from when it has begun, for a busy machine starts it slowly.
-    const std::function<bool()> has_begun = [&] { return !counts_rows_ && guest->consumes; };
-    if (guest) co_await at_rest(guest, stillness(), 5s, has_begun);
-  }
-  const bool is_message = is_awaited && !is_missing_charge(schedule);
-  const auto patience =
-      std::max<std::chrono::milliseconds>(is_message ? patience_with_relay_ : 2s, 2 * afterwards_);
-  const auto end = LoopClock::now() + patience;
-  while (is_awaited && is_missing_something(schedule) && LoopClock::now() < end) {
-    const GuestPointer guest = co_await running_guest(schedule);
-    if (!guest) co_return;
-    co_await bell_.wait(LoopClock::now() + 100ms);
-  }
-  if (was_missing) vain_waits_ = is_missing_something(schedule) ? vain_waits_ + 1 : 0;
-  if (is_message && vain_waits_ > 0) patience_with_relay_ = 2s;
-  if (!counts_rows_ || !works_after_answer() || vain_waits_for_rows_ >= kMostInVain) co_return;
-  const bool is_counted = co_await until_counted(schedule, 2s + 2 * afterwards_);
-  if (!is_counted) ++vain_waits_for_rows_;
 }
 
 }  // namespace ackboard::trial

@@ -29,6 +29,10 @@ void Harness::tell_what_was_not_seen() {
   const bool has_committed =
       std::any_of(answer_.sights.begin(), answer_.sights.end(),
                   [](const Sight& sight) { return sight.kind == MomentKind::committed; });
+  if (has_committed)
+    answer_.notes.emplace_back(
+        "Not tried: a database that refuses the connection of a relay, or of a pool that is filled in "
+        "advance.");
   if (answer_.sees_commits && !has_committed)
     answer_.notes.emplace_back("The guest committed nothing to its database for a payment.");
   const bool was_crowded = !tried_.empty() && tried_.back()->is_crowd;
@@ -72,6 +76,17 @@ void Harness::tell_what_was_odd() {
     answer_.notes.push_back("After a fault the guest refused a payment for " +
                             std::to_string(longest_lease_ / 1s) +
                             " s and then did it, as a lease makes it. A shorter one makes the trial faster.");
+  if (relay_.has_failed) {
+    answer_.notes.push_back(
+        "The guest does work later, by a relay, and \"never\" means: not in " +
+        std::to_string(kLongestLease / 1s) +
+        " s without a new start. Let the relay outlive errors, and take up what a dead process had begun. If "
+        "it does so after longer, make that shorter for the trial.");
+  } else if (!relay_.is_known && relay_.longest_in_vain > 0ms) {
+    answer_.notes.emplace_back(
+        "What was missing was waited for only for seconds, as there was no sign of a relay that does it "
+        "later.");
+  }
   if (strangers_ > 0)
     answer_.notes.push_back(std::to_string(strangers_) +
                             " requests to the provider named no payment and were not counted.");

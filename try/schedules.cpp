@@ -121,16 +121,17 @@ Task<> Harness::try_asked() {
 
 Task<> Harness::try_schedules(const std::vector<std::vector<TrialFault>>& schedules) {
   for (const std::vector<TrialFault>& faults : schedules) {
-    if (answer_.end != TrialEnd::tried) co_return;
+    if (answer_.end != TrialEnd::tried) break;
     options_.progress(tried_.size(), answer_.faults);
     if (options_.interrupted()) {
       fail(TrialEnd::interrupted, "");
-    } else if (options_.budget > 0ms && LoopClock::now() - start_ > options_.budget) {
+    } else if (is_out_of_time()) {
       fail(TrialEnd::budget_ended, "");
     } else {
       co_await try_one(new_schedule(faults, options_.jobs));
     }
   }
+  co_await try_again_with_patience();
 }
 
 Task<> Harness::try_one(Schedule& schedule) {
@@ -138,28 +139,17 @@ Task<> Harness::try_one(Schedule& schedule) {
   if (answer_.end == TrialEnd::tried) tried_.push_back(&schedule);  // else it ended in the middle
 }
 
-bool Harness::is_missing_charge(const Schedule& schedule) const {
-  return std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [&](const Job& job) {
-    return std::any_of(operations_.begin(), operations_.end(),
-                       [&](const std::string& name) { return count_of(job.charges, name) == 0; });
-  });
+bool Harness::is_out_of_time() const {
+  return options_.budget > 0ms && LoopClock::now() - start_ > options_.budget;
 }
 
-// A charge or a message; rows are counted at the end of all.
-bool Harness::is_missing_something(const Schedule& schedule) const {
-  return is_missing_charge(schedule) ||
-         std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [&](const Job& job) {
-           return std::any_of(destinations_.begin(), destinations_.end(),
-                              [&](const std::string& name) { return count_of(job.messages, name) == 0; });
-         });
-}
-
+// As far as is known: most rows are counted at the end of all.
 bool Harness::is_done_wrongly(const Schedule& schedule) const {
-  return is_missing_something(schedule) ||
-         std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [](const Job& job) {
-           return std::any_of(job.charges.begin(), job.charges.end(),
-                              [](const auto& charge) { return charge.second > 1; });
-         });
+  return std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [this](const Job& job) {
+    return !job.missed.empty() || !lacks_of(job).empty() ||
+           std::any_of(job.charges.begin(), job.charges.end(),
+                       [](const auto& charge) { return charge.second > 1; });
+  });
 }
 
 bool Harness::has_broken() const {

@@ -167,6 +167,20 @@ TEST_CASE("rows that come from an inbox, long after the answer, are waited for")
   CHECK(names_of(answer, Outcome::holds) == Names{"kill after the answer"});
 }
 
+TEST_CASE("a relay that is slow after an error holds, and one that needs a new start does not", "[long]") {
+  NEEDS("node --version");
+  const auto lost_with_rest = [](const std::string& rest_ms) {
+    const TemporaryFolder inbox;
+    TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "resting_relay", rest_ms});
+    options.environment = {{"LEASES", inbox.file("")}};
+    const TrialAnswer answer = run_trial(options);
+    CHECK(answer.rows.size() == 12);
+    return names_of(answer, Outcome::lost);
+  };
+  CHECK(lost_with_rest("5000").empty());
+  CHECK(lost_with_rest("999999") == Names{"cut before the charge", "fail before the charge"});
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

@@ -175,6 +175,11 @@ TEST_CASE(
   options.fault = "fail at the connection of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"drops_without_connection", Outcome::lost}, {"connects_each_time"}});
+  options.fault = "kill after the 2nd commit of job 1";  // which takes a lease
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")}, {{"inbox"}});
+  options.fault = "kill after the 3rd commit of job 1";
+  check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
+                 {{"inbox_in_two_steps", Outcome::twice}});
   REQUIRE(works("psql " + postgres.url() +
                 " -c 'alter database shop_test set default_transaction_isolation = serializable'"));
   options.fault = "fail before the commit of job 1";

@@ -79,6 +79,8 @@ const designs = {
   // what holds
   // Writes events down, and books them when it looks there.
   inbox: async (event, order) => (fs.writeFileSync(`${process.env.LEASES}/${order}`, ""), 200),
+  // Its relay rests after an error, for the milliseconds that follow its name.
+  resting_relay: (event, order) => designs.inbox(event, order),
   keyed: async (event, order) => (await charge(order, `charge-${order}`), 200),
   keyed_by_event: async (event, order) => (await charge(order, event.id), 200),
   // Whoever has the lease does it; all others are to come later. It ends by itself.
@@ -107,6 +109,12 @@ if (process.argv[2] === "inbox_from_now") {
 if (process.argv[2] === "inbox") {
   const book = (order) => fs.renameSync(`${process.env.LEASES}/${order}`, `${process.env.BOOKS}/${order}`);
   setInterval(() => fs.readdirSync(process.env.LEASES).forEach(book), 800);
+}
+if (process.argv[2] === "resting_relay") {
+  const take = (order) => charge(order, order).then(() => fs.rmSync(`${process.env.LEASES}/${order}`));
+  const look = () => Promise.all(fs.readdirSync(process.env.LEASES).map(take)).then(() => rest(100), () => rest(process.argv[3]));
+  const rest = (time) => setTimeout(look, Number(time));
+  look();
 }
 http
   .createServer((request, response) => {

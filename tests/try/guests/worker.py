@@ -387,6 +387,30 @@ def relay():
         time.sleep(0.2)
 
 
+def inbox(channel, method, order):
+    rows(store, "insert into inbox values (?, now()) on conflict do nothing", order)
+    store.commit()
+    acknowledge(channel, method)
+
+
+def inbox_in_two_steps(channel, method, order):
+    """Its relay books a payment in one transaction, and ticks it off in the next."""
+    inbox(channel, method, order)
+
+
+def empty_inbox(own):
+    while True:
+        time.sleep(0.2)
+        leased = rows(own, "update inbox set due = now() + '4 s' where due < now() returning id")
+        own.commit()
+        for (order,) in leased:
+            book(own, order)
+            if design == "inbox_in_two_steps":
+                own.commit()
+            rows(own, "update inbox set due = null where id = ?", order)
+            own.commit()
+
+
 pending = queue.Queue()
 
 
@@ -425,7 +449,11 @@ if "SHOP_DB" in os.environ or "DATABASE_URL" in os.environ:
     rows(store, "create table if not exists done(id varchar(40))")
     if design == "commit_in_function":
         rows(store, "create or replace function book(text) returns void language sql as 'insert into payments values ($1)'")
+    if design.startswith("inbox"):
+        rows(store, "create table if not exists inbox(id varchar(40) unique, due timestamptz)")
     store.commit()
+if design.startswith("inbox"):
+    threading.Thread(target=empty_inbox, args=(database(),), daemon=True).start()
 where = pika.URLParameters(os.environ["AMQP_URL"])
 if design == "impatient":
     where.stack_timeout = 0.5
