@@ -38,6 +38,9 @@ inline constexpr const char* kRow = " row";
 // That a trial waits for.
 inline constexpr std::chrono::milliseconds kLongestLease{35'000};
 
+// Of a first copy: less than its sender waits for the answer.
+inline constexpr std::chrono::milliseconds kLongestHold{8'000};
+
 struct Job {
   Schedule* schedule = nullptr;
   std::uint32_t number = 1;

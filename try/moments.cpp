@@ -151,6 +151,7 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       } else {
         co_await hand_to_second(job, guest);
       }
+      co_await pause(std::min(kLongestHold, 2 * afterwards_));  // the next look of a relay may be the twin
       schedule.twin_runs = false;
       if (schedule.hits_at(fault.moment)) co_return true;
       // Many end when their broker is gone. A request that was on its way arrives all the same.

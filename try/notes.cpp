@@ -73,9 +73,12 @@ void Harness::tell_what_was_odd() {
                             "acknowledgment: 30 minutes at RabbitMQ. Give a message back, or end, when its "
                             "handler fails.");
   if (longest_lease_ > 2s)
-    answer_.notes.push_back("After a fault the guest refused a payment for " +
-                            std::to_string(longest_lease_ / 1s) +
-                            " s and then did it, as a lease makes it. A shorter one makes the trial faster.");
+    answer_.notes.push_back(
+        "After a fault the guest refused a payment for " + std::to_string(longest_lease_ / 1s) +
+        " s and then did it, as a lease makes it. A shorter one makes the trial faster." +
+        (longest_lease_ + 1s > kLongestHold
+             ? " Not tried: a copy that works for longer than its lease; give it 5 s for that."
+             : ""));
   if (relay_.has_failed) {
     answer_.notes.push_back(
         "The guest does work later, by a relay, and \"never\" means: not in " +

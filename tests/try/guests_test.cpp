@@ -181,6 +181,16 @@ TEST_CASE("a relay that is slow after an error holds, and one that needs a new s
   CHECK(lost_with_rest("999999") == Names{"cut before the charge", "fail before the charge"});
 }
 
+TEST_CASE("a first copy is held until its lease has ended") {
+  NEEDS("node --version");
+  const TemporaryFolder folder;
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "unfenced_lease", "409"});
+  options.environment = {{"LEASES", folder.file("")}};
+  options.effects = "cat " + folder.file("books");
+  options.fault = "twin after the charge of job 1";
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"twin after the charge"});
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

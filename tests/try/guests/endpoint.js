@@ -93,6 +93,12 @@ const designs = {
     fs.writeFileSync(lease, "0");
     return 200;
   },
+  // Broken: books what it has done although its lease has ended meanwhile.
+  unfenced_lease: async (event, order) => {
+    const status = handled.has(order) ? 204 : await designs.lease(event, order);
+    if (status === 200) fs.appendFileSync(`${process.env.LEASES}/books`, `${order}\n`), handled.add(order);
+    return status;
+  },
   shared: async (event, order) => {
     if (!running.has(order)) running.set(order, charge(order, order).finally(() => running.delete(order)));
     await running.get(order);
