@@ -31,11 +31,12 @@ Task<> Harness::hand_to_second(Job& job, GuestPointer first) {
   while (second && !second->is_dead && !job.is_out && !job.is_settled && LoopClock::now() < end)
     co_await bell_.wait(end);
   // Until it has settled the job, or waits for the first.
+  const auto since = LoopClock::now();
   while (second && !second->is_dead && !job.is_settled && LoopClock::now() < end) {
     const std::size_t before = job.schedule->story.size();
     const std::function<bool()> is_done = [&job] { return job.is_settled; };
     co_await at_rest(second, stillness(), 5s, is_done);
-    if (job.schedule->story.size() == before) break;
+    if (job.schedule->story.size() == before && !holds_for_lease(since, job.refused_at.has_value())) break;
   }
   spawn(retire(first));
 }

@@ -223,6 +223,7 @@ class Harness {
   Task<> settled_down(const Job& job, const Job& next);
   [[nodiscard]] bool lacks_work(const Job& job) const;
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
+  [[nodiscard]] bool holds_for_lease(LoopClock::time_point since, bool is_refused) const;
   void learn_of_lease(const Job& job);
   // So still for so long: a guest waits for somebody else, and not for its own next step.
   std::chrono::milliseconds stillness() const;

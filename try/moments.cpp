@@ -183,13 +183,21 @@ bool Harness::may_wait_for_lease(const Job& job) const {
          !options_.interrupted() && job.schedule != &schedules_.front();
 }
 
+// A first copy is held until its lease has ended and the second takes over. The kill at that moment has shown
+// whether there is one; where one fault is asked for, it is enough that the second is refused.
+bool Harness::holds_for_lease(LoopClock::time_point since, bool is_refused) const {
+  const bool may_have_lease = longest_lease_ > 500ms || (is_refused && !options_.fault.empty());
+  return may_have_lease && LoopClock::now() - since < kLongestHold;
+}
+
 // One that did not end in that time is not waited for again.
 void Harness::learn_of_lease(const Job& job) {
   if (!job.refused_at || job.schedule == &schedules_.front()) return;
   const auto waited =
       std::chrono::duration_cast<std::chrono::milliseconds>(LoopClock::now() - *job.refused_at);
   if (job.is_settled) {
-    if (job.attempts > 3) longest_lease_ = std::max(longest_lease_, waited);  // else it was the fault itself
+    // Not what was refused only at the fault itself, or for as long as its first copy was held.
+    if (job.attempts > 2 && job.seen_of_copy.empty()) longest_lease_ = std::max(longest_lease_, waited);
   } else if (waited >= patience_with_leases_) {
     patience_with_leases_ = 0ms;
   }

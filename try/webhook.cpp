@@ -157,16 +157,13 @@ Task<> Harness::post_one(Job& job, GuestPointer guest, std::shared_ptr<int> miss
 // The same event while the first copy is held: until it is answered, or waits for the first. If it is
 // accepted the event never comes again, whatever becomes of the first.
 Task<> Harness::send_copy(Job& job, GuestPointer guest) {
-  // One that is refused comes again until a lease has ended. A kill at this moment has shown whether there is
-  // one.
-  const bool may_be_lease = longest_lease_ > 0ms || !options_.fault.empty();
-  const auto end = LoopClock::now() + (may_be_lease ? kLongestHold : 0ms);
+  const auto since = LoopClock::now();
   for (;;) {
     const auto missing = std::make_shared<int>(1);
     spawn(post_one(job, guest, missing));
     const std::function<bool()> is_answered = [missing] { return *missing == 0; };
     co_await at_rest(guest, stillness(), 5s, is_answered);
-    if (job.is_settled || !is_answered() || LoopClock::now() >= end) co_return;
+    if (job.is_settled || !is_answered() || !holds_for_lease(since, true)) co_return;
     co_await pause(500ms);
   }
 }

@@ -326,6 +326,9 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     CHECK(killed[1].at - killed->at <
           std::chrono::seconds(3));  // so long a farewell would wait for its answer
   }
+  SECTION("charges twice when it works for longer than its lease") {
+    CHECK(row_under("unfenced_lease", "twin before the charge of job 1").found == "payment 1 charged twice");
+  }
   SECTION("loses a message of its own when a repeat publishes nothing") {
     CHECK(row_under("tell_once", "kill at the publish of job 1").found ==
           "payment 1 never published to shipments");

@@ -216,6 +216,18 @@ def mark_elsewhere(channel, method, order):
     acknowledge(channel, method)
 
 
+def unfenced_lease(channel, method, order):
+    """Goes on although its lease of 3 s has ended."""
+    lease = "%s/%s" % (os.environ["NOTES"], order)
+    if os.path.exists(lease) and time.time() < os.path.getmtime(lease) + 3:
+        return channel.basic_nack(method.delivery_tag)
+    if not os.path.exists(lease + ".done"):
+        open(lease, "w").close()
+        charge(order)
+        open(lease + ".done", "w").close()
+    acknowledge(channel, method)
+
+
 def in_thread(channel, method, order):
     threading.Thread(target=charge, args=(order, order)).start()
     acknowledge(channel, method)
