@@ -185,6 +185,8 @@ std::string place_of_guest(const trial::TrialOptions& options, const TrialBoard&
 // `written`: the board's new file, if there is one.
 void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answer, const TrialBoard& board,
                   const std::string& written, Console& console) {
+  if (answer.rows.empty() && answer.end == trial::TrialEnd::budget_ended)
+    console.error << "ackboard: the budget ended before the first fault was through; give it a longer one.\n";
   if (answer.rows.empty()) return;
   const bool is_one = !arguments.options.fault.empty();
   if (arguments.writes_diagram) {

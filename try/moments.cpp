@@ -200,6 +200,8 @@ void Harness::learn_of_lease(const Job& job) {
     if (job.attempts > 2 && job.seen_of_copy.empty()) longest_lease_ = std::max(longest_lease_, waited);
   } else if (waited >= patience_with_leases_) {
     patience_with_leases_ = 0ms;
+  } else if (is_out_of_time()) {
+    fail(TrialEnd::budget_ended, "");  // it might have ended yet
   }
 }
 

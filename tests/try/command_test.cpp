@@ -40,6 +40,16 @@ std::string content(const std::string& path) {
 
 }  // namespace
 
+TEST_CASE("a budget that ends while a lease is waited for is no verdict") {
+  NEEDS("node --version");
+  const TemporaryFolder leases;
+  const Said said = ackboard_try(
+      "--webhook /webhook --jobs 1 --fault 'kill before the charge of job 1' --budget 2s -- env LEASES=" +
+      leases.file("") + " node tests/try/guests/endpoint.js lease 500 60000");
+  CHECK(said.status == 5);
+  CHECK(said.out == "ackboard: the budget ended before the first fault was through; give it a longer one.\n");
+}
+
 TEST_CASE("one fault is told moment by moment, and as a diagram") {
   NEEDS("python3 --version");
   const std::string words = "--webhook /webhook --jobs 1 --fault 'kill after the charge of job 1' ";

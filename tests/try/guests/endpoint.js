@@ -87,7 +87,7 @@ const designs = {
   lease: async (event, order) => {
     const lease = `${process.env.LEASES}/${order}`;
     const since = fs.existsSync(lease) ? Number(fs.readFileSync(lease, "utf8")) : 0;
-    if (Date.now() < since + 3000) return Number(process.argv[3]);
+    if (Date.now() < since + Number(process.argv[4] ?? 3000)) return Number(process.argv[3]);
     fs.writeFileSync(lease, String(Date.now()));
     await charge(order, order);
     fs.writeFileSync(lease, "0");
