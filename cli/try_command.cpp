@@ -1,6 +1,7 @@
 // ackboard try: the user's own consumer under every single fault.
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
@@ -209,6 +210,18 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   return try_boards(arguments.all, options, record, console);
 }
 
+// A trial that waits for leases and relays takes minutes.
+trial::TrialAnswer run_with_progress(trial::TrialOptions options, const Console& console) {
+  std::atomic<std::size_t> done{0}, all{0};
+  options.progress = [&](std::size_t tried, std::size_t faults) {
+    all = faults;
+    done = tried;
+  };
+  const ProgressLine line(
+      console, [&](std::chrono::milliseconds passed) { return trial_progress_text(done, all, passed); });
+  return trial::run_trial(options);
+}
+
 ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   if (!arguments.all.empty()) return try_all(arguments, console);
   trial::TrialOptions options = arguments.options;
@@ -226,7 +239,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   }
   const InterruptWatch watch;
   options.interrupted = [] { return interrupted(); };
-  trial::TrialAnswer answer = trial::run_trial(options);
+  trial::TrialAnswer answer = run_with_progress(options, console);
   if (!answer.trouble.empty()) {
     report_bad_input(answer.trouble, answer.nearest, Format::text, console);
     write_output(answer.output, console);

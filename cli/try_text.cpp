@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 
+#include "cli/progress.hpp"
 #include "levels/text/unit_text.hpp"
 
 namespace ackboard {
@@ -299,6 +300,13 @@ std::string trial_text(const trial::TrialAnswer& answer, const Style& style) {
         style.columns);
   for (const std::string& note : answer.notes) text += paragraph("", note, style.columns);
   return text;
+}
+
+std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
+  const std::string what = all == 0     ? "the run without faults"
+                           : done < all ? "fault " + std::to_string(done + 1) + " of " + std::to_string(all)
+                                        : "many payments at once";
+  return bar_text(done, all) + " " + what + ", " + std::to_string(passed / std::chrono::seconds(1)) + " s";
 }
 
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer) {

@@ -1,6 +1,8 @@
 // What came of a trial, for people.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -20,6 +22,9 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer);
 
 // One row for each moment, one column for each payment, and one for the board.
 std::string trial_table(const trial::TrialAnswer& answer, const Style& style);
+
+// "[#####...............] fault 10 of 36, 3 s", of what `TrialOptions::progress` was told last.
+std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
 
 // Of --fault: the run that was asked for.
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer);

@@ -162,6 +162,7 @@ bool Harness::has_broken() const {
 // understand.
 Task<> Harness::try_crowds() {
   if (has_broken()) co_return;
+  options_.progress(answer_.faults, answer_.faults);
   std::vector<std::vector<TrialFault>> schedules{{}};
   if (options_.transport == Transport::queue) {
     const auto& seen = schedules_.front().jobs.back().seen;

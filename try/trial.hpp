@@ -42,6 +42,7 @@ struct TrialOptions {
   bool tries_many_at_once = true;       // where no single fault breaks anything
   std::chrono::milliseconds budget{0};  // none: 0
   std::function<bool()> interrupted = [] { return false; };
+  // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
 };
 

@@ -18,10 +18,10 @@ struct Said {
   std::string out;
 };
 
-Said ackboard_try(const std::string& words) {
+Said ackboard_try(const std::string& words, const std::string& variables = "ACKBOARD_NO_PROGRESS=1") {
   Said said;
-  const std::string command = "cd " ACKBOARD_SOURCE_DIR " && COLUMNS=100 " + std::string(ACKBOARD_COMMAND) +
-                              " try " + words + " 2>&1";
+  const std::string command = "cd " ACKBOARD_SOURCE_DIR " && COLUMNS=100 " + variables +
+                              " " ACKBOARD_COMMAND " try " + words + " 2>&1";
   std::FILE* const pipe = popen(command.c_str(), "r");
   for (int letter = std::fgetc(pipe); letter != EOF; letter = std::fgetc(pipe))
     said.out += static_cast<char>(letter);
@@ -48,6 +48,16 @@ TEST_CASE("a budget that ends while a lease is waited for is no verdict") {
       leases.file("") + " node tests/try/guests/endpoint.js lease 500 60000");
   CHECK(said.status == 5);
   CHECK(said.out == "ackboard: the budget ended before the first fault was through; give it a longer one.\n");
+}
+
+TEST_CASE("a trial that takes long says how far it is") {
+  NEEDS("node --version");
+  const TemporaryFolder leases;
+  const Said said = ackboard_try(
+      "--webhook /webhook --jobs 1 --budget 11s -- node tests/try/guests/endpoint.js lease 500 60000",
+      "ACKBOARD_NO_PROGRESS= LEASES=" + leases.file(""));
+  INFO(said.out);
+  CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 12, [0-9]+ s\n)")));
 }
 
 TEST_CASE("one fault is told moment by moment, and as a diagram") {
