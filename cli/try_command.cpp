@@ -72,7 +72,7 @@ void write_output(std::string_view output, Console& console) {
 struct TryArguments {
   trial::TrialOptions options;
   std::string scenario;  // or the first word of the command
-  std::optional<std::uint32_t> jobs;
+  std::optional<std::uint32_t> jobs, replicas;
   bool writes_diagram = false;  // of the one fault that is tried
   std::vector<ReportTarget> reports;
   std::string board_file;        // --write-board
@@ -229,6 +229,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   TrialBoard board;
   if (const auto status = read_try_file(options, board, console)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
+  options.replicas = arguments.replicas.value_or(options.replicas);
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
   if (!faults.empty()) return ExitStatus::bad_input;
@@ -297,6 +298,10 @@ CommandAction declare_try(CLI::App& app) {
   app.add_option("--jobs", arguments->jobs, "How many payments; 3 if not given")
       ->type_name("N")
       ->check(CLI::Range(1, 100));
+  app.add_option("--replicas", arguments->replicas,
+                 "Processes of an endpoint that run at once; 2 with --database, else 1")
+      ->type_name("N")
+      ->check(CLI::Range(1, 2));
   CLI::Option* const fault = app.add_option("--fault", options->fault,
                                             "Try this fault alone, by its name, and tell all that was seen")
                                  ->type_name("NAME");

@@ -29,7 +29,7 @@ const trial::TrialRow* smallest_break(const trial::TrialAnswer& answer) {
   const trial::TrialRow* smallest = nullptr;
   for (const trial::TrialRow& row : answer.rows) {
     if (!is_broken(row)) continue;
-    if (row.faults.front().action != trial::FaultAction::twin) return &row;
+    if (!trial::makes_copy(row.faults.front().action)) return &row;
     if (smallest == nullptr) smallest = &row;
   }
   if (smallest != nullptr) return smallest;
@@ -146,12 +146,17 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "Only a violated unique key (23505) says that a payment is a repeat. After any other error of the "
         "database roll back, and let it come again.");
   if (any([&](const trial::TrialRow& row) {
-        return has(row, "never") && row.faults.size() > 1 &&
-               row.faults.front().action == trial::FaultAction::twin;
+        return has(row, "never") && row.faults.size() > 1 && trial::makes_copy(row.faults.front().action);
       }))
     advice.emplace_back(
         "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
         "come again.");
+  const trial::TrialRow* const smallest = smallest_break(answer);
+  if (smallest != nullptr && smallest->faults.front().action == trial::FaultAction::replica)
+    advice.emplace_back(
+        "What keeps two copies apart in one process, a lock or a single thread, does not reach a second one. "
+        "If "
+        "there never are two, not even during a deployment, say --replicas 1.");
   if (any([&](const trial::TrialRow& row) { return has(row, "taken back"); }))
     advice.emplace_back(
         "Take no charge back while its payment can come again: the repeat gets the first answer for its key, "

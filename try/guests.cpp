@@ -136,9 +136,8 @@ bool Harness::has_two_guests() const {
 // Of two copies of a job one may wait for the other, and look now and then whether it is done. Not so the
 // only worker left, if it acknowledges when all is done.
 bool Harness::may_wait_for_copy(const Schedule& schedule) const {
-  const bool has_copies =
-      std::any_of(schedule.faults.begin(), schedule.faults.end(),
-                  [](const TrialFault& fault) { return fault.action == FaultAction::twin; });
+  const bool has_copies = std::any_of(schedule.faults.begin(), schedule.faults.end(),
+                                      [](const TrialFault& fault) { return makes_copy(fault.action); });
   return has_copies && (options_.transport == Transport::webhook || has_two_guests() || works_after_answer());
 }
 

@@ -111,6 +111,12 @@ void Harness::prepare_webhook() {
   path_ = address.path;
   fixed_port_ = address.port;
   if (!address.fault.empty()) fail(TrialEnd::bad_input, address.fault);
+  // Who keeps its books at a server can be run twice, and is so at least while it is deployed.
+  const bool may_run_twice = !options_.database.empty() && fixed_port_ == 0;
+  has_replica_ = options_.replicas == 0 ? may_run_twice : options_.replicas > 1;
+  if (has_replica_ && fixed_port_ != 0)
+    fail(TrialEnd::bad_input, "two replicas cannot have one port: write --webhook " + path_ +
+                                  ", and let your consumer listen on PORT");
   if (fixed_port_ != 0 && is_taken(loop_, fixed_port_))
     fail(TrialEnd::bad_input, "something listens on port " + std::to_string(fixed_port_) +
                                   " already; end it first, for Ackboard starts the guest itself");
@@ -139,6 +145,11 @@ std::string Harness::address_of(const std::string& server, const std::string& ho
 }
 
 void Harness::prepare_queue() {
+  if (options_.replicas == 1)
+    return fail(
+        TrialEnd::bad_input,
+        "one replica is for webhooks only: a queue gives a held job to another process, also when there is "
+        "only one at a time");
   if (options_.broker.empty()) return;  // one of our own
   if (options_.broker.starts_with("amqps://"))
     return fail(TrialEnd::bad_input,
@@ -227,7 +238,7 @@ Task<> Harness::run_schedule(Schedule& schedule) {
   }
   tell_output(schedule);
   const GuestPointer guest = std::move(guest_);
-  guest_ = nullptr;
+  guest_ = replica_ = nullptr;
   if (!guest) co_return;
   if (const auto direct = behind_shim(program_.command, guest->group)) {
     program_.command = direct->command;

@@ -89,6 +89,7 @@ struct Schedule {
   bool was_refused = false;         // a key of the guest had been used for another request
   bool is_stuck = false;            // the guest would not go on
   bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
+  bool has_lost_replica = false;    // before it had done anything with its copy
   std::string trouble;              // the last thing that went wrong with the guest
   ProviderBook provider;            // its own, so that no key of another schedule is known
   GivenUp given_up = GivenUp::no;
@@ -99,7 +100,8 @@ struct Schedule {
   std::uint32_t exits = 0;  // of the guest, by itself
   LoopClock::time_point start = LoopClock::now();
 
-  [[nodiscard]] bool has_hit() const { return hits == faults.size(); }
+  [[nodiscard]] bool has_hit() const { return hits == faults.size() && !has_lost_replica; }
+  [[nodiscard]] bool needs_replica() const;
   // Whether that fault is the next to hit, and does so at this moment.
   [[nodiscard]] bool hits_at(const Moment& moment) const {
     return hits < faults.size() && faults[hits].moment == moment;
@@ -203,6 +205,7 @@ class Harness {
   // notes.cpp
   void add_notes();
   void tell_what_was_not_seen();
+  void tell_of_replicas();
   void tell_what_was_odd();
   [[nodiscard]] bool has_repeated_messages(const Schedule& schedule) const;
 
@@ -238,6 +241,7 @@ class Harness {
   Task<bool> at(MomentKind kind, Job* job, GuestPointer guest, LinkPointer link,
                 const ProviderRequest* asked = nullptr);
   Task<bool> hit(const TrialFault& fault, Job& job, GuestPointer guest, LinkPointer link);
+  Task<> hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest);
   void tell_output(Schedule& schedule);
   [[nodiscard]] Job* job_named_in(std::string_view text) const;
   Job* job_in(std::string_view text, const Guest& guest);  // else the one that it was given last
@@ -262,6 +266,8 @@ class Harness {
   Task<> send_events(Schedule& schedule);
   Task<> send_event(Schedule& schedule, Job& job);
   Task<LinkPointer> reach(GuestPointer guest);
+  Task<bool> listens(GuestPointer guest);
+  Task<> start_replica(Schedule& schedule);
   HttpRequest event_of(const Job& job) const;
   Task<std::optional<HttpAnswer>> post_event(const Job& job, LinkPointer link);
   Task<> send_copy(Job& job, GuestPointer guest);
@@ -329,6 +335,9 @@ class Harness {
   std::vector<GuestPointer> guests_;       // whose processes may still be there
   Launch program_;                         // the user's command, and what it needs
   GuestPointer guest_;                     // of the schedule that runs
+  GuestPointer replica_;                   // a second process of that endpoint, where its schedule needs one
+  bool has_replica_ = false;               // an endpoint is to be tried so
+  bool replica_fails_ = false;             // it does not run beside the first, and is not waited for again
   std::vector<std::string> operations_;    // of the provider that each job is to have once
   std::vector<std::string> destinations_;  // who is to have a message for each job, once or more often
   bool counts_rows_ = false;               // the user's command counts

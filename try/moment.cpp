@@ -75,18 +75,19 @@ std::string ordinal(std::uint32_t number) {
 }
 
 std::string_view action_name(FaultAction action) {
-  constexpr std::array<std::string_view, 4> kNames{"kill", "cut", "fail", "twin"};
+  constexpr std::array<std::string_view, 5> kNames{"kill", "cut", "fail", "twin", "replica"};
   return kNames.at(static_cast<std::size_t>(action));
 }
 
-bool makes_sense(FaultAction action, MomentKind kind, bool commits_fail) {
+bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
+  if (action == FaultAction::replica && !further.has_replica) return false;
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
   if (action == FaultAction::fail)
-    return kind == MomentKind::requested || (kind == MomentKind::committing && commits_fail);
+    return kind == MomentKind::requested || (kind == MomentKind::committing && further.commits_fail);
   // Whether the second copy of a job can do there what the first has not done yet.
-  return action != FaultAction::twin || (kind != MomentKind::delivered && kind != MomentKind::acknowledged);
+  return !makes_copy(action) || (kind != MomentKind::delivered && kind != MomentKind::acknowledged);
 }
 
 }  // namespace
@@ -152,6 +153,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
       return "Answered with an error " + when;
     case FaultAction::twin:
       return "Given the same payment a second time " + when;
+    case FaultAction::replica:
+      return "Given the same payment in a second process " + when;
   }
   return when;
 }
@@ -177,15 +180,15 @@ std::string moment_sentence(const Moment& moment, Transport transport) {
   return text + ".";
 }
 
-std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, bool commits_fail) {
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, FurtherFaults further) {
   std::vector<Moment> ordered = moments;
   std::stable_sort(ordered.begin(), ordered.end(),
                    [](const Moment& left, const Moment& right) { return left.job < right.job; });
   std::vector<TrialFault> faults;
   for (const Moment& moment : ordered) {
     for (const FaultAction action :
-         {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin}) {
-      if (makes_sense(action, moment.kind, commits_fail)) faults.push_back({action, moment});
+         {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin, FaultAction::replica}) {
+      if (makes_sense(action, moment.kind, further)) faults.push_back({action, moment});
     }
   }
   return faults;

@@ -40,7 +40,14 @@ enum class FaultAction : std::uint8_t {
   cut,   // that connection is reset, and the guest lives on
   fail,  // the provider or the database answers with an error, and has done nothing
   twin,  // the guest is held there while the same job comes a second time
+  // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
+  // a queue a twin always does.
+  replica,
 };
+
+inline bool makes_copy(FaultAction action) {
+  return action == FaultAction::twin || action == FaultAction::replica;
+}
 
 struct TrialFault {
   FaultAction action = FaultAction::kill;
@@ -79,8 +86,13 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, Transport tran
 // What had happened, for a story: "The provider has charged payment 2."
 std::string moment_sentence(const Moment& moment, Transport transport);
 
-// The faults that make sense at those moments, job by job, the earliest first. `commits_fail`: the database
-// may refuse a commit, as it does with serializable transactions.
-std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, bool commits_fail = false);
+// What cannot happen to every guest.
+struct FurtherFaults {
+  bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
+  bool has_replica = false;
+};
+
+// The faults that make sense at those moments, job by job, the earliest first.
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, FurtherFaults further = {});
 
 }  // namespace ackboard::trial

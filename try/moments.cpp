@@ -12,6 +12,10 @@ bool Schedule::is_next_in_crowd(MomentKind kind) {
          ++crowd_moments == faults[hits].moment.job;
 }
 
+bool Schedule::needs_replica() const {
+  return !faults.empty() && faults.front().action == FaultAction::replica;
+}
+
 void Schedule::tell(StoryLine line) {
   line.at = std::chrono::duration_cast<std::chrono::microseconds>(LoopClock::now() - start);
   story.push_back(std::move(line));
@@ -47,10 +51,11 @@ StoryLine line_of(const Moment& moment, const Sight& sight, Transport transport)
 
 // Of the second copy, while the first is held. From a queue another process takes it.
 StoryLine line_of_copy(const Sight& sight, const Job& job, Transport transport) {
+  const bool is_elsewhere = transport == Transport::queue || job.schedule->needs_replica();
   StoryLine line = line_of({sight.kind, job.number, 1}, sight, transport);
   line.text = "Second copy: " + line.text;
   for (Party* const party : {&line.crossing.from, &line.crossing.to}) {
-    if (*party == Party::guest && transport == Transport::queue) *party = Party::second;
+    if (*party == Party::guest && is_elsewhere) *party = Party::second;
   }
   return line;
 }
@@ -113,7 +118,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   job->sights.push_back(sight);
   const bool hits = &schedule == guest->schedule && schedule.hits_at(moment);  // not what is done belatedly
   const auto arrives_with = [](FaultAction action) {
-    return action == FaultAction::twin || action == FaultAction::fail;
+    return makes_copy(action) || action == FaultAction::fail;
   };
   line.arrives = !hits || arrives_with(schedule.faults[schedule.hits].action);
   if (kind != MomentKind::settled) schedule.tell(std::move(line));  // that it was sent is told already
@@ -143,23 +148,35 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       link->fails = true;
       break;
     case FaultAction::twin:
-      schedule.tell("The guest is held here, and the same payment comes a second time.",
-                    StoryLine::Kind::fault);
-      schedule.twin_runs = true;
-      if (options_.transport == Transport::webhook) {
-        co_await send_copy(job, guest);
-      } else {
-        co_await hand_to_second(job, guest);
-      }
-      co_await pause(std::min(kLongestHold, 2 * afterwards_));  // the next look of a relay may be the twin
-      schedule.twin_runs = false;
-      if (schedule.hits_at(fault.moment)) co_return true;
-      // Many end when their broker is gone. A request that was on its way arrives all the same.
-      schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
-                                   : "The first copy goes on.");
+    case FaultAction::replica:
+      co_await hold_for_copy(fault, job, guest);
       co_return true;
   }
   co_return !guest->is_dead;
+}
+
+Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest) {
+  Schedule& schedule = *job.schedule;
+  const bool is_elsewhere = fault.action == FaultAction::replica;
+  schedule.tell(std::string("The guest is held here, and the same payment comes ") +
+                    (is_elsewhere ? "to a second process." : "a second time."),
+                StoryLine::Kind::fault);
+  schedule.twin_runs = true;
+  if (options_.transport == Transport::webhook) {
+    const GuestPointer other = guest == replica_ ? guest_ : replica_;  // the relay of either may be held
+    const GuestPointer receiver = is_elsewhere ? other : guest;
+    co_await send_copy(job, receiver);
+    if (is_elsewhere && receiver->is_dead && job.seen_of_copy.size() < 2)
+      schedule.has_lost_replica = replica_fails_ = true;
+  } else {
+    co_await hand_to_second(job, guest);
+  }
+  co_await pause(std::min(kLongestHold, 2 * afterwards_));  // the next look of a relay may be the twin
+  schedule.twin_runs = false;
+  if (schedule.hits_at(fault.moment)) co_return;
+  // Many end when their broker is gone. A request that was on its way arrives all the same.
+  schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
+                               : "The first copy goes on.");
 }
 
 // Whether something was done for it without faults that has not been done yet.

@@ -10,7 +10,27 @@ using namespace std::chrono_literals;
 
 void Harness::add_notes() {
   tell_what_was_odd();
+  tell_of_replicas();
   tell_what_was_not_seen();
+}
+
+// Where the provider gets both copies of a job and nothing else is counted, a second process changes nothing.
+void Harness::tell_of_replicas() {
+  const auto kept_copy_away = [](const Schedule* each) {
+    if (each->is_crowd || !makes_copy(each->faults.front().action)) return false;
+    return !each->jobs[each->faults.front().moment.job - 1].seen_of_copy.contains(MomentKind::charged);
+  };
+  const bool may_matter = counts_rows_ || std::any_of(tried_.begin(), tried_.end(), kept_copy_away);
+  if (replica_fails_) {
+    answer_.notes.emplace_back(
+        "A second process of the guest does not run beside the first. If there never are two, say "
+        "--replicas 1.");
+  } else if (options_.transport == Transport::webhook && !has_replica_ && may_matter) {
+    answer_.notes.emplace_back(
+        "All events went to one process. Where two run, a lock in memory keeps no copy away: --replicas 2 "
+        "tries "
+        "that.");
+  }
 }
 
 // A window that nobody looked into may be open.

@@ -79,7 +79,8 @@ void Harness::fail_for_want_of_effects() {
 }
 
 Task<> Harness::try_asked() {
-  const std::vector<TrialFault> all = single_faults(schedules_.front().moments, is_serializable_);
+  const std::vector<TrialFault> all =
+      single_faults(schedules_.front().moments, {is_serializable_, has_replica_});
   std::vector<std::vector<TrialFault>> singles;
   std::vector<std::string> names;
   // "kill after the charge of job 1, then ...": the first one shows which can follow it.
@@ -154,7 +155,7 @@ bool Harness::is_done_wrongly(const Schedule& schedule) const {
 
 bool Harness::has_broken() const {
   return std::any_of(tried_.begin(), tried_.end(),
-                     [this](const Schedule* each) { return is_done_wrongly(*each); });
+                     [this](const Schedule* each) { return each->has_hit() && is_done_wrongly(*each); });
 }
 
 // Many jobs at once. Events come several times each; of a queue the guest takes what its own prefetch and
@@ -189,8 +190,8 @@ std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
     if (!first->has_hit() || (is_done_wrongly(*first) && options_.fault.empty())) continue;
     const TrialFault& fault = first->faults.front();
     auto after = first->moments.begin() + static_cast<std::ptrdiff_t>(first->seen_at_hit);
-    if (fault.action == FaultAction::twin) --after;  // it is still held there
-    for (const TrialFault& second : single_faults({after, first->moments.end()}, is_serializable_)) {
+    if (makes_copy(fault.action)) --after;  // it is still held there
+    for (const TrialFault& second : single_faults({after, first->moments.end()}, {is_serializable_})) {
       if (second != fault) pairs.push_back({fault, second});
     }
   }

@@ -20,8 +20,9 @@ constexpr std::array kTextMembers{
     TextMember{"secret", &TrialOptions::secret},   TextMember{"payload", &TrialOptions::payload},
     TextMember{"effects", &TrialOptions::effects},
 };
-constexpr std::array<std::string_view, 10> kMembers{"database", "webhook", "queue", "broker", "secret",
-                                                    "payload",  "effects", "jobs",  "part",   "environment"};
+constexpr std::array<std::string_view, 11> kMembers{"replicas", "database", "webhook",    "queue",
+                                                    "broker",   "secret",   "payload",    "effects",
+                                                    "jobs",     "part",     "environment"};
 
 class SectionReader {
  public:
@@ -64,7 +65,9 @@ class SectionReader {
       return;
     }
     if (member.name == "jobs") {
-      read_jobs(member.value, path);
+      read_count(member.value, path, 100, options_.jobs);
+    } else if (member.name == "replicas") {
+      read_count(member.value, path, 2, options_.replicas);
     } else if (member.name == "part") {
       read_part(member.value, path);
     } else if (member.name == "environment") {
@@ -74,12 +77,12 @@ class SectionReader {
     }
   }
 
-  void read_jobs(const Node& value, const std::string& path) {
+  void read_count(const Node& value, const std::string& path, std::int64_t most, std::uint32_t& count) {
     if (!expect(value, Node::Kind::integer, path)) return;
-    if (value.integer < 1 || value.integer > 100) {
-      add(value.place, path, "expected a number from 1 to 100");
+    if (value.integer < 1 || value.integer > most) {
+      add(value.place, path, "expected a number from 1 to " + std::to_string(most));
     } else {
-      options_.jobs = static_cast<std::uint32_t>(value.integer);
+      count = static_cast<std::uint32_t>(value.integer);
     }
   }
 
@@ -126,6 +129,7 @@ Json section_of(const TrialOptions& options, const std::string& part) {
     section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
   }
   if (options.jobs != TrialOptions{}.jobs) section["jobs"] = options.jobs;
+  if (options.replicas != 0) section["replicas"] = options.replicas;
   return section;
 }
 

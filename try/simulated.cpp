@@ -197,6 +197,16 @@ std::optional<Outcome> outcome_of(const Board& board, const Part& worker, const 
   return is_lost ? Outcome::lost : Outcome::holds;
 }
 
+// A twin that ends otherwise in another process has met something in memory, which boards have not.
+bool is_matter_of_memory(const TrialRow& row, const TrialAnswer& answer) {
+  const TrialFault& fault = row.faults.front();
+  const auto is_otherwise = [&](const TrialRow& other) {
+    return other.faults.front() == TrialFault{FaultAction::replica, fault.moment} && is_break(other.outcome);
+  };
+  return fault.action == FaultAction::twin && row.outcome == Outcome::holds &&
+         std::any_of(answer.rows.begin(), answer.rows.end(), is_otherwise);
+}
+
 }  // namespace
 
 ProviderRules provider_rules_of(const Board& board) {
@@ -249,11 +259,11 @@ std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under
   for (std::size_t row = 0; row < answer.rows.size(); ++row) {
     const TrialFault& fault = answer.rows[row].faults.front();
     const Json faults = writer.faults_for(fault, queries);
-    if (faults.is_null()) continue;
+    if (faults.is_null() || is_matter_of_memory(answer.rows[row], answer)) continue;
     Json& variant = scenario["variants"]["row-" + std::to_string(row)] = {{"faults", faults}};
     // The second copy is worked on while the first is held. One process does both: of two, the busy one might
     // get it and let it wait.
-    if (fault.action == FaultAction::twin)
+    if (makes_copy(fault.action))
       variant["board"][name] = {{"replicas", 1}, {"workers", 2}, {"on_connection_loss", "finish"}};
     rows.push_back(row);
   }

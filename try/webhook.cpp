@@ -60,6 +60,24 @@ Task<LinkPointer> Harness::reach(GuestPointer guest) {
   co_return nullptr;
 }
 
+Task<bool> Harness::listens(GuestPointer guest) {
+  LinkPointer link;
+  if (guest) link = co_await reach(guest);
+  co_return link != nullptr;
+}
+
+// Before the first event and after the first process, so that what either does at its start disturbs nobody.
+Task<> Harness::start_replica(Schedule& schedule) {
+  const GuestPointer first = co_await running_guest(schedule);
+  const bool is_up = co_await listens(first);
+  if (!is_up || replica_fails_) co_return;
+  const GuestPointer second = start_guest(schedule);
+  if (second) second->is_retired = true;  // nobody starts it again
+  const bool is_there = co_await listens(second);
+  replica_fails_ = !is_there;
+  if (is_there) replica_ = second;
+}
+
 // Signed anew for each attempt: receivers refuse old signatures.
 HttpRequest Harness::event_of(const Job& job) const {
   HttpRequest request{.method = "POST", .target = path_, .body = {}, .fields = {}, .keep_alive = false};
@@ -129,6 +147,8 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
 }
 
 Task<> Harness::send_events(Schedule& schedule) {
+  if (schedule.needs_replica()) co_await start_replica(schedule);
+  if (schedule.needs_replica() && !replica_) co_return;
   for (Job& job : schedule.jobs) {
     if (schedule.current != nullptr) co_await settled_down(*schedule.current, job);
     co_await send_event(schedule, job);
@@ -171,18 +191,22 @@ Task<> Harness::send_copy(Job& job, GuestPointer guest) {
 // Every event several times at the same moment, as when a sender, a proxy and a person all lose their
 // patience.
 Task<> Harness::send_crowd(Schedule& schedule) {
-  constexpr int kCopies = 5;               // as many as wait at a server that takes few
+  constexpr int kCopies = 5;  // as many as wait at a server that takes few
+  if (has_replica_) co_await start_replica(schedule);
   const auto end = LoopClock::now() + 4s;  // the longer they fight for a lock, the fewer are needed
   const GuestPointer guest = co_await running_guest(schedule);
   if (!guest) co_return;
+  std::vector<GuestPointer> receivers{guest};
+  if (replica_) receivers.push_back(replica_);
   for (Job& job : schedule.jobs) {
     if (LoopClock::now() > end) co_return;
     const auto missing = std::make_shared<int>(kCopies);
     // All of them lie there when the guest looks, so that none is done before the next has come.
-    ::kill(-guest->group, SIGSTOP);
-    for (int copy = 0; copy < kCopies; ++copy) spawn(post_one(job, guest, missing));
+    for (const GuestPointer& each : receivers) ::kill(-each->group, SIGSTOP);
+    for (std::size_t copy = 0; copy < kCopies; ++copy)
+      spawn(post_one(job, receivers[copy % receivers.size()], missing));
     co_await pause(5ms);
-    ::kill(-guest->group, SIGCONT);
+    for (const GuestPointer& each : receivers) ::kill(-each->group, SIGCONT);
     while (*missing > 0) co_await bell_.wait(LoopClock::now() + 1s);
     if (guest->is_dead) co_return;
     if (!job.is_settled) co_await send_event(schedule, job);  // all were refused, so it comes again

@@ -12,6 +12,11 @@ Json try_schema() {
                      {"minimum", 1},
                      {"maximum", 100},
                      {"default", 3}};
+  const Json replicas = {
+      {"description", "Processes of an endpoint that run at once; 2 with a database, else 1."},
+      {"type", "integer"},
+      {"minimum", 1},
+      {"maximum", 2}};
   const Json environment = {
       {"description", "More variables for it; {provider}, {port} and {queue_port} are filled in."},
       {"type", "object"},
@@ -29,6 +34,7 @@ Json try_schema() {
         {"payload", payload},
         {"effects", words_schema("A command that prints how often each job had its effect: `id count`.")},
         {"jobs", jobs},
+        {"replicas", replicas},
         {"environment", environment}}},
       {"additionalProperties", false}};
 }

@@ -191,6 +191,35 @@ TEST_CASE("a first copy is held until its lease has ended") {
   CHECK(names_of(run_trial(options), Outcome::twice) == Names{"twin after the charge"});
 }
 
+TEST_CASE("a lock in memory keeps no copy away from a second process") {
+  NEEDS("node --version");
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("books")).flush();
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "locks_in_memory"});
+  options.environment = {{"BOOKS", folder.file("books")}};
+  options.effects = "cat " + folder.file("books");
+  SECTION("which the answer says where there was only one") {
+    const TrialAnswer answer = run_trial(options);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(answer.notes.at(0).find("--replicas 2 tries that") != std::string::npos);
+  }
+  options.replicas = 2;
+  SECTION("and two book a payment twice") {
+    const TrialAnswer answer = run_trial(options);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
+    CHECK(design_text(design_of(answer).value()) ==
+          "check, call with the key business_id, effect, record, ack");
+  }
+  SECTION("and where no second one starts there is no verdict") {
+    options.environment.emplace_back("METRICS_PORT", std::to_string(free_port()));
+    const TrialAnswer answer = run_trial(options);
+    CHECK(names_of(answer, Outcome::inconclusive) ==
+          Names{"replica before the charge", "replica after the charge"});
+    CHECK(answer.notes.at(0).find("say --replicas 1") != std::string::npos);
+  }
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

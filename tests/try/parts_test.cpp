@@ -129,7 +129,7 @@ TEST_CASE("a scenario may say of a trial what the schema of scenarios names, and
     const std::vector<Problem> problems = read_section(*scenario.root, options);
     return problems.at(0).message;
   };
-  CHECK(members.size() == 10);
+  CHECK(members.size() == 11);
   for (const auto& [name, schema] : members.items()) CHECK(problems_with(name) != "there is no such member");
   CHECK(problems_with("webhooks") == "there is no such member");
 }

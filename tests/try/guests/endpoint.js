@@ -18,6 +18,7 @@ function charge(order, key, looks = true, path = "/v1/charges") {
 const handled = new Set();
 const running = new Map();
 let count = 0;
+let queue = Promise.resolve();
 
 // Each gets the event and the order, and answers with a status.
 const designs = {
@@ -74,6 +75,13 @@ const designs = {
     handled.add(event.id);
     return 200;
   },
+  // Holds as long as there is only one process of it.
+  locks_in_memory: async (event, order) => {
+    const booked = () => fs.readFileSync(process.env.BOOKS, "utf8").includes(order);
+    const book = async () => booked() || (await charge(order, order), fs.appendFileSync(process.env.BOOKS, `${order}\n`));
+    await (queue = queue.then(book, book));
+    return 200;
+  },
   // After an error it calls the path that follows its name: a refund, or another way to charge.
   second_call: (event, order) => charge(order, order).then(() => 200, () => charge(order, "", true, process.argv[3]).then(() => 500)),
   // what holds
@@ -107,6 +115,7 @@ const designs = {
 };
 
 const design = designs[process.argv[2]];
+if (process.env.METRICS_PORT) http.createServer().listen(Number(process.env.METRICS_PORT), "127.0.0.1");
 if (process.argv[2] === "inbox_from_now") {
   const known = new Set(fs.readdirSync(process.env.LEASES));
   const take = (order) => known.has(order) || (known.add(order), charge(order, order).catch(() => known.delete(order)));
