@@ -152,6 +152,14 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
         "come again.");
   const trial::TrialRow* const smallest = smallest_break(answer);
+  if (smallest != nullptr && smallest->faults.back().action == trial::FaultAction::busy)
+    advice.emplace_back(
+        "A 409 of the provider says neither that the charge is made nor that it has failed. Ask again later, "
+        "with "
+        "the same key.");
+  if (smallest != nullptr && smallest->faults.back().action == trial::FaultAction::fail &&
+      smallest->faults.back().moment.kind == trial::MomentKind::charged)
+    advice.emplace_back("After a status of 5xx the card may be charged all the same: treat it as no answer.");
   if (smallest != nullptr && smallest->faults.front().action == trial::FaultAction::replica)
     advice.emplace_back(
         "What keeps two copies apart in one process, a lock or a single thread, does not reach a second one. "

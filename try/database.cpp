@@ -222,14 +222,14 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
       if (is_opened_for_it) co_await at(MomentKind::connecting, link->job, link->guest, link->guest_side);
       const bool may_pass = co_await at(MomentKind::queried, link->job, link->guest, link->guest_side);
       if (!may_pass) co_return;
-      if (std::exchange(link->guest_side->fails, false)) message = failing(*message);
+      if (std::exchange(link->guest_side->error, {})) message = failing(*message);
     }
     const bool was_idle = link->session.is_idle();
     if (link->session.asks_for_commit(message->type, message->body())) {
       Job* const job = job_of_commit(*link);
       const bool may_pass = co_await at(MomentKind::committing, job, link->guest, link->guest_side);
       if (!may_pass) co_return;
-      if (std::exchange(link->guest_side->fails, false))
+      if (std::exchange(link->guest_side->error, {}))
         message->bytes = failing_commit(*link, *message, was_idle);
     }
     const bool is_written = co_await write_bytes(link->server, message->bytes);

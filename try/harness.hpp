@@ -134,7 +134,7 @@ struct Link {
   void reset();  // the guest's next read fails, as when a network is cut
 
   tcp::socket socket;
-  bool fails = false;  // the request that is being made over it is answered with an error
+  std::optional<FaultAction> error;  // with which the request that is being made over it is answered
 };
 using LinkPointer = std::shared_ptr<Link>;
 
@@ -193,6 +193,7 @@ class Harness {
   Task<> try_schedules(const std::vector<std::vector<TrialFault>>& schedules);
   Task<> try_one(Schedule& schedule);
   Task<> try_crowds();
+  std::vector<std::vector<TrialFault>> late_errors() const;
   std::vector<std::vector<TrialFault>> pairs_to_try() const;
   std::vector<std::vector<TrialFault>> suspicious_pairs() const;
   [[nodiscard]] bool has_broken() const;

@@ -75,7 +75,7 @@ std::string ordinal(std::uint32_t number) {
 }
 
 std::string_view action_name(FaultAction action) {
-  constexpr std::array<std::string_view, 5> kNames{"kill", "cut", "fail", "twin", "replica"};
+  constexpr std::array<std::string_view, 6> kNames{"kill", "cut", "fail", "busy", "twin", "replica"};
   return kNames.at(static_cast<std::size_t>(action));
 }
 
@@ -85,7 +85,8 @@ bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
   if (action == FaultAction::fail)
-    return kind == MomentKind::requested || (kind == MomentKind::committing && further.commits_fail);
+    return kind == MomentKind::requested || (kind == MomentKind::charged && further.charges_fail_late) ||
+           (kind == MomentKind::committing && further.commits_fail);
   // Whether the second copy of a job can do there what the first has not done yet.
   return !makes_copy(action) || (kind != MomentKind::delivered && kind != MomentKind::acknowledged);
 }
@@ -140,7 +141,7 @@ namespace {
 // `is_held`: at a moment that has been told already.
 std::string sentence_of(const TrialFault& fault, Transport transport, bool is_held) {
   const MomentWords words = words_of(fault.moment.kind, transport);
-  const bool fails = fault.action == FaultAction::fail && fault.moment.kind == MomentKind::requested;
+  const bool fails = is_error(fault.action) && fault.moment.kind == MomentKind::requested;
   std::string when = with_payment(fails ? "when it asked to charge {}" : words.when, fault.moment.job);
   if (fault.moment.count > 1) when += " (the " + ordinal(fault.moment.count) + " time)";
   if (is_held) when = "while the first copy still waited there";
@@ -151,6 +152,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
       return "Cut off from " + std::string(words.peer) + " " + when;
     case FaultAction::fail:
       return "Answered with an error " + when;
+    case FaultAction::busy:
+      return "Told that the first request still runs (409) " + when;
     case FaultAction::twin:
       return "Given the same payment a second time " + when;
     case FaultAction::replica:

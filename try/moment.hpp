@@ -38,13 +38,18 @@ struct Moment {
 enum class FaultAction : std::uint8_t {
   kill,  // the guest's processes end, and it is started again
   cut,   // that connection is reset, and the guest lives on
-  fail,  // the provider or the database answers with an error, and has done nothing
+  fail,  // the provider or the database answers with an error; it has done nothing, unless that is after a
+         // charge
+  busy,  // the provider still works on the first request with this key, and answers its repeat with 409
   twin,  // the guest is held there while the same job comes a second time
   // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
   // a queue a twin always does.
   replica,
 };
 
+inline bool is_error(FaultAction action) {
+  return action == FaultAction::fail || action == FaultAction::busy;
+}
 inline bool makes_copy(FaultAction action) {
   return action == FaultAction::twin || action == FaultAction::replica;
 }
@@ -90,6 +95,8 @@ std::string moment_sentence(const Moment& moment, Transport transport);
 struct FurtherFaults {
   bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
   bool has_replica = false;
+  bool charges_fail_late =
+      false;  // a gateway before the provider answers with an error, and the charge is made
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.

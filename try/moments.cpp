@@ -60,7 +60,11 @@ StoryLine line_of_copy(const Sight& sight, const Job& job, Transport transport) 
   return line;
 }
 
-std::string error_at(MomentKind kind) {
+std::string error_of(const TrialFault& fault) {
+  const MomentKind kind = fault.moment.kind;
+  if (fault.action == FaultAction::busy)
+    return "The provider answers that the first request still runs (409).";
+  if (kind == MomentKind::charged) return "A gateway answers with an error in its place (504).";
   if (kind == MomentKind::connecting) return "The database refuses: too many clients (53300).";
   if (kind == MomentKind::queried) return "The database answers with an error: a timeout (57014).";
   if (kind == MomentKind::committing) return "The database rolls back: it could not serialize (40001).";
@@ -117,9 +121,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   StoryLine line = line_of(moment, sight, options_.transport);
   job->sights.push_back(sight);
   const bool hits = &schedule == guest->schedule && schedule.hits_at(moment);  // not what is done belatedly
-  const auto arrives_with = [](FaultAction action) {
-    return makes_copy(action) || action == FaultAction::fail;
-  };
+  const auto arrives_with = [](FaultAction action) { return makes_copy(action) || is_error(action); };
   line.arrives = !hits || arrives_with(schedule.faults[schedule.hits].action);
   if (kind != MomentKind::settled) schedule.tell(std::move(line));  // that it was sent is told already
   bell_.ring();
@@ -144,8 +146,9 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       link->reset();
       co_return false;
     case FaultAction::fail:
-      schedule.tell(error_at(fault.moment.kind), StoryLine::Kind::fault);
-      link->fails = true;
+    case FaultAction::busy:
+      schedule.tell(error_of(fault), StoryLine::Kind::fault);
+      link->error = fault.action;
       break;
     case FaultAction::twin:
     case FaultAction::replica:

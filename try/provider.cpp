@@ -55,8 +55,9 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
     if (changes && job == nullptr) ++strangers_;
     const bool may_arrive = co_await at(MomentKind::requested, job, guest, link, &asked);
     if (!may_arrive) break;
-    if (std::exchange(link->fails, false)) {
-      const HttpAnswer error = http_answer(ProviderBook::error());
+    if (const auto action = std::exchange(link->error, {})) {
+      const HttpAnswer error =
+          http_answer(action == FaultAction::busy ? ProviderBook::busy() : ProviderBook::error());
       const bool is_told = co_await write_answer(link->socket, error, request->keep_alive);
       if (!is_told || !request->keep_alive) break;
       continue;
@@ -73,7 +74,8 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
           .crossing = {Party::provider, Party::provider, {}}});
     const bool may_answer = co_await at(MomentKind::charged, job, guest, link);
     if (!may_answer) break;
-    const HttpAnswer sent = http_answer(answer);
+    const HttpAnswer sent =
+        http_answer(std::exchange(link->error, {}) ? ProviderBook::gateway_error() : answer);
     const bool is_written = co_await write_answer(link->socket, sent, request->keep_alive);
     if (!is_written || !request->keep_alive) break;
   }

@@ -125,4 +125,15 @@ ProviderAnswer ProviderBook::error() {
   return {503, error_body("api_error", "The provider cannot do this now. Nothing was charged.")};
 }
 
+ProviderAnswer ProviderBook::busy() {
+  const Fields error{{"type", "invalid_request_error"},
+                     {"code", "idempotency_key_in_use"},
+                     {"message", "Another request with this key is in progress. Try again later."}};
+  return {409, Fields{{"error", error}}.dump()};
+}
+
+ProviderAnswer ProviderBook::gateway_error() {
+  return {504, error_body("api_error", "No answer came in time.")};
+}
+
 }  // namespace ackboard::trial

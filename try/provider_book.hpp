@@ -42,6 +42,10 @@ class ProviderBook {
   ProviderAnswer answer(const ProviderRequest& request);
   // Nothing is done and no key is remembered: 503. (After a 500 Stripe would repeat that for the same key.)
   static ProviderAnswer error();
+  // The first request with this key still runs: 409, as Stripe and the IETF's draft have it.
+  static ProviderAnswer busy();
+  // Not the provider's own answer, which was made and is remembered: 504.
+  static ProviderAnswer gateway_error();
 
  private:
   [[nodiscard]] ProviderAnswer look_up(const ProviderRequest& request) const;

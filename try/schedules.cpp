@@ -30,6 +30,29 @@ bool has_asked_again(const Schedule& schedule, const Schedule& quiet) {
          schedule.jobs[job].seen.at(MomentKind::requested) > quiet.jobs[job].seen.at(MomentKind::requested);
 }
 
+// After a fault at a charge: the next request of that job for the same, if it has the same key.
+std::optional<Moment> repeat_with_key(const Schedule& schedule) {
+  const Moment& first = schedule.faults.front().moment;
+  std::vector<Sight> requests = schedule.jobs[first.job - 1].sights;
+  std::erase_if(requests, [](const Sight& sight) { return sight.kind != MomentKind::requested; });
+  for (std::uint32_t next = first.count; next < requests.size(); ++next) {
+    const Sight& asked = requests[first.count - 1];
+    if (requests[next].operation != asked.operation) continue;
+    if (asked.key.empty() || requests[next].key != asked.key) break;
+    return Moment{MomentKind::requested, first.job, next + 1};
+  }
+  return std::nullopt;
+}
+
+// The guest has not heard the provider's answer, who may as well still be at it when it is asked again.
+std::optional<TrialFault> busy_after(const Schedule& schedule) {
+  const TrialFault& fault = schedule.faults.front();
+  const bool is_unheard = fault.moment.kind == MomentKind::charged && !makes_copy(fault.action);
+  const std::optional<Moment> repeat = is_unheard ? repeat_with_key(schedule) : std::nullopt;
+  if (!repeat) return std::nullopt;
+  return TrialFault{FaultAction::busy, *repeat};
+}
+
 }  // namespace
 
 Task<bool> Harness::try_without_faults() {
@@ -80,7 +103,7 @@ void Harness::fail_for_want_of_effects() {
 
 Task<> Harness::try_asked() {
   const std::vector<TrialFault> all =
-      single_faults(schedules_.front().moments, {is_serializable_, has_replica_});
+      single_faults(schedules_.front().moments, {is_serializable_, has_replica_, !options_.fault.empty()});
   std::vector<std::vector<TrialFault>> singles;
   std::vector<std::string> names;
   // "kill after the charge of job 1, then ...": the first one shows which can follow it.
@@ -103,6 +126,9 @@ Task<> Harness::try_asked() {
   if (singles.empty()) co_return refuse(first);
   answer_.faults = singles.size();
   co_await try_schedules(singles);
+  const auto errors = late_errors();
+  answer_.faults += errors.size();
+  co_await try_schedules(errors);
   const bool is_pair = first != options_.fault;
   auto pairs = is_pair || options_.most_faults > 1 ? pairs_to_try() : suspicious_pairs();
   if (is_pair) {
@@ -182,6 +208,20 @@ Task<> Harness::try_crowds() {
   }
 }
 
+// An error may come although the charge was made. Where the guest asks again with the same key after an
+// error, that is no other case; who takes it for proof that nothing was charged is put to it.
+std::vector<std::vector<TrialFault>> Harness::late_errors() const {
+  std::vector<std::vector<TrialFault>> errors;
+  if (!options_.fault.empty() || has_broken()) return errors;
+  for (const Schedule* const early : tried_) {
+    const auto [action, moment] = early->faults.front();
+    if (action != FaultAction::fail || moment.kind != MomentKind::requested) continue;
+    if (!options_.provider.knows_keys || !repeat_with_key(*early))
+      errors.push_back({{FaultAction::fail, {MomentKind::charged, moment.job, moment.count}}});
+  }
+  return errors;
+}
+
 // After each fault that broke nothing, each other fault at what was seen after it. Those at one job come
 // first.
 std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
@@ -194,6 +234,8 @@ std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
     for (const TrialFault& second : single_faults({after, first->moments.end()}, {is_serializable_})) {
       if (second != fault) pairs.push_back({fault, second});
     }
+    const std::optional<TrialFault> busy = busy_after(*first);
+    if (busy && options_.provider.knows_keys) pairs.push_back({fault, *busy});
   }
   std::stable_partition(pairs.begin(), pairs.end(), [](const std::vector<TrialFault>& pair) {
     return pair.front().moment.job == pair.back().moment.job;
@@ -201,21 +243,31 @@ std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
   return pairs;
 }
 
+namespace {
+
 // A second copy was settled without the work that the first was about to do, as by "somebody is at it
-// already". All depends on the first then, and in life it is one fault that a process hangs and is killed for
-// that.
+// already". All depends on the first then.
+bool relies_on_first_copy(const Schedule& schedule) {
+  const Moment& held = schedule.faults.front().moment;
+  const MomentCounts& copy = schedule.jobs[held.job - 1].seen_of_copy;
+  const MomentKind work = held.kind == MomentKind::committing ? MomentKind::committed : held.kind;
+  const bool is_before_work = held.kind == MomentKind::requested || held.kind == MomentKind::committing ||
+                              held.kind == MomentKind::published;
+  return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
+}
+
+}  // namespace
+
+// Pairs that are one fault in life: a process hangs and is killed for that, or dies while the provider works.
 std::vector<std::vector<TrialFault>> Harness::suspicious_pairs() const {
   std::vector<std::vector<TrialFault>> pairs;
   if (!options_.fault.empty() || has_broken()) return pairs;
   for (const Schedule* const first : tried_) {
-    const TrialFault& twin = first->faults.front();
-    const MomentKind kind = twin.moment.kind;
-    const MomentCounts& copy = first->jobs[twin.moment.job - 1].seen_of_copy;
-    const MomentKind work = kind == MomentKind::committing ? MomentKind::committed : kind;
-    const bool is_before_work =
-        kind == MomentKind::requested || kind == MomentKind::committing || kind == MomentKind::published;
-    if (is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work))
-      pairs.push_back({twin, {FaultAction::kill, twin.moment}});
+    const TrialFault& fault = first->faults.front();
+    if (relies_on_first_copy(*first)) pairs.push_back({fault, {FaultAction::kill, fault.moment}});
+    const std::optional<TrialFault> busy = busy_after(*first);
+    if (busy && options_.provider.knows_keys && fault.action == FaultAction::kill && fault.moment.job == 1)
+      pairs.push_back({fault, *busy});
   }
   return pairs;
 }

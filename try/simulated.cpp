@@ -96,6 +96,7 @@ class FaultWriter {
       if (on.called.empty() || on.keeps_error) return {};  // what answers may have steps of its own
       return Json::array({{{"kind", "fail"},
                            {"part", on.called},
+                           {"after_work", !is_before},
                            {"job", moment.job},
                            {"request", "any"},
                            {"nth", on.asked}}});

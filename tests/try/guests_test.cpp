@@ -220,6 +220,34 @@ TEST_CASE("a lock in memory keeps no copy away from a second process") {
   }
 }
 
+TEST_CASE("an error of the provider does not prove that nothing was charged") {
+  NEEDS("node --version");
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "new_key_after_error"});
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"fail after the charge"});
+  options.command.back() = "keyed";
+  options.fault = "fail after the charge of job 1";
+  CHECK(names_of(run_trial(options), Outcome::holds) == Names{"fail after the charge"});
+}
+
+TEST_CASE("a provider that still works on a dead process's request answers its repeat with 409") {
+  NEEDS("node --version");
+  const TemporaryFolder books;
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "conflict_is_done"});
+  options.environment = {{"BOOKS", books.file("")}};
+  options.effects = "ls " + books.file("");
+  const TrialAnswer answer = run_trial(options);
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  REQUIRE(answer.pairs.size() == 1);
+  CHECK(answer.pairs.front().name ==
+        "kill after the charge of job 1, then busy before the 2nd charge of job 1");
+  CHECK(answer.pairs.front().found == "payment 1 never counted");
+
+  options.command.back() = "keyed";
+  options.effects.clear();
+  options.fault = answer.pairs.front().name;
+  CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

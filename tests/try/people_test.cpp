@@ -96,7 +96,7 @@ TEST_CASE("who accepts a repeat while the first copy runs loses the payment when
   options.command = {"node", guest_program("endpoint.js"), "running_is_done"};
   const TrialAnswer answer = run_trial(options);
   CHECK(worst_of(answer) == Outcome::holds);
-  REQUIRE(answer.pairs.size() == 1);
+  REQUIRE(answer.pairs.size() == 2);
   CHECK(answer.pairs.front().name == "twin before the charge of job 1, then kill before the charge of job 1");
   CHECK(answer.pairs.front().found == "payment 1 never charged");
 

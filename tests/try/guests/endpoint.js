@@ -75,6 +75,16 @@ const designs = {
     handled.add(event.id);
     return 200;
   },
+  // An error is taken for proof that nothing was charged, so the next request has a new key.
+  new_key_after_error: async (event, order) => {
+    const again = (error) => (error.message.startsWith("status 5") ? charge(order, `${order}-2`) : Promise.reject(error));
+    return await charge(order, order).catch(again), 200;
+  },
+  // A 409 is taken for "done already".
+  conflict_is_done: async (event, order) => {
+    const book = () => fs.writeFileSync(`${process.env.BOOKS}/${order}`, "");
+    return await charge(order, order).then(book, (error) => error.message === "status 409" || Promise.reject(error)), 200;
+  },
   // Holds as long as there is only one process of it.
   locks_in_memory: async (event, order) => {
     const booked = () => fs.readFileSync(process.env.BOOKS, "utf8").includes(order);
