@@ -221,7 +221,7 @@ namespace {
 
 // How far a board is from what was seen. The smaller the better, by the first member that differs.
 struct Misfit {
-  bool looks_safe = false;  // nothing breaks it, and something broke the guest: the worst lie
+  bool looks_safe = false;  // it holds under all that broke the guest: the worst lie
   std::size_t wrong = 0;    // faults that end in another way; one that it takes too lightly counts thrice
   std::size_t unsaid = 0;   // faults about which it can say nothing
   auto operator<=>(const Misfit&) const = default;
@@ -240,7 +240,7 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
       continue;
     }
     ++design.compared;
-    breaks = breaks || is_break(*simulated[row]);
+    breaks = breaks || (is_break(*simulated[row]) && is_break(real));
     if (*simulated[row] == real) {
       ++design.agrees;
     } else {

@@ -223,7 +223,12 @@ TEST_CASE("a lock in memory keeps no copy away from a second process") {
 TEST_CASE("an error of the provider does not prove that nothing was charged") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "new_key_after_error"});
-  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"fail after the charge"});
+  const TrialAnswer answer = run_trial(options);
+  CHECK(names_of(answer, Outcome::twice) == Names{"fail after the charge"});
+  // No board has such a key, and none is made up that breaks for another reason.
+  const Design design = design_of(answer).value();
+  CHECK(design_text(design) == "call with the key business_id, ack");
+  CHECK(design.unshown == "fail after the charge of job 1");
   options.command.back() = "keyed";
   options.fault = "fail after the charge of job 1";
   CHECK(names_of(run_trial(options), Outcome::holds) == Names{"fail after the charge"});
