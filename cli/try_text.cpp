@@ -87,6 +87,9 @@ std::string trial_verdict(const trial::TrialAnswer& answer) {
            "the trial; if not, the payment is lost.";
   for (const auto* const rows : {&answer.rows, &answer.pairs}) {
     for (const trial::TrialRow& row : *rows) {
+      if (row.doubt == trial::Doubt::still_waits)
+        return "Inconclusive. " + trial::fault_sentence(row.faults, answer.transport) + ": " + row.found +
+               ". Make its delay shorter than 30 s for the trial.";
       if (row.doubt == trial::Doubt::other_call)
         return "Inconclusive. " + trial::fault_sentence(row.faults, answer.transport) + ": " + row.found +
                ". That does not happen without faults, and Ackboard cannot tell whether it moves money.";
@@ -199,8 +202,8 @@ namespace {
 
 // "twice", or "twice: payment 2" where the fault was at another one.
 std::string cell_text(const trial::TrialRow& row) {
-  if (row.doubt != trial::Doubt::not_hit)
-    return row.doubt == trial::Doubt::put_off ? "refused" : "other call";
+  constexpr std::array<std::string_view, 4> kDoubts{"", "refused", "waits", "other call"};
+  if (row.doubt != trial::Doubt::not_hit) return std::string(kDoubts.at(static_cast<std::size_t>(row.doubt)));
   std::string text = outcome_word(row.outcome);
   if (!is_broken(row) ||
       (row.broken_jobs.size() == 1 && row.broken_jobs.front() == row.faults.front().moment.job))

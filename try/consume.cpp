@@ -42,7 +42,6 @@ Task<> Harness::hand_to_second(Job& job, GuestPointer first) {
 }
 
 Task<> Harness::consume(Schedule& schedule) {
-  const bool is_first = &schedule == &schedules_.front();
   const auto start_most = LoopClock::now() + 20s;
   GuestPointer guest = co_await running_guest(schedule);
   while (guest && !guest->consumes && answer_.end == TrialEnd::tried && LoopClock::now() < start_most) {
@@ -68,9 +67,7 @@ Task<> Harness::consume(Schedule& schedule) {
   }
   schedule.is_published = true;
   bell_.ring();
-  co_await until_settled(schedule, is_first ? 30s : 15s);
-  if (!schedule.is_stuck && !schedule.is_crowd && schedule.current != nullptr)
-    co_await until_seen_through(*schedule.current);
+  co_await until_all_are_through(schedule);
   co_await finish_work(schedule);
 }
 

@@ -259,6 +259,7 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
       !findings.empty() &&
       std::all_of(findings.begin(), findings.end(), [](const Finding& each) { return each.is_message; });
   if (schedule.is_stuck && !schedule.is_crowd) judge_end(schedule, row);
+  judge_what_was_put_aside(schedule, row);
   for (const Job& job : schedule.jobs) {
     const std::vector<std::string> others = other_calls_of(job);
     if (others.empty() || row.outcome != Outcome::holds) continue;
@@ -270,6 +271,21 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
   row.doubt = Doubt::not_hit;
   row.outcome = Outcome::inconclusive;
   row.found = "the guest never came to this moment again";
+}
+
+void Harness::judge_what_was_put_aside(const Schedule& schedule, TrialRow& row) const {
+  const auto is_aside = [](const Job& job) { return !job.put_aside.empty(); };
+  const auto aside = std::find_if(schedule.jobs.begin(), schedule.jobs.end(), is_aside);
+  if (aside == schedule.jobs.end() || row.outcome == Outcome::twice) return;
+  if (schedule.still_waits) {
+    row.outcome = Outcome::inconclusive;
+    row.doubt = Doubt::still_waits;
+    row.found = payment(*aside) + " still waits in a retry queue";
+  } else if (row.outcome == Outcome::lost && !schedule.is_stuck) {
+    const std::string& way = aside->put_aside.back();
+    if (way != kRefused) row.found += " (a message of it went to " + way + ", and did not come back)";
+    if (way == kRefused && retries_.keeps_refused) row.found += " (dead-lettered, and it did not come back)";
+  }
 }
 
 // Of a schedule in which the guest would not go on.

@@ -35,7 +35,10 @@ using MomentCounts = std::map<MomentKind, std::uint32_t>;
 // Where operations and destinations are named: what the user's command counts.
 inline constexpr const char* kRow = " row";
 
-// That a trial waits for.
+// Where destinations are named: that of a job which is refused and not given back.
+inline constexpr const char* kRefused = " refused";
+
+// That a trial waits for; and as long for a relay, or a retry queue.
 inline constexpr std::chrono::milliseconds kLongestLease{35'000};
 
 // Of a first copy: less than its sender waits for the answer.
@@ -55,7 +58,8 @@ struct Job {
   std::optional<LoopClock::time_point> refused_at;  // the first time
   std::map<std::string, std::uint32_t> charges;     // by operation of the provider
   std::map<std::string, std::uint32_t> messages;    // that the guest published, by whom they are for
-  std::set<std::string> missed;  // of these, and its row: what it had not when its schedule ended
+  std::set<std::string> missed;        // of these, and its row: what it had not when its schedule ended
+  std::vector<std::string> put_aside;  // where to, for each of its messages that may come back from there
   std::vector<Sight> sights;
 
   // Until the last that was seen of it.
@@ -77,6 +81,15 @@ struct Relay {
   LoopClock::time_point last_query_at;  // of any part of the guest
 };
 
+// What is known of the ways on which a job that was put aside comes back.
+struct RetryQueues {
+  std::set<std::string> queues;  // that the guest has declared with a dead-letter exchange, besides its own
+  std::set<std::string> dead_ends;  // destinations from which nothing comes back
+  bool keeps_refused = false;       // its own queue has a dead-letter exchange
+  std::string left_in;              // a queue that kept a job for longer than anybody waits
+  LoopClock::duration longest_delay{0};
+};
+
 // One run: some jobs, and the faults that they meet.
 struct Schedule {
   std::vector<TrialFault> faults;
@@ -88,6 +101,7 @@ struct Schedule {
   bool is_published = false;        // all jobs lie in the queue; before that none is given out
   bool was_refused = false;         // a key of the guest had been used for another request
   bool is_stuck = false;            // the guest would not go on
+  bool still_waits = false;         // a job of it, in a retry queue
   bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
   bool has_lost_replica = false;    // before it had done anything with its copy
   std::string trouble;              // the last thing that went wrong with the guest
@@ -207,6 +221,7 @@ class Harness {
   void add_notes();
   void tell_what_was_not_seen();
   void tell_of_replicas();
+  void tell_of_retry_queues();
   void tell_what_was_odd();
   [[nodiscard]] bool has_repeated_messages(const Schedule& schedule) const;
 
@@ -252,6 +267,7 @@ class Harness {
   [[nodiscard]] bool has_late_rows() const;
   Task<std::size_t> count_lacks(const Schedule& schedule);
   [[nodiscard]] std::chrono::milliseconds patience_with_relay(const Schedule& schedule) const;
+  Task<bool> let_moment_pass(Schedule& schedule);
   Task<bool> listen_for_relay(Schedule& schedule, LoopClock::time_point since);
   Task<bool> until_nothing_lacks(Schedule& schedule, std::size_t lacking);
   Task<> until_written_down(Schedule& schedule);
@@ -285,6 +301,12 @@ class Harness {
   Task<> hand_to_second(Job& job, GuestPointer first);
   std::string message_of(const Job& job) const;
 
+  // retry_queues.cpp
+  void learn_of_queue(const std::string& queue, const std::string& destination, bool has_dead_letters);
+  Task<std::string> filled_retry_queue();
+  Task<bool> until_one_is_back(Schedule& schedule);
+  Task<> until_all_are_through(Schedule& schedule);
+
   // queue.cpp
   Task<> serve_queue(GuestPointer guest);
   Task<> serve_queue_link(QueueLinkPointer link);
@@ -293,6 +315,8 @@ class Harness {
   Task<> hand_out(QueueLinkPointer link);
   Task<> turn_of(Job& job, GuestPointer guest);
   Task<> pass_from_guest(QueueLinkPointer link);
+  Task<bool> pass_published(QueueLinkPointer link, Parcel parcel);
+  void see_declaration(const Frame& frame);
   Task<bool> begin_consuming(QueueLinkPointer link, const Frame& frame);
   Task<bool> settle(QueueLinkPointer link, const Frame& frame, Method method);
   void leave(QueueLinkPointer link);
@@ -315,6 +339,7 @@ class Harness {
   Task<> until_counted(Schedule& quiet);
   [[nodiscard]] std::vector<Finding> findings_in(const Schedule& schedule) const;
   void judge(const Schedule& schedule, TrialRow& row) const;
+  void judge_what_was_put_aside(const Schedule& schedule, TrialRow& row) const;
   void judge_end(const Schedule& schedule, TrialRow& row) const;
   [[nodiscard]] std::vector<std::string> other_calls_of(const Job& job) const;
   std::optional<std::string> fault_of_quiet_run(const Schedule& schedule);
@@ -345,6 +370,7 @@ class Harness {
   std::unordered_map<JobId, std::uint32_t> rows_;  // what it counted last
   bool rows_come_late_ = false;                    // after the answer, as from an inbox
   Relay relay_;
+  RetryQueues retries_;
   bool never_rests_ = false;                    // the guest, even when it has nothing to do
   std::size_t strangers_ = 0;                   // requests to the provider that named no job
   std::chrono::milliseconds longest_pause_{0};  // between two moments of a job, without faults

@@ -52,13 +52,19 @@ std::chrono::milliseconds Harness::patience_with_relay(const Schedule& schedule)
   return least + std::max(2 * afterwards_, relay_.longest_delay);
 }
 
-// Lets a moment pass in a wait that began then. False: the trial ends.
-Task<bool> Harness::listen_for_relay(Schedule& schedule, LoopClock::time_point since) {
+// Of a long wait, with a guest that runs. False: the trial ends.
+Task<bool> Harness::let_moment_pass(Schedule& schedule) {
   if (is_out_of_time()) fail(TrialEnd::budget_ended, "");
   const GuestPointer guest = co_await running_guest(schedule);
   co_await pause(50ms);
+  co_return guest&& answer_.end == TrialEnd::tried;
+}
+
+// The same in a wait for a relay that began then.
+Task<bool> Harness::listen_for_relay(Schedule& schedule, LoopClock::time_point since) {
+  const bool goes_on = co_await let_moment_pass(schedule);
   relay_.is_known = relay_.is_known || relay_.last_query_at > since + 1s;  // although nothing has come to it
-  co_return guest != nullptr&& answer_.end == TrialEnd::tried;
+  co_return goes_on;
 }
 
 // False: in vain.
@@ -101,7 +107,9 @@ Task<> Harness::until_written_down(Schedule& schedule) {
 }
 
 Task<> Harness::finish_work(Schedule& schedule) {
-  if (&schedule == &schedules_.front() || schedule.is_stuck || answer_.end != TrialEnd::tried) co_return;
+  if (&schedule == &schedules_.front() || schedule.is_stuck || schedule.still_waits ||
+      answer_.end != TrialEnd::tried)
+    co_return;
   const std::size_t lacking = co_await count_lacks(schedule);
   const bool is_awaited = lacking > 0 && patience_with_relay(schedule) > 0ms;
   if ((counts_rows_ || is_awaited) && guest_ && guest_->is_dead) {

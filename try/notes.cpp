@@ -10,8 +10,19 @@ using namespace std::chrono_literals;
 
 void Harness::add_notes() {
   tell_what_was_odd();
+  tell_of_retry_queues();
   tell_of_replicas();
   tell_what_was_not_seen();
+}
+
+void Harness::tell_of_retry_queues() {
+  if (retries_.longest_delay > 2s)
+    answer_.notes.push_back("A payment that the guest had put aside came back after " +
+                            std::to_string((retries_.longest_delay + 500ms) / 1s) +
+                            " s. A shorter delay makes the trial faster.");
+  if (!retries_.left_in.empty() && !own_broker_)
+    answer_.notes.push_back("Messages of this trial are left in " + retries_.left_in + ", and will come to " +
+                            options_.queue + ": purge both before the next.");
 }
 
 // Where the provider gets both copies of a job and nothing else is counted, a second process changes nothing.

@@ -119,6 +119,7 @@ void Harness::take_from_broker(const QueueLinkPointer& link, const Frame& frame,
     Parcel parcel;
     parcel.channel = frame.channel;
     parcel.tag = fields.number(8);
+    parcel.is_redelivered = (fields.number(1) & 1U) != 0;
     parcel.add(frame);
     link->arriving[frame.channel] = std::move(parcel);
   } else if (!link->is_leaving) {
@@ -142,6 +143,10 @@ Task<> Harness::hand_out(QueueLinkPointer link) {
       job->is_out = true;
       job->schedule->current = job;
       ++job->attempts;
+      if (!parcel.is_redelivered && !job->put_aside.empty()) {
+        job->put_aside.erase(job->put_aside.begin());
+        job->is_settled = false;
+      }
       if (link->unacknowledged.contains(parcel.channel)) {
         job->is_settled = true;
         job->settled_at = LoopClock::now();
@@ -187,14 +192,17 @@ std::string without_numbers(const std::string& key) {
   return name;
 }
 
+std::string destination_of_queue(const std::string& queue) {
+  if (queue.starts_with("amq.")) return "a queue for answers";
+  return without_numbers(queue) == "*" ? "a queue with a number in its name" : without_numbers(queue);
+}
+
 // "shipments", or "events, order.paid" of an exchange. Queues for answers have other names each time.
 std::string destination_of(const Frame& publish) {
   FieldReader fields(std::string_view(publish.payload).substr(4));
   fields.number(2);
   const std::string exchange = fields.short_text(), key = fields.short_text();
-  if (exchange.empty() && key.starts_with("amq.")) return "a queue for answers";
-  if (exchange.empty())
-    return without_numbers(key) == "*" ? "a queue with a number in its name" : without_numbers(key);
+  if (exchange.empty()) return destination_of_queue(key);
   return key.empty() ? exchange : exchange + ", " + without_numbers(key);
 }
 
@@ -224,18 +232,38 @@ Task<> Harness::pass_from_guest(QueueLinkPointer link) {
       if (!parcel.add(*frame)) continue;
       const Parcel whole = std::move(parcel);
       link->publishing.erase(frame->channel);
-      const bool names_job = job_named_in(whole.content) != nullptr;
-      Job* const job = job_in(whole.content, *link->guest);
-      may_pass = co_await at(MomentKind::published, job, link->guest, link->guest_side);
-      if (!may_pass) co_return;
-      if (link->is_leaving) continue;
-      link->to_broker.put(whole.bytes, link);
-      if (names_job) ++job->messages[whole.destination];
-      continue;
+      may_pass = co_await pass_published(link, whole);
+      if (may_pass) continue;
+    } else if (method == methods::kDeclare) {
+      see_declaration(*frame);
     }
     if (!may_pass) co_return;
     if (!link->is_leaving) link->to_broker.put(bytes_of(*frame), link);
   }
+}
+
+// False: nothing more may pass there.
+Task<bool> Harness::pass_published(QueueLinkPointer link, Parcel parcel) {
+  Job* const job = job_in(parcel.content, *link->guest);
+  const bool may_pass = co_await at(MomentKind::published, job, link->guest, link->guest_side);
+  if (!may_pass || link->is_leaving) co_return may_pass;
+  link->to_broker.put(parcel.bytes, link);
+  if (job_named_in(parcel.content) == nullptr) co_return true;
+  ++job->messages[parcel.destination];
+  const auto is_usual = [&](const Job& usual) { return usual.messages.contains(parcel.destination); };
+  const std::deque<Job>& quiet = schedules_.front().jobs;
+  if (std::none_of(quiet.begin(), quiet.end(), is_usual)) job->put_aside.push_back(parcel.destination);
+  co_return true;
+}
+
+void Harness::see_declaration(const Frame& frame) {
+  FieldReader fields(std::string_view(frame.payload).substr(4));
+  fields.number(2);
+  const std::string queue = fields.short_text();
+  const bool only_asks = (fields.number(1) & 1U) != 0;
+  if (only_asks || queue.empty()) return;
+  learn_of_queue(queue, destination_of_queue(queue),
+                 frame.payload.find("x-dead-letter-exchange") != std::string::npos);
 }
 
 // The first time: only from a queue that is empty and that nobody else reads, for what comes out of it is
@@ -271,7 +299,10 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
            "somebody else reads from the queue " + options_.queue + "; end that consumer first");
     if (answer_.end != TrialEnd::tried) co_return false;
     // A worker may leave it to others to make its queue.
-    if (!state && own_broker_) co_await client_.declare(options_.queue);
+    if (!state && own_broker_) {
+      co_await client_.declare(options_.queue);
+      learn_of_queue(options_.queue, "", false);
+    }
     if (!state && !own_broker_) {
       fail(TrialEnd::bad_input, "the broker has no queue " + options_.queue +
                                     ", and the guest reads from it without declaring it. Declare it first, "
@@ -307,7 +338,10 @@ Task<bool> Harness::settle(QueueLinkPointer link, const Frame& frame, Method met
     } else {
       job->schedule->trouble = "it refused payment " + std::to_string(job->number);
       job->schedule->tell("The guest refuses payment " + std::to_string(job->number) +
-                          (comes_back ? ", and it comes again." : " for good."));
+                          (comes_back               ? ", and it comes again."
+                           : retries_.keeps_refused ? ", and it is dead-lettered."
+                                                    : " for good."));
+      if (!comes_back) job->put_aside.emplace_back(kRefused);
       if (comes_back && !job->refused_at) job->refused_at = LoopClock::now();
     }
   }
@@ -315,10 +349,12 @@ Task<bool> Harness::settle(QueueLinkPointer link, const Frame& frame, Method met
     const auto place = link->out.find(key);
     if (place == link->out.end()) continue;
     Job& job = *place->second;
-    job.is_out = false;
-    job.is_settled = !comes_back;
-    job.settled_at = LoopClock::now();
     link->out.erase(place);
+    // A copy that it has published to its own queue may be here already.
+    job.is_out =
+        std::any_of(link->out.begin(), link->out.end(), [&](const auto& out) { return out.second == &job; });
+    job.is_settled = !comes_back && !job.is_out;
+    job.settled_at = LoopClock::now();
   }
   bell_.ring();
   for (Job* const job : acknowledged) {

@@ -38,6 +38,7 @@ struct Parcel {
   std::uint16_t channel = 0;
   std::uint64_t tag = 0;
   bool has_header = false;
+  bool is_redelivered = false;
 
   // True: it is complete.
   bool add(const Frame& frame);

@@ -57,8 +57,9 @@ enum class Outcome : std::uint8_t {
 // Why it is inconclusive.
 enum class Doubt : std::uint8_t {
   not_hit,
-  put_off,     // the guest still wants to be asked later: a long lease, or it is lost
-  other_call,  // the provider did something that it does not do without faults
+  put_off,      // the guest still wants to be asked later: a long lease, or it is lost
+  still_waits,  // in a retry queue
+  other_call,   // the provider did something that it does not do without faults
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }

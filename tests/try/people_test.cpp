@@ -188,6 +188,38 @@ TEST_CASE(
       {{"conflict_is_unexpected", Outcome::lost}, {"conflict_without_transaction", Outcome::lost}});
 }
 
+namespace {
+
+// Each has queues of its own, for their arguments differ.
+TrialAnswer with_retry_queue(const OwnBroker& broker, const std::string& design,
+                             const std::string& delay_ms) {
+  TrialOptions options = payments_of(broker, 1);
+  options.queue = design;
+  options.environment = {{"QUEUE", design}, {"DELAY_MS", delay_ms}};
+  options.command = {python_with_pika(), guest_program("worker.py"), design};
+  options.fault =
+      design == "retry_queue" ? "fail before the charge of job 1" : "cut after the charge of job 1";
+  return run_trial(options);
+}
+
+}  // namespace
+
+TEST_CASE("a payment in a retry queue is judged when it has come back", "[people][rabbitmq]") {
+  NEEDS_RABBITMQ();
+  const OwnBroker broker([] { return false; });
+  CHECK(with_retry_queue(broker, "retry_queue", "4000").rows.at(0).outcome == Outcome::holds);
+  CHECK(with_retry_queue(broker, "retry_with_new_key", "1500").rows.at(0).found == "payment 1 charged twice");
+}
+
+TEST_CASE("a payment that stays in a retry queue for minutes is no verdict", "[people][rabbitmq][long]") {
+  NEEDS_RABBITMQ();
+  const OwnBroker broker([] { return false; });
+  const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
+  CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
+  CHECK(answer.rows.at(0).found == "payment 1 still waits in a retry queue");
+  CHECK(answer.notes.at(0).starts_with("Messages of this trial are left in retry_with_new_key.retry"));
+}
+
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });

@@ -326,6 +326,21 @@ def requeue_keyed(channel, method, order):
         channel.basic_nack(method.delivery_tag, requeue=True)
 
 
+def retry_queue(channel, method, order):
+    """What it refuses comes back from a queue with a time to live."""
+    refuse(channel, method, order)
+
+
+def retry_with_new_key(channel, method, order):
+    """Broken: a copy waits in a retry queue, and its key has the number of the attempt in it."""
+    attempt = message.get("attempt", 1)
+    try:
+        charge(order, "%s-%d" % (order, attempt))
+    except OSError:
+        channel.basic_publish("", payments + ".retry", json.dumps({"order_id": order, "attempt": attempt + 1}))
+    acknowledge(channel, method)
+
+
 def undeclared(channel, method, order):
     """Its queue is made by somebody else."""
     keyed(channel, method, order)
@@ -475,7 +490,11 @@ if design == "half_open":
 if design == "two_readers":
     os.fork()
 channel = pika.BlockingConnection(where).channel()
-if design != "undeclared":
+if "DELAY_MS" in os.environ:
+    leads_to = lambda queue: {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": queue}
+    channel.queue_declare(payments + ".retry", arguments={"x-message-ttl": int(os.environ["DELAY_MS"]), **leads_to(payments)})
+    channel.queue_declare(payments, arguments=leads_to(payments + ".retry"))
+elif design != "undeclared":
     channel.queue_declare(payments, durable=True)
 if design == "poll":
     poll(channel)
@@ -488,7 +507,9 @@ if design != "auto_ack":
 
 
 def handle(channel, method, properties, body):
-    order = json.loads(body)["order_id"]
+    global message
+    message = json.loads(body)
+    order = message["order_id"]
     if design == "auto_ack":
         charge(order, order)
     elif design == "message_key":
