@@ -92,59 +92,80 @@ QueueLinkPointer Harness::abandoned_link(const Guest& guest) {
   QueueLinkPointer holder;
   for (const auto& weak : guest.queue_links) {
     const QueueLinkPointer link = weak.lock();
-    if (!link || link->is_leaving) continue;
+    if (!link || link->is_leaving || !link->consumes) continue;
     if (holder) return holder;  // and this one is newer
     if (!link->out.empty()) holder = link;
   }
   return nullptr;
 }
 
+// True: there was one, and the broker has closed it.
+bool Harness::close_abandoned_link(const Guest& guest) {
+  const QueueLinkPointer abandoned = abandoned_link(guest);
+  if (!abandoned) return false;
+  guest.schedule->tell(
+      "The guest has connected anew. Of the old connection the broker hears no heartbeat, and closes it.");
+  abandoned->guest_side->reset();
+  leave(abandoned);
+  return true;
+}
+
+namespace {
+
+bool is_left(const Job& job) { return !job.is_settled; }
+
+// Celery, for one, keeps a retry unacknowledged until it is due.
+bool is_held_retry(const Job& job) { return job.is_retry && job.is_out && !job.is_settled; }
+
+void give_up(Schedule& schedule) {
+  schedule.is_stuck = true;
+  const Job& left = *std::find_if(schedule.jobs.begin(), schedule.jobs.end(), is_left);
+  const std::string payment = "payment " + std::to_string(left.number);
+  if (schedule.trouble.empty())
+    schedule.trouble = left.attempts == 0 ? payment + " never came out of the queue"
+                                          : "it neither acknowledged " + payment + " nor gave it back";
+}
+
+}  // namespace
+
 // Started again whenever it has ended, until nothing is left to do, or nothing happens any more.
 Task<> Harness::until_settled(Schedule& schedule, std::chrono::milliseconds patience) {
   constexpr std::uint32_t kMostDeliveries = 20;
-  const auto is_left = [](const Job& job) { return !job.is_settled; };
+  const auto any = [&](auto is) { return std::any_of(schedule.jobs.begin(), schedule.jobs.end(), is); };
   const auto progress = [&] {
     const auto left = std::count_if(schedule.jobs.begin(), schedule.jobs.end(), is_left);
     return schedule.story.size() + schedule.jobs.size() - static_cast<std::size_t>(left);
   };
+  const auto is_endless = [this](const Job& job) {
+    return job.attempts > kMostDeliveries && !may_wait_for_lease(job);
+  };
   std::size_t seen = 0;
   GuestPointer given_up_on;
   auto since = LoopClock::now();
-  while (answer_.end == TrialEnd::tried && std::any_of(schedule.jobs.begin(), schedule.jobs.end(), is_left)) {
+  while (answer_.end == TrialEnd::tried && any(is_left) && !schedule.is_stuck) {
     const GuestPointer guest = co_await running_guest(schedule);
-    const bool is_endless = std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [this](const Job& job) {
-      return job.attempts > kMostDeliveries && !may_wait_for_lease(job);
-    });
     if (progress() != seen) since = LoopClock::now();
     seen = progress();
-    // A busy machine starts it slowly, which is no fault of the guest.
-    const auto most = guest && !guest->consumes ? 4 * patience : patience;
-    const QueueLinkPointer abandoned = guest ? abandoned_link(*guest) : nullptr;
-    if (abandoned &&
-        LoopClock::now() - since > std::max<std::chrono::milliseconds>(1500ms, 2 * stillness())) {
-      schedule.tell(
-          "The guest has connected anew. Of the old connection the broker hears no heartbeat, and "
-          "closes it.");
-      abandoned->guest_side->reset();
-      leave(abandoned);
+    const auto idle = LoopClock::now() - since;
+    const bool consumes = guest && guest->consumes;
+    if (guest && idle > std::max<std::chrono::milliseconds>(1500ms, 2 * stillness()) &&
+        close_abandoned_link(*guest))
       continue;
-    }
-    const bool is_idle = LoopClock::now() - since > kPatienceOfBroker && guest && guest->consumes;
-    if (is_idle && given_up_on != guest) {
+    if (!any(is_left)) break;
+    if (!guest || any(is_endless)) {
+      give_up(schedule);
+    } else if (any(is_held_retry)) {
+      if (is_out_of_time()) fail(TrialEnd::budget_ended, "");
+      schedule.is_stuck = idle > retries_.patience;
+      if (schedule.is_stuck) give_up_on_retry(schedule);
+    } else if (consumes && idle > kPatienceOfBroker && given_up_on != guest) {
       given_up_on = guest;
       co_await wait_no_longer(guest, [&] { return progress() != seen; });
       continue;
+    } else if (idle > (consumes ? patience : 4 * patience)) {  // a busy machine starts it slowly
+      give_up(schedule);
     }
-    if (!guest || is_endless || LoopClock::now() - since > most) {
-      schedule.is_stuck = true;
-      const Job& left = *std::find_if(schedule.jobs.begin(), schedule.jobs.end(), is_left);
-      const std::string payment = "payment " + std::to_string(left.number);
-      if (schedule.trouble.empty())
-        schedule.trouble = left.attempts == 0 ? payment + " never came out of the queue"
-                                              : "it neither acknowledged " + payment + " nor gave it back";
-      break;
-    }
-    co_await bell_.wait(LoopClock::now() + 100ms);
+    if (!schedule.is_stuck) co_await bell_.wait(LoopClock::now() + 100ms);
   }
   for (const Job& job : schedule.jobs) learn_of_lease(job);
 }

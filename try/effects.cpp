@@ -274,14 +274,16 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
 }
 
 void Harness::judge_what_was_put_aside(const Schedule& schedule, TrialRow& row) const {
-  const auto is_aside = [](const Job& job) { return !job.put_aside.empty(); };
+  const auto is_aside = [](const Job& job) {
+    return !job.put_aside.empty() || (job.is_retry && !job.is_settled);
+  };
   const auto aside = std::find_if(schedule.jobs.begin(), schedule.jobs.end(), is_aside);
   if (aside == schedule.jobs.end() || row.outcome == Outcome::twice) return;
   if (schedule.still_waits) {
     row.outcome = Outcome::inconclusive;
     row.doubt = Doubt::still_waits;
-    row.found = payment(*aside) + " still waits in a retry queue";
-  } else if (row.outcome == Outcome::lost && !schedule.is_stuck) {
+    row.found = payment(*aside) + " still waits for its retry";
+  } else if (row.outcome == Outcome::lost && !schedule.is_stuck && !aside->put_aside.empty()) {
     const std::string& way = aside->put_aside.back();
     if (way != kRefused) row.found += " (a message of it went to " + way + ", and did not come back)";
     if (way == kRefused && retries_.keeps_refused) row.found += " (dead-lettered, and it did not come back)";

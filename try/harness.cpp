@@ -247,8 +247,12 @@ Task<> Harness::run_schedule(Schedule& schedule) {
   const bool has_queue = options_.transport == Transport::queue;
   if (has_queue && schedule.is_stuck) co_await leave_queue();  // or it would never rest
   // Never two at once: they share files and databases, and one would do, or take, the other's work.
-  for (const GuestPointer& each : std::vector(guests_)) co_await retire(each);
-  while (!guests_.empty()) co_await pause(1ms);
+  // What they do last may meet a twin, which starts one more.
+  while (!guests_.empty() || schedule.twin_runs) {
+    if (guests_.empty()) co_await pause(5ms);
+    for (const GuestPointer& each : std::vector(guests_)) co_await retire(each);
+  }
+  guest_ = nullptr;
   co_await note_what_is_missed(schedule);
   is_emptying_queue_ = has_queue;
   if (has_queue) spawn(empty_queue());

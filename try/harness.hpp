@@ -50,6 +50,7 @@ struct Job {
   JobId id = 0;
   bool is_out = false;  // a guest has it, and has not settled it
   bool is_settled = false;
+  bool is_retry = false;         // it was put aside, and has come back
   bool is_answered = false;      // whatever the answer was
   bool is_wanted_later = false;  // the status of an answer said so
   std::uint32_t attempts = 0;
@@ -87,7 +88,7 @@ struct RetryQueues {
   std::set<std::string> dead_ends;  // destinations from which nothing comes back
   bool keeps_refused = false;       // its own queue has a dead-letter exchange
   std::string left_in;              // a queue that kept a job for longer than anybody waits
-  LoopClock::duration longest_delay{0};
+  LoopClock::duration longest_delay{0}, patience{kLongestLease};
 };
 
 // One run: some jobs, and the faults that they meet.
@@ -101,7 +102,7 @@ struct Schedule {
   bool is_published = false;        // all jobs lie in the queue; before that none is given out
   bool was_refused = false;         // a key of the guest had been used for another request
   bool is_stuck = false;            // the guest would not go on
-  bool still_waits = false;         // a job of it, in a retry queue
+  bool still_waits = false;         // a job of it, for its retry
   bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
   bool has_lost_replica = false;    // before it had done anything with its copy
   std::string trouble;              // the last thing that went wrong with the guest
@@ -294,6 +295,7 @@ class Harness {
   // consume.cpp
   Task<> consume(Schedule& schedule);
   static QueueLinkPointer abandoned_link(const Guest& guest);
+  bool close_abandoned_link(const Guest& guest);
   Task<> until_settled(Schedule& schedule, std::chrono::milliseconds patience);
   Task<> wait_no_longer(GuestPointer guest, std::function<bool()> goes_on);
   Task<> leave_queue();
@@ -303,6 +305,7 @@ class Harness {
 
   // retry_queues.cpp
   void learn_of_queue(const std::string& queue, const std::string& destination, bool has_dead_letters);
+  void give_up_on_retry(Schedule& schedule);
   Task<std::string> filled_retry_queue();
   Task<bool> until_one_is_back(Schedule& schedule);
   Task<> until_all_are_through(Schedule& schedule);

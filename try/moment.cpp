@@ -33,7 +33,7 @@ MomentWords words_of(MomentKind kind, Transport transport) {
       return {"at the query", "when it sent its database a query for {}",
               "the guest sends its database a query for {}", "its database"};
     case MomentKind::committing:
-      return {"before the commit", "after it asked its database to commit {}, before that did",
+      return {"before the commit", "while its commit of {} was on its way",
               "the guest asks its database to commit {}", "its database"};
     case MomentKind::committed:
       return {"after the commit", "after its database committed {}, before the guest heard of it",

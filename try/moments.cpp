@@ -161,11 +161,13 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
 Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest) {
   Schedule& schedule = *job.schedule;
   const bool is_elsewhere = fault.action == FaultAction::replica;
-  schedule.tell(std::string("The guest is held here, and the same payment comes ") +
-                    (is_elsewhere ? "to a second process." : "a second time."),
+  const bool has_queue = options_.transport == Transport::queue;
+  schedule.tell(std::string("The guest is held here") + (has_queue ? " and loses its broker" : "") +
+                    ", and the same payment comes " +
+                    (is_elsewhere || has_queue ? "to a second process." : "a second time."),
                 StoryLine::Kind::fault);
   schedule.twin_runs = true;
-  if (options_.transport == Transport::webhook) {
+  if (!has_queue) {
     const GuestPointer other = guest == replica_ ? guest_ : replica_;  // the relay of either may be held
     const GuestPointer receiver = is_elsewhere ? other : guest;
     co_await send_copy(job, receiver);
@@ -177,6 +179,8 @@ Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer gu
   co_await pause(std::min(kLongestHold, 2 * afterwards_));  // the next look of a relay may be the twin
   schedule.twin_runs = false;
   if (schedule.hits_at(fault.moment)) co_return;
+  if (fault.moment.kind == MomentKind::published)
+    co_return schedule.tell("The message of the first copy is lost with its connection.");
   // Many end when their broker is gone. A request that was on its way arrives all the same.
   schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
                                : "The first copy goes on.");

@@ -146,6 +146,7 @@ Task<> Harness::hand_out(QueueLinkPointer link) {
       if (!parcel.is_redelivered && !job->put_aside.empty()) {
         job->put_aside.erase(job->put_aside.begin());
         job->is_settled = false;
+        job->is_retry = true;
       }
       if (link->unacknowledged.contains(parcel.channel)) {
         job->is_settled = true;
@@ -311,7 +312,7 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
     }
     is_queue_ours_ = true;
   }
-  link->guest->consumes = true;
+  link->consumes = link->guest->consumes = true;
   answer_.auto_ack = answer_.auto_ack || settles_nothing;
   bell_.ring();
   co_return true;

@@ -61,6 +61,7 @@ struct QueueLink {
   std::map<std::uint16_t, Parcel> arriving, publishing;         // by channel
   std::deque<Parcel> held;                                      // until it is their turn
   bool is_open = false;                                         // the guest has been greeted
+  bool consumes = false;                                        // jobs of the queue; others only publish
   bool is_leaving = false;                                      // nothing more passes, the broker is told so
   bool is_closed = false;                                       // and has agreed
 };

@@ -40,6 +40,12 @@ void Harness::learn_of_queue(const std::string& queue, const std::string& destin
   }
 }
 
+// One that is not made in that time is not waited for again.
+void Harness::give_up_on_retry(Schedule& schedule) {
+  schedule.still_waits = true;
+  retries_.patience = 2 * kOnItsWay;
+}
+
 // Empty: none of those that are known has a message.
 Task<std::string> Harness::filled_retry_queue() {
   const std::set<std::string> queues = retries_.queues;  // more may be declared meanwhile
@@ -67,10 +73,11 @@ Task<bool> Harness::until_one_is_back(Schedule& schedule) {
     if (!filled.empty()) filled_at = now;
     if (deliveries_in(schedule) != before) break;
     if (!retries_.queues.empty() && now - filled_at > kOnItsWay) co_return false;
-    if (now - since < (retries_.left_in.empty() ? kLongestLease : 2 * kOnItsWay)) continue;
+    if (now - since < retries_.patience) continue;
     if (filled.empty()) retries_.dead_ends.insert(ways.begin(), ways.end());
-    if (!filled.empty()) retries_.left_in = filled;
-    schedule.still_waits = !filled.empty();
+    if (filled.empty()) co_return false;
+    retries_.left_in = filled;
+    give_up_on_retry(schedule);
     co_return false;
   }
   retries_.longest_delay = std::max(retries_.longest_delay, LoopClock::now() - since);
@@ -85,7 +92,9 @@ Task<> Harness::until_all_are_through(Schedule& schedule) {
     co_await until_settled(schedule, is_quiet ? 30s : 15s);
     if (schedule.is_stuck) co_return;
     if (!schedule.is_crowd && schedule.current != nullptr) co_await until_seen_through(*schedule.current);
-    if (is_quiet) co_return;
+    if (is_quiet || answer_.end != TrialEnd::tried) co_return;
+    const auto is_left = [](const Job& job) { return !job.is_settled; };
+    if (std::any_of(schedule.jobs.begin(), schedule.jobs.end(), is_left)) continue;  // it came back at once
     const bool is_back = co_await until_one_is_back(schedule);
     if (!is_back) co_return;
   }

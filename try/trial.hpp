@@ -58,7 +58,7 @@ enum class Outcome : std::uint8_t {
 enum class Doubt : std::uint8_t {
   not_hit,
   put_off,      // the guest still wants to be asked later: a long lease, or it is lost
-  still_waits,  // in a retry queue
+  still_waits,  // for its retry
   other_call,   // the provider did something that it does not do without faults
 };
 

@@ -424,6 +424,19 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     REQUIRE(answer.pairs.size() == 1);
     CHECK(answer.pairs.front().outcome == Outcome::holds);
   }
+  SECTION("may publish a job again after an error, and meet a twin with that copy") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "republish"};
+    for (const char* const second : {"twin before the 2nd charge", "kill at the 2nd delivery"}) {
+      options.fault = std::string("cut before the charge of job 1, then ") + second + " of job 1";
+      CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
+    }
+  }
+  SECTION("may keep that copy until it is due") {
+    const TrialRow row = row_under("countdown", "fail before the charge of job 1");
+    CHECK(row.outcome == Outcome::holds);
+    CHECK(std::none_of(row.story.begin(), row.story.end(),
+                       [](const StoryLine& line) { return line.text.find("closes") != std::string::npos; }));
+  }
   SECTION("takes all that it was sent with it when nobody acknowledges, as on a board") {
     options.command = {python_with_pika(), guest_program("worker.py"), "auto_ack"};
     options.jobs = 3;

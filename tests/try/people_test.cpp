@@ -216,7 +216,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict", "[p
   const OwnBroker broker([] { return false; });
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
-  CHECK(answer.rows.at(0).found == "payment 1 still waits in a retry queue");
+  CHECK(answer.rows.at(0).found == "payment 1 still waits for its retry");
   CHECK(answer.notes.at(0).starts_with("Messages of this trial are left in retry_with_new_key.retry"));
 }
 

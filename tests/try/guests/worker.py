@@ -341,6 +341,23 @@ def retry_with_new_key(channel, method, order):
     acknowledge(channel, method)
 
 
+def republish(channel, method, order):
+    """After an error a copy goes to the end of its own queue."""
+    try:
+        charge(order, order)
+    except OSError:
+        channel.basic_publish("", payments, json.dumps({"order_id": order}))
+    acknowledge(channel, method)
+
+
+def countdown(channel, method, order):
+    """As Celery retries: the copy comes at once, and is kept unacknowledged until it is due."""
+    if message.get("amount"):
+        return republish(channel, method, order)
+    countdown.publisher = pika.BlockingConnection(where)  # a newer connection that replaces none
+    channel.connection.call_later(7, lambda: keyed(channel, method, order))
+
+
 def undeclared(channel, method, order):
     """Its queue is made by somebody else."""
     keyed(channel, method, order)
