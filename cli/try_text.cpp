@@ -155,6 +155,10 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
         "come again.");
   const trial::TrialRow* const smallest = smallest_break(answer);
+  if (smallest != nullptr && smallest->faults.back().action == trial::FaultAction::kill_child)
+    advice.emplace_back(
+        "The job of a child that has died has to go back to the queue. In Celery: "
+        "task_reject_on_worker_lost.");
   if (smallest != nullptr && smallest->faults.back().action == trial::FaultAction::busy)
     advice.emplace_back(
         "A 409 of the provider says neither that the charge is made nor that it has failed. Ask again later, "

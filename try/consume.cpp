@@ -10,7 +10,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto kPatienceOfBroker = 6s;  // longer than most pauses before somebody tries again
+// Longer than most pauses before somebody tries again. Celery gives up on a dead child after 10 s.
+std::chrono::seconds patience_of_broker(const Schedule& schedule) {
+  const auto kills_child = [](const TrialFault& fault) { return fault.action == FaultAction::kill_child; };
+  return std::any_of(schedule.faults.begin(), schedule.faults.end(), kills_child) ? 14s : 6s;
+}
 
 }  // namespace
 
@@ -87,6 +91,18 @@ Task<> Harness::wait_no_longer(GuestPointer guest, std::function<bool()> goes_on
   }
 }
 
+// Another process has it than those that read the queue, as in a pool of Celery. When that dies the broker
+// notices nothing, and all depends on its parent.
+bool Harness::is_of_child(const Link& link, const Guest& guest) {
+  const pid_t worker = link.holder(guest.group);
+  const auto reads = [&](const std::weak_ptr<QueueLink>& weak) {
+    const QueueLinkPointer other = weak.lock();
+    return other && other->consumes && other->guest_side->holder(guest.group) == worker;
+  };
+  return worker > 0 && guest.consumes &&
+         std::none_of(guest.queue_links.begin(), guest.queue_links.end(), reads);
+}
+
 // Over the connection that a client has left nothing comes any more, no heartbeat either.
 QueueLinkPointer Harness::abandoned_link(const Guest& guest) {
   QueueLinkPointer holder;
@@ -158,7 +174,7 @@ Task<> Harness::until_settled(Schedule& schedule, std::chrono::milliseconds pati
       if (is_out_of_time()) fail(TrialEnd::budget_ended, "");
       schedule.is_stuck = idle > retries_.patience;
       if (schedule.is_stuck) give_up_on_retry(schedule);
-    } else if (consumes && idle > kPatienceOfBroker && given_up_on != guest) {
+    } else if (consumes && idle > patience_of_broker(schedule) && given_up_on != guest) {
       given_up_on = guest;
       co_await wait_no_longer(guest, [&] { return progress() != seen; });
       continue;

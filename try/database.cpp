@@ -215,7 +215,7 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
     if (named != nullptr) link->job = named;
     const Query query = read_query(sql);
     if (query.reads || query.writes || query.writes_unseen) relay_.last_query_at = LoopClock::now();
-    is_serializable_ = is_serializable_ || boost::icontains(sql, "serializable");
+    further_.commits_fail = further_.commits_fail || boost::icontains(sql, "serializable");
     // What only reads and names no job may be a relay's, and come at any time.
     if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
       const bool is_opened_for_it = std::exchange(link->opened_for, nullptr) == link->job;
@@ -245,7 +245,7 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
     if (!message) break;
     if (message->type == 'Z' && std::exchange(is_new, false)) {
       const bool is_so = co_await is_serializable_by_default(link->server);
-      is_serializable_ = is_serializable_ || is_so;
+      further_.commits_fail = further_.commits_fail || is_so;
     }
     held += for_the_guest(*link, *message);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;

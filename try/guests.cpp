@@ -38,6 +38,11 @@ void Link::close() {
   socket.close(ignored);
 }
 
+pid_t Link::holder(pid_t group) const {
+  boost::system::error_code closed;
+  return holder_of(socket.remote_endpoint(closed).port(), socket.local_endpoint(closed).port(), group);
+}
+
 void Link::reset() {
   boost::system::error_code ignored;
   socket.set_option(asio::socket_base::linger(true, 0), ignored);

@@ -113,8 +113,8 @@ void Harness::prepare_webhook() {
   if (!address.fault.empty()) fail(TrialEnd::bad_input, address.fault);
   // Who keeps its books at a server can be run twice, and is so at least while it is deployed.
   const bool may_run_twice = !options_.database.empty() && fixed_port_ == 0;
-  has_replica_ = options_.replicas == 0 ? may_run_twice : options_.replicas > 1;
-  if (has_replica_ && fixed_port_ != 0)
+  further_.has_replica = options_.replicas == 0 ? may_run_twice : options_.replicas > 1;
+  if (further_.has_replica && fixed_port_ != 0)
     fail(TrialEnd::bad_input, "two replicas cannot have one port: write --webhook " + path_ +
                                   ", and let your consumer listen on PORT");
   if (fixed_port_ != 0 && is_taken(loop_, fixed_port_))

@@ -146,7 +146,8 @@ struct Link {
   explicit Link(tcp::socket connected) : socket(std::move(connected)) {}
 
   void close();
-  void reset();  // the guest's next read fails, as when a network is cut
+  [[nodiscard]] pid_t holder(pid_t group) const;  // of the guest's end; -1: not known
+  void reset();                                   // the guest's next read fails, as when a network is cut
 
   tcp::socket socket;
   std::optional<FaultAction> error;  // with which the request that is being made over it is answered
@@ -294,6 +295,7 @@ class Harness {
 
   // consume.cpp
   Task<> consume(Schedule& schedule);
+  static bool is_of_child(const Link& link, const Guest& guest);
   static QueueLinkPointer abandoned_link(const Guest& guest);
   bool close_abandoned_link(const Guest& guest);
   Task<> until_settled(Schedule& schedule, std::chrono::milliseconds patience);
@@ -361,11 +363,11 @@ class Harness {
   std::deque<Schedule> schedules_;      // the first is without faults
   std::vector<const Schedule*> tried_;  // with faults, and to be judged
   std::unordered_map<JobId, Job*> jobs_;
-  std::vector<GuestPointer> guests_;       // whose processes may still be there
-  Launch program_;                         // the user's command, and what it needs
-  GuestPointer guest_;                     // of the schedule that runs
-  GuestPointer replica_;                   // a second process of that endpoint, where its schedule needs one
-  bool has_replica_ = false;               // an endpoint is to be tried so
+  std::vector<GuestPointer> guests_;  // whose processes may still be there
+  Launch program_;                    // the user's command, and what it needs
+  GuestPointer guest_;                // of the schedule that runs
+  GuestPointer replica_;              // a second process of that endpoint, where its schedule needs one
+  FurtherFaults further_;
   bool replica_fails_ = false;             // it does not run beside the first, and is not waited for again
   std::vector<std::string> operations_;    // of the provider that each job is to have once
   std::vector<std::string> destinations_;  // who is to have a message for each job, once or more often
@@ -390,7 +392,6 @@ class Harness {
   DatabaseAddress database_;
   std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
   int ending_sessions_ = 0;                // of a database, that it has not ended yet
-  bool is_serializable_ = false;           // the guest has such transactions
   bool uses_database_ = false;             // the guest has connected to it
   bool wanted_tls_ = false;                // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;

@@ -75,12 +75,14 @@ std::string ordinal(std::uint32_t number) {
 }
 
 std::string_view action_name(FaultAction action) {
-  constexpr std::array<std::string_view, 6> kNames{"kill", "cut", "fail", "busy", "twin", "replica"};
+  constexpr std::array<std::string_view, 7> kNames{"kill", "kill the child", "cut",    "fail",
+                                                   "busy", "twin",           "replica"};
   return kNames.at(static_cast<std::size_t>(action));
 }
 
 bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
   if (action == FaultAction::replica && !further.has_replica) return false;
+  if (action == FaultAction::kill_child) return further.works_in_child && is_at_work(kind);
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
@@ -148,6 +150,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
   switch (fault.action) {
     case FaultAction::kill:
       return "Killed " + when;
+    case FaultAction::kill_child:
+      return "Only its working child process killed " + when;
     case FaultAction::cut:
       return "Cut off from " + std::string(words.peer) + " " + when;
     case FaultAction::fail:
@@ -189,8 +193,8 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, Furthe
                    [](const Moment& left, const Moment& right) { return left.job < right.job; });
   std::vector<TrialFault> faults;
   for (const Moment& moment : ordered) {
-    for (const FaultAction action :
-         {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin, FaultAction::replica}) {
+    for (const FaultAction action : {FaultAction::kill, FaultAction::kill_child, FaultAction::cut,
+                                     FaultAction::fail, FaultAction::twin, FaultAction::replica}) {
       if (makes_sense(action, moment.kind, further)) faults.push_back({action, moment});
     }
   }

@@ -36,8 +36,10 @@ struct Moment {
 };
 
 enum class FaultAction : std::uint8_t {
-  kill,  // the guest's processes end, and it is started again
-  cut,   // that connection is reset, and the guest lives on
+  kill,        // the guest's processes end, and it is started again
+  kill_child,  // only the process ends that does the work, as for want of memory; the one that reads the
+               // queue lives
+  cut,         // that connection is reset, and the guest lives on
   fail,  // the provider or the database answers with an error; it has done nothing, unless that is after a
          // charge
   busy,  // the provider still works on the first request with this key, and answers its repeat with 409
@@ -46,6 +48,12 @@ enum class FaultAction : std::uint8_t {
   // a queue a twin always does.
   replica,
 };
+
+// The guest waits for the provider, or for a commit.
+inline bool is_at_work(MomentKind kind) {
+  return kind == MomentKind::requested || kind == MomentKind::charged || kind == MomentKind::committing ||
+         kind == MomentKind::committed;
+}
 
 inline bool is_error(FaultAction action) {
   return action == FaultAction::fail || action == FaultAction::busy;
@@ -95,6 +103,7 @@ std::string moment_sentence(const Moment& moment, Transport transport);
 struct FurtherFaults {
   bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
   bool has_replica = false;
+  bool works_in_child = false;
   bool charges_fail_late =
       false;  // a gateway before the provider answers with an error, and the charge is made
 };

@@ -1,4 +1,6 @@
 // What is seen of a guest, in one order, and the fault that hits there.
+#include <signal.h>
+
 #include <algorithm>
 
 #include "try/harness.hpp"
@@ -117,6 +119,8 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
     longest_pause_ = std::max(longest_pause_,
                               std::chrono::duration_cast<std::chrono::milliseconds>(now - job->last_seen_at));
   job->last_seen_at = now;
+  if (&schedule == &schedules_.front() && is_at_work(kind) && is_of_child(*link, *guest))
+    further_.works_in_child = true;
   schedule.moments.push_back(moment);
   StoryLine line = line_of(moment, sight, options_.transport);
   job->sights.push_back(sight);
@@ -140,6 +144,12 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
     case FaultAction::kill:
       schedule.tell("The guest is killed here, and started again.", StoryLine::Kind::fault);
       kill(*guest);
+      co_return false;
+    case FaultAction::kill_child:
+      schedule.tell("The child process that does this is killed here; the others live on.",
+                    StoryLine::Kind::fault);
+      if (const pid_t child = link->holder(guest->group); child > 0) ::kill(child, SIGKILL);
+      link->close();
       co_return false;
     case FaultAction::cut:
       schedule.tell("This connection is cut here.", StoryLine::Kind::fault);

@@ -36,7 +36,7 @@ void Harness::tell_of_replicas() {
     answer_.notes.emplace_back(
         "A second process of the guest does not run beside the first. If there never are two, say "
         "--replicas 1.");
-  } else if (options_.transport == Transport::webhook && !has_replica_ && may_matter) {
+  } else if (options_.transport == Transport::webhook && !further_.has_replica && may_matter) {
     answer_.notes.emplace_back(
         "All events went to one process. Where two run, a lock in memory keeps no copy away: --replicas 2 "
         "tries "

@@ -245,7 +245,7 @@ namespace {
 
 struct ProcessLine {
   char state = 0;
-  pid_t group = 0;
+  pid_t parent = 0, group = 0;
 };
 
 // /proc/PID/stat: "PID (NAME) STATE PARENT GROUP ..."; the name may hold anything.
@@ -257,21 +257,68 @@ ProcessLine process_line(const std::string& folder) {
   if (end == std::string::npos) return {};
   std::istringstream rest(line.substr(end + 1));
   ProcessLine found;
-  pid_t parent = 0;
-  rest >> found.state >> parent >> found.group;
+  rest >> found.state >> found.parent >> found.group;
   return found;
 }
 
+std::vector<pid_t> members_of(pid_t group) {
+  std::vector<pid_t> members;
+  std::error_code failed;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
+    const pid_t id = std::atoi(entry.path().filename().c_str());
+    if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
+  }
+  return members;
+}
+
+// As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
+// hexadecimal, and the inode in its tenth column.
+std::string socket_between(std::uint16_t port, std::uint16_t peer_port) {
+  const auto port_of = [](const std::string& place) {
+    return std::strtol(place.c_str() + place.find(':') + 1, nullptr, 16);
+  };
+  for (const char* const table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream file(table);
+    for (std::string line; std::getline(file, line);) {
+      std::istringstream words(line);
+      std::array<std::string, 10> columns;
+      for (std::string& column : columns) words >> column;
+      if (port_of(columns[1]) == port && port_of(columns[2]) == peer_port && columns[9] != "0")
+        return "socket:[" + columns[9] + "]";
+    }
+  }
+  return "";
+}
+
+bool has_open(pid_t process, const std::string& name) {
+  std::error_code failed;
+  for (const auto& entry :
+       std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/fd", failed)) {
+    if (std::filesystem::read_symlink(entry.path(), failed) == name && !failed) return true;
+  }
+  return false;
+}
+
 }  // namespace
+
+pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
+  std::vector<pid_t> holders = members_of(group);
+  if (holders.size() == 1) return holders.front();
+  const std::string socket = socket_between(port, peer_port);
+  std::erase_if(holders, [&](pid_t each) { return !has_open(each, socket); });
+  for (const pid_t holder : holders) {
+    const pid_t parent = process_line("/proc/" + std::to_string(holder)).parent;
+    if (std::find(holders.begin(), holders.end(), parent) == holders.end()) return holder;
+  }
+  return -1;
+}
 
 Activity activity_of(pid_t group) {
   Activity activity;
   if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;
   std::error_code failed;
-  for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
-    const std::string folder = entry.path().string();
-    const pid_t id = std::atoi(entry.path().filename().c_str());
-    if (id == 0 || getpgid(id) != group) continue;  // much faster than to read its line
+  for (const pid_t id : members_of(group)) {
+    const std::string folder = "/proc/" + std::to_string(id);
     const ProcessLine process = process_line(folder);
     if (process.group != group || process.state == 'Z' || process.state == 'X') continue;
     activity.is_alive = true;

@@ -58,6 +58,10 @@ std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t
 // SIGKILL to all of the group.
 void kill_group(pid_t group);
 
+// Who has the TCP connection from that port to the other, of that group; of those who have inherited it, the
+// eldest. -1: nobody, or this system does not tell.
+pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group);
+
 // How long the processes of a group have run so far. Two values that hardly differ, with some time between
 // them and nobody running: they wait for the world, or for each other.
 struct Activity {

@@ -102,8 +102,8 @@ void Harness::fail_for_want_of_effects() {
 }
 
 Task<> Harness::try_asked() {
-  const std::vector<TrialFault> all =
-      single_faults(schedules_.front().moments, {is_serializable_, has_replica_, !options_.fault.empty()});
+  further_.charges_fail_late = !options_.fault.empty();
+  const std::vector<TrialFault> all = single_faults(schedules_.front().moments, further_);
   std::vector<std::vector<TrialFault>> singles;
   std::vector<std::string> names;
   // "kill after the charge of job 1, then ...": the first one shows which can follow it.
@@ -225,13 +225,15 @@ std::vector<std::vector<TrialFault>> Harness::late_errors() const {
 // After each fault that broke nothing, each other fault at what was seen after it. Those at one job come
 // first.
 std::vector<std::vector<TrialFault>> Harness::pairs_to_try() const {
+  FurtherFaults further = further_;
+  further.has_replica = false;  // it is started before the first fault
   std::vector<std::vector<TrialFault>> pairs;
   for (const Schedule* const first : tried_) {
     if (!first->has_hit() || (is_done_wrongly(*first) && options_.fault.empty())) continue;
     const TrialFault& fault = first->faults.front();
     auto after = first->moments.begin() + static_cast<std::ptrdiff_t>(first->seen_at_hit);
     if (makes_copy(fault.action)) --after;  // it is still held there
-    for (const TrialFault& second : single_faults({after, first->moments.end()}, {is_serializable_})) {
+    for (const TrialFault& second : single_faults({after, first->moments.end()}, further)) {
       if (second != fault) pairs.push_back({fault, second});
     }
     const std::optional<TrialFault> busy = busy_after(*first);

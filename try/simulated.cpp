@@ -71,7 +71,8 @@ class FaultWriter {
     const Moment& moment = fault.moment;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
-    if (moment.kind == MomentKind::connecting) return {};  // the links of a board are there from its start
+    if (fault.action == FaultAction::kill_child) return {};  // a replica of a board dies whole
+    if (moment.kind == MomentKind::connecting) return {};    // the links of a board are there from its start
     if (moment.kind == MomentKind::settled)
       return Json::array({crash("after", SteppedOn{.step = "ack", .nth = 1}, moment.job)});
     if (moment.kind == MomentKind::queried)

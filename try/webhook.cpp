@@ -192,7 +192,7 @@ Task<> Harness::send_copy(Job& job, GuestPointer guest) {
 // patience.
 Task<> Harness::send_crowd(Schedule& schedule) {
   constexpr int kCopies = 5;  // as many as wait at a server that takes few
-  if (has_replica_) co_await start_replica(schedule);
+  if (further_.has_replica) co_await start_replica(schedule);
   const auto end = LoopClock::now() + 4s;  // the longer they fight for a lock, the fewer are needed
   const GuestPointer guest = co_await running_guest(schedule);
   if (!guest) co_return;

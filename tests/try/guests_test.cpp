@@ -437,6 +437,11 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     CHECK(std::none_of(row.story.begin(), row.story.end(),
                        [](const StoryLine& line) { return line.text.find("closes") != std::string::npos; }));
   }
+  SECTION("loses the job of a child that is killed alone, unless it gives that back") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};
+    CHECK(names_of(run_trial(options), Outcome::lost) == Names{"kill the child before the charge"});
+    CHECK(row_under("child", "kill the child before the charge of job 1").outcome == Outcome::holds);
+  }
   SECTION("takes all that it was sent with it when nobody acknowledges, as on a board") {
     options.command = {python_with_pika(), guest_program("worker.py"), "auto_ack"};
     options.jobs = 3;

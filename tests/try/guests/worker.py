@@ -358,6 +358,25 @@ def countdown(channel, method, order):
     channel.connection.call_later(7, lambda: keyed(channel, method, order))
 
 
+def child(channel, method, order, gives_back=True):
+    """A child process does the work, and ends with 1 after an error."""
+    if os.fork() == 0:
+        try:
+            charge(order, order)
+            os._exit(0)
+        finally:
+            os._exit(1)
+    status = os.wait()[1]
+    if status == 0 or (os.WIFSIGNALED(status) and not gives_back):
+        return acknowledge(channel, method)
+    channel.basic_nack(method.delivery_tag)
+
+
+def child_is_written_off(channel, method, order):
+    """Broken, as Celery is by default: the job of a child that was killed is acknowledged."""
+    child(channel, method, order, gives_back=False)
+
+
 def undeclared(channel, method, order):
     """Its queue is made by somebody else."""
     keyed(channel, method, order)
