@@ -245,11 +245,11 @@ Task<> Harness::pass_from_guest(QueueLinkPointer link) {
 
 // False: nothing more may pass there.
 Task<bool> Harness::pass_published(QueueLinkPointer link, Parcel parcel) {
-  Job* const job = job_in(parcel.content, *link->guest);
+  Job* const job = job_named_in(parcel.content);  // what names none comes at any time, as signs of life do
   const bool may_pass = co_await at(MomentKind::published, job, link->guest, link->guest_side);
   if (!may_pass || link->is_leaving) co_return may_pass;
   link->to_broker.put(parcel.bytes, link);
-  if (job_named_in(parcel.content) == nullptr) co_return true;
+  if (job == nullptr) co_return true;
   ++job->messages[parcel.destination];
   const auto is_usual = [&](const Job& usual) { return usual.messages.contains(parcel.destination); };
   const std::deque<Job>& quiet = schedules_.front().jobs;

@@ -442,6 +442,11 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     CHECK(names_of(run_trial(options), Outcome::lost) == Names{"kill the child before the charge"});
     CHECK(row_under("child", "kill the child before the charge of job 1").outcome == Outcome::holds);
   }
+  SECTION("may publish signs of life, which are moments of no payment") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "chatty"};
+    options.fault = "kill at the publish of job 1";
+    CHECK(run_trial(options).trouble.starts_with("there is no fault"));
+  }
   SECTION("takes all that it was sent with it when nobody acknowledges, as on a board") {
     options.command = {python_with_pika(), guest_program("worker.py"), "auto_ack"};
     options.jobs = 3;

@@ -377,6 +377,12 @@ def child_is_written_off(channel, method, order):
     child(channel, method, order, gives_back=False)
 
 
+def chatty(channel, method, order):
+    """Publishes a sign of life, as Celery does every 2 s."""
+    channel.basic_publish("", "monitoring", b"alive")
+    keyed(channel, method, order)
+
+
 def undeclared(channel, method, order):
     """Its queue is made by somebody else."""
     keyed(channel, method, order)
