@@ -44,6 +44,8 @@ std::size_t count_rows(const std::vector<trial::TrialRow>& rows, bool (*is)(cons
 std::string break_it(std::size_t broken) { return broken == 1 ? " breaks it." : " break it."; }
 
 std::string crowd_sentence(const trial::TrialAnswer& answer) {
+  if (answer.crowd->was_overtaken)
+    return "Killed while one payment was slow and others overtook it: " + answer.crowd->found + ".";
   if (answer.transport == trial::Transport::webhook)
     return "Given each event many times at once: " + answer.crowd->found + ".";
   if (answer.crowd->faults.empty()) return "Given many payments at once: " + answer.crowd->found + ".";
@@ -155,6 +157,11 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
         "come again.");
   const trial::TrialRow* const smallest = smallest_break(answer);
+  if (smallest == nullptr && answer.crowd && answer.crowd->was_overtaken)
+    advice.emplace_back(
+        "Payments that run at once share something. Give each a connection of its own for its transaction, "
+        "and "
+        "acknowledge each by itself.");
   if (smallest != nullptr && smallest->faults.back().action == trial::FaultAction::kill_child)
     advice.emplace_back(
         "The job of a child that has died has to go back to the queue. In Celery: "

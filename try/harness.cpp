@@ -229,7 +229,7 @@ Schedule& Harness::new_schedule(std::vector<TrialFault> faults, std::uint32_t jo
 Task<> Harness::run_schedule(Schedule& schedule) {
   schedule.start = LoopClock::now();
   told_output_ = lseek(output_, 0, SEEK_END);
-  if (schedule.is_crowd && options_.transport == Transport::webhook) {
+  if (schedule.is_crowd && !schedule.is_overtaken && options_.transport == Transport::webhook) {
     co_await send_crowd(schedule);
   } else if (options_.transport == Transport::webhook) {
     co_await send_events(schedule);

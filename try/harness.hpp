@@ -94,10 +94,12 @@ struct RetryQueues {
 // One run: some jobs, and the faults that they meet.
 struct Schedule {
   std::vector<TrialFault> faults;
-  std::size_t hits = 0;             // how many of them have hit, in their order
-  std::size_t seen_at_hit = 0;      // moments before the last that has
-  bool twin_runs = false;           // what is seen now may be of the second copy, and is not counted
-  bool is_crowd = false;            // many jobs at once; a fault then counts moments of all of them
+  std::size_t hits = 0;         // how many of them have hit, in their order
+  std::size_t seen_at_hit = 0;  // moments before the last that has
+  bool twin_runs = false;       // what is seen now may be of the second copy, and is not counted
+  bool is_crowd = false;        // many jobs at once; a fault then counts moments of all of them
+  bool is_overtaken =
+      false;  // of a crowd: the job that its fault hits waits there until the others have passed
   std::uint32_t crowd_moments = 0;  // of the kind that its fault waits for
   bool is_published = false;        // all jobs lie in the queue; before that none is given out
   bool was_refused = false;         // a key of the guest had been used for another request
@@ -209,6 +211,7 @@ class Harness {
   Task<> try_schedules(const std::vector<std::vector<TrialFault>>& schedules);
   Task<> try_one(Schedule& schedule);
   Task<> try_crowds();
+  Task<> try_crowd(std::vector<TrialFault> faults, bool is_overtaken);
   std::vector<std::vector<TrialFault>> late_errors() const;
   std::vector<std::vector<TrialFault>> pairs_to_try() const;
   std::vector<std::vector<TrialFault>> suspicious_pairs() const;
@@ -259,6 +262,7 @@ class Harness {
   Task<bool> at(MomentKind kind, Job* job, GuestPointer guest, LinkPointer link,
                 const ProviderRequest* asked = nullptr);
   Task<bool> hit(const TrialFault& fault, Job& job, GuestPointer guest, LinkPointer link);
+  Task<> let_others_overtake(Job& job, GuestPointer guest);
   Task<> hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest);
   void tell_output(Schedule& schedule);
   [[nodiscard]] Job* job_named_in(std::string_view text) const;
@@ -377,6 +381,7 @@ class Harness {
   Relay relay_;
   RetryQueues retries_;
   bool never_rests_ = false;                    // the guest, even when it has nothing to do
+  bool charges_name_jobs_ = true;               // else they are of the one that was given last
   std::size_t strangers_ = 0;                   // requests to the provider that named no job
   std::chrono::milliseconds longest_pause_{0};  // between two moments of a job, without faults
   std::chrono::milliseconds afterwards_{

@@ -103,6 +103,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
     // A settled job is of interest where its work is not done: several were acknowledged in one go.
     if (kind == MomentKind::settled && !lacks_work(*job)) co_return true;
     if (!schedule.is_next_in_crowd(kind)) co_return true;
+    if (schedule.is_overtaken) co_await let_others_overtake(*job, guest);
     const bool may_pass = co_await hit(schedule.faults[schedule.hits++], *job, guest, link);
     co_return may_pass;
   }
@@ -166,6 +167,22 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       co_return true;
   }
   co_return !guest->is_dead;
+}
+
+// What jobs share shows when one is slow: a transaction that another commits, an acknowledgment for several.
+// A worker has its other jobs already.
+Task<> Harness::let_others_overtake(Job& job, GuestPointer guest) {
+  const auto missing = std::make_shared<int>(0);
+  for (Job& other : job.schedule->jobs) {
+    if (options_.transport == Transport::queue || &other == &job) continue;
+    ++*missing;
+    spawn(post_one(other, guest, missing));
+  }
+  const std::function<bool()> are_through = [&] {
+    const auto is_through = [&](const Job& each) { return &each == &job || each.is_settled; };
+    return std::all_of(job.schedule->jobs.begin(), job.schedule->jobs.end(), is_through);
+  };
+  co_await at_rest(guest, stillness(), 5s, are_through);
 }
 
 Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest) {

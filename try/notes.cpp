@@ -69,7 +69,10 @@ void Harness::tell_what_was_not_seen() {
   const bool was_crowded = !tried_.empty() && tried_.back()->is_crowd;
   const bool is_broken = std::any_of(answer_.rows.begin(), answer_.rows.end(),
                                      [](const TrialRow& row) { return is_break(row.outcome); });
-  if (was_crowded && !answer_.crowd && !is_broken)
+  if (!charges_name_jobs_ && !is_broken)
+    answer_.notes.emplace_back(
+        "Not tried: different payments at once, for a request to the provider does not name its payment.");
+  if (was_crowded && charges_name_jobs_ && !answer_.crowd && !is_broken)
     answer_.notes.emplace_back(
         "Many payments at once broke nothing either. Races between them are met by chance, so that proves "
         "nothing.");

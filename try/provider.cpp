@@ -53,6 +53,7 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
     const bool changes = asked.method != "GET" && asked.method != "HEAD";
     Job* const job = changes ? job_in(whole_request(*request), *guest) : nullptr;
     if (changes && job == nullptr) ++strangers_;
+    if (job != nullptr && job_named_in(whole_request(*request)) == nullptr) charges_name_jobs_ = false;
     const bool may_arrive = co_await at(MomentKind::requested, job, guest, link, &asked);
     if (!may_arrive) break;
     if (const auto action = std::exchange(link->error, {})) {

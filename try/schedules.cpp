@@ -190,22 +190,35 @@ bool Harness::has_broken() const {
 Task<> Harness::try_crowds() {
   if (has_broken()) co_return;
   options_.progress(answer_.faults, answer_.faults);
-  std::vector<std::vector<TrialFault>> schedules{{}};
-  if (options_.transport == Transport::queue) {
-    const auto& seen = schedules_.front().jobs.back().seen;
-    schedules.push_back({{FaultAction::kill, {MomentKind::settled, 1, 1}}});  // before its work is done
-    for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
-      if (!seen.contains(kind)) continue;
-      for (const FaultAction action : {FaultAction::kill, FaultAction::cut})
-        schedules.push_back({{action, {kind, kInCrowd, 1}}});
-    }
+  const bool has_queue = options_.transport == Transport::queue;
+  if (!has_queue || charges_name_jobs_) co_await try_crowd({}, false);
+  if (!charges_name_jobs_) co_return;  // nobody could tell whose a charge is
+  const auto& seen = schedules_.front().jobs.back().seen;
+  const MomentKind slow =
+      seen.contains(MomentKind::requested) ? MomentKind::requested : MomentKind::committing;
+  const std::vector<TrialFault> overtaken{{FaultAction::kill, {slow, 1, 1}}};
+  if (seen.contains(slow) && !works_after_answer()) co_await try_crowd(overtaken, true);
+  if (!has_queue) co_return;
+  std::vector<TrialFault> faults{
+      {FaultAction::kill, {MomentKind::settled, 1, 1}}};  // before its work is done
+  for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
+    if (!seen.contains(kind)) continue;
+    for (const FaultAction action : {FaultAction::kill, FaultAction::cut})
+      faults.push_back({action, {kind, kInCrowd, 1}});
   }
-  for (const std::vector<TrialFault>& faults : schedules) {
-    if (answer_.end != TrialEnd::tried) co_return;
-    Schedule& crowd = new_schedule(faults, crowd_for(longest_pause_));
-    crowd.is_crowd = true;
-    co_await try_one(crowd);
+  for (const TrialFault& fault : faults) {
+    const std::vector<TrialFault> alone{fault};
+    co_await try_crowd(alone, false);
   }
+}
+
+Task<> Harness::try_crowd(std::vector<TrialFault> faults, bool is_overtaken) {
+  constexpr std::uint32_t kOvertaken = 3;  // it and two others
+  if (answer_.end != TrialEnd::tried) co_return;
+  Schedule& crowd = new_schedule(std::move(faults), is_overtaken ? kOvertaken : crowd_for(longest_pause_));
+  crowd.is_crowd = true;
+  crowd.is_overtaken = is_overtaken;
+  co_await try_one(crowd);
 }
 
 // An error may come although the charge was made. Where the guest asks again with the same key after an
@@ -280,6 +293,7 @@ TrialRow Harness::row_of(const Schedule& schedule) const {
   row.name = fault_name(row.faults, options_.transport);
   row.story = schedule.story;
   row.was_refused = schedule.was_refused;
+  row.was_overtaken = schedule.is_overtaken;
   judge(schedule, row);
   return row;
 }
@@ -289,8 +303,8 @@ void Harness::judge_all() {
     TrialRow row = row_of(*schedule);
     if (schedule->is_crowd) {
       // Of events some may not have been sent in time, and a guest that is stuck may only be slow.
-      const bool is_lost =
-          row.outcome == Outcome::lost && options_.transport == Transport::queue && !schedule->is_stuck;
+      const bool all_were_sent = options_.transport == Transport::queue || schedule->is_overtaken;
+      const bool is_lost = row.outcome == Outcome::lost && all_were_sent && !schedule->is_stuck;
       if ((row.outcome == Outcome::twice || is_lost) && !answer_.crowd) answer_.crowd = std::move(row);
     } else if (schedule->faults.size() == 1) {
       answer_.asks_again = answer_.asks_again || has_asked_again(*schedule, schedules_.front());

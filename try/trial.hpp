@@ -89,6 +89,7 @@ struct TrialRow {
   std::vector<std::uint32_t> broken_jobs;
   bool lacks_only_messages = false;  // its effects are right, but it did not publish what it should
   bool was_refused = false;          // the provider met a key that had been used for another request
+  bool was_overtaken = false;        // of many jobs at once, the one that was hit
   Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.

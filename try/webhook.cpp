@@ -150,12 +150,12 @@ Task<> Harness::send_events(Schedule& schedule) {
   if (schedule.needs_replica()) co_await start_replica(schedule);
   if (schedule.needs_replica() && !replica_) co_return;
   for (Job& job : schedule.jobs) {
-    if (schedule.current != nullptr) co_await settled_down(*schedule.current, job);
+    if (schedule.current != nullptr && !schedule.is_crowd) co_await settled_down(*schedule.current, job);
     co_await send_event(schedule, job);
     if (!job.is_answered) co_return;  // one that refuses a payment may take the next
     job.settled_at = LoopClock::now();
   }
-  co_await until_seen_through(schedule.jobs.back());
+  if (!schedule.is_crowd) co_await until_seen_through(schedule.jobs.back());
   co_await finish_work(schedule);
 }
 

@@ -253,6 +253,18 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
 
+TEST_CASE("a slow payment is lost with a death where another has committed its record") {
+  NEEDS("node --version");
+  const TemporaryFolder books;
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
+  options.environment = {{"BOOKS", books.file("")}};
+  const TrialAnswer answer = run_trial(options);
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  REQUIRE(answer.crowd.has_value());
+  CHECK(answer.crowd->was_overtaken);
+  CHECK(answer.crowd->found == "payments are never charged");
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

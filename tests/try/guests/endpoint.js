@@ -85,6 +85,14 @@ const designs = {
     const book = () => fs.writeFileSync(`${process.env.BOOKS}/${order}`, "");
     return await charge(order, order).then(book, (error) => error.message === "status 409" || Promise.reject(error)), 200;
   },
+  // All share one transaction, so whoever commits writes down what others have only begun.
+  one_transaction_for_all: async (event, order) => {
+    if (fs.existsSync(`${process.env.BOOKS}/${order}`)) return 200;
+    handled.add(order);
+    await charge(order, order).catch((error) => (handled.delete(order), Promise.reject(error)));
+    handled.forEach((each) => fs.writeFileSync(`${process.env.BOOKS}/${each}`, ""));
+    return 200;
+  },
   // Holds as long as there is only one process of it.
   locks_in_memory: async (event, order) => {
     const booked = () => fs.readFileSync(process.env.BOOKS, "utf8").includes(order);
