@@ -270,6 +270,16 @@ ReportTarget read_trial_report(const std::string& text) {
                              in_quotes(text) + " is none of json, junit, markdown, github or csv with =FILE");
 }
 
+void add_time(CLI::App& app, const std::string& name, std::chrono::milliseconds& time,
+              const std::string& meaning) {
+  const auto read = [name, &time](const std::string& text) {
+    const Parsed<Duration> parsed = parse_duration(text);
+    if (!parsed) throw CLI::ValidationError(name, parsed.sentence);
+    time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed.value);
+  };
+  app.add_option_function<std::string>(name, read, meaning)->type_name("TIME");
+}
+
 CommandAction declare_try(CLI::App& app) {
   const auto arguments = std::make_shared<TryArguments>();
   trial::TrialOptions* const options = &arguments->options;
@@ -340,15 +350,9 @@ CommandAction declare_try(CLI::App& app) {
          "Write the results to a file too (repeatable); - is standard output")
       ->allow_extra_args(false)
       ->type_name("json|junit|markdown|github|csv=FILE");
-  app.add_option_function<std::string>(
-         "--budget",
-         [options](const std::string& text) {
-           const Parsed<Duration> budget = parse_duration(text);
-           if (!budget) throw CLI::ValidationError("--budget", budget.sentence);
-           options->budget = std::chrono::duration_cast<std::chrono::milliseconds>(*budget.value);
-         },
-         "End after this time, such as \"60 s\"")
-      ->type_name("TIME");
+  add_time(app, "--wait", options->wait,
+           "Keep an answer back for so long, and wait as long for retries after an error");
+  add_time(app, "--budget", options->budget, "End after this time, such as \"60 s\"");
   app.footer(std::string(kTryFooter));
   return [arguments](Console& console) { return try_guest(*arguments, console); };
 }

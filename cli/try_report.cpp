@@ -60,6 +60,8 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
       {"--database", options.database}, {"--payload", options.payload}, {"--effects", options.effects}};
   for (const auto& [name, value] : options.environment) given.emplace_back("--env", name + "=" + value);
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
+  if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
+  if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
     if (!value.empty()) words += " " + name + " " + shell_word(value);
   }

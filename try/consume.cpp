@@ -160,7 +160,7 @@ Task<> Harness::until_settled(Schedule& schedule, std::chrono::milliseconds pati
   auto since = LoopClock::now();
   while (answer_.end == TrialEnd::tried && any(is_left) && !schedule.is_stuck) {
     const GuestPointer guest = co_await running_guest(schedule);
-    if (progress() != seen) since = LoopClock::now();
+    if (progress() != seen || schedule.is_stalled) since = LoopClock::now();
     seen = progress();
     const auto idle = LoopClock::now() - since;
     const bool consumes = guest && guest->consumes;

@@ -1,4 +1,5 @@
 // Processes of the user's command: started, watched, at rest, ended.
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -36,6 +37,13 @@ std::string with_addresses(std::string value, const std::string& provider, std::
 void Link::close() {
   boost::system::error_code ignored;
   socket.close(ignored);
+}
+
+bool Link::is_left() {
+  char next = 0;
+  if (!socket.is_open()) return true;
+  const ssize_t got = recv(socket.native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  return got == 0 || (got < 0 && errno != EAGAIN);
 }
 
 pid_t Link::holder(pid_t group) const {

@@ -23,6 +23,7 @@
 
 namespace ackboard::trial {
 
+struct Guest;
 struct Schedule;
 
 inline std::uint32_t count_of(const std::map<std::string, std::uint32_t>& counts, const std::string& name) {
@@ -94,10 +95,12 @@ struct RetryQueues {
 // One run: some jobs, and the faults that they meet.
 struct Schedule {
   std::vector<TrialFault> faults;
-  std::size_t hits = 0;         // how many of them have hit, in their order
-  std::size_t seen_at_hit = 0;  // moments before the last that has
-  bool twin_runs = false;       // what is seen now may be of the second copy, and is not counted
-  bool is_crowd = false;        // many jobs at once; a fault then counts moments of all of them
+  std::size_t hits = 0;           // how many of them have hit, in their order
+  std::size_t seen_at_hit = 0;    // moments before the last that has
+  bool twin_runs = false;         // what is seen now may be of the second copy, and is not counted
+  bool is_stalled = false;        // the provider keeps an answer back
+  std::weak_ptr<Guest> troubled;  // the process that the last fault has hit
+  bool is_crowd = false;          // many jobs at once; a fault then counts moments of all of them
   bool is_overtaken =
       false;  // of a crowd: the job that its fault hits waits there until the others have passed
   std::uint32_t crowd_moments = 0;  // of the kind that its fault waits for
@@ -148,6 +151,7 @@ struct Link {
   explicit Link(tcp::socket connected) : socket(std::move(connected)) {}
 
   void close();
+  [[nodiscard]] bool is_left();                   // the guest has hung up
   [[nodiscard]] pid_t holder(pid_t group) const;  // of the guest's end; -1: not known
   void reset();                                   // the guest's next read fails, as when a network is cut
 
@@ -263,6 +267,7 @@ class Harness {
                 const ProviderRequest* asked = nullptr);
   Task<bool> hit(const TrialFault& fault, Job& job, GuestPointer guest, LinkPointer link);
   Task<> let_others_overtake(Job& job, GuestPointer guest);
+  Task<> stall(Schedule& schedule, LinkPointer link);
   Task<> hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest);
   void tell_output(Schedule& schedule);
   [[nodiscard]] Job* job_named_in(std::string_view text) const;
@@ -277,6 +282,8 @@ class Harness {
   Task<bool> listen_for_relay(Schedule& schedule, LoopClock::time_point since);
   Task<bool> until_nothing_lacks(Schedule& schedule, std::size_t lacking);
   Task<> until_written_down(Schedule& schedule);
+  [[nodiscard]] std::chrono::milliseconds time_for_timers(const Schedule& schedule) const;
+  Task<> wait_for_timers(Schedule& schedule);
   Task<> finish_work(Schedule& schedule);
   Task<> note_what_is_missed(Schedule& schedule);
   Task<> try_again_with_patience();

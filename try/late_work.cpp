@@ -106,10 +106,31 @@ Task<> Harness::until_written_down(Schedule& schedule) {
   }
 }
 
+// A process that has outlived an error may have set a timer, and charge once more when all looks done. No
+// wire shows one. So it is given the time that was asked for, or that its retries were seen to take; and
+// once, where it would hurt most, the second that people like best.
+std::chrono::milliseconds Harness::time_for_timers(const Schedule& schedule) const {
+  if (schedule.is_crowd || !schedule.has_hit()) return 0ms;
+  const auto [action, moment] = schedule.faults.back();
+  if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return 0ms;
+  const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
+  const bool is_worst = is_done && moment.job == 1 && schedule.faults.size() == 1 && !has_broken();
+  const auto seen = is_done && !works_after_answer() ? relay_.longest_delay * 3 / 2 : 0ms;
+  return std::max({options_.wait, seen, is_worst ? 1200ms : 0ms});
+}
+
+Task<> Harness::wait_for_timers(Schedule& schedule) {
+  while (schedule.is_stalled) co_await bell_.wait(LoopClock::now() + 1s);
+  const GuestPointer guest = schedule.troubled.lock();
+  const auto end = LoopClock::now() + time_for_timers(schedule);
+  while (guest && !guest->is_dead && LoopClock::now() < end) co_await bell_.wait(end);
+}
+
 Task<> Harness::finish_work(Schedule& schedule) {
   if (&schedule == &schedules_.front() || schedule.is_stuck || schedule.still_waits ||
       answer_.end != TrialEnd::tried)
     co_return;
+  co_await wait_for_timers(schedule);
   const std::size_t lacking = co_await count_lacks(schedule);
   const bool is_awaited = lacking > 0 && patience_with_relay(schedule) > 0ms;
   if ((counts_rows_ || is_awaited) && guest_ && guest_->is_dead) {

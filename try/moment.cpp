@@ -75,14 +75,15 @@ std::string ordinal(std::uint32_t number) {
 }
 
 std::string_view action_name(FaultAction action) {
-  constexpr std::array<std::string_view, 7> kNames{"kill", "kill the child", "cut",    "fail",
-                                                   "busy", "twin",           "replica"};
+  constexpr std::array<std::string_view, 8> kNames{"kill", "kill the child", "cut",  "fail",
+                                                   "busy", "stall",          "twin", "replica"};
   return kNames.at(static_cast<std::size_t>(action));
 }
 
 bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
   if (action == FaultAction::replica && !further.has_replica) return false;
   if (action == FaultAction::kill_child) return further.works_in_child && is_at_work(kind);
+  if (action == FaultAction::stall) return further.provider_stalls && kind == MomentKind::charged;
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
   if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
@@ -158,6 +159,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
       return "Answered with an error " + when;
     case FaultAction::busy:
       return "Told that the first request still runs (409) " + when;
+    case FaultAction::stall:
+      return "Kept waiting " + when;
     case FaultAction::twin:
       return "Given the same payment a second time " + when;
     case FaultAction::replica:
@@ -193,8 +196,9 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, Furthe
                    [](const Moment& left, const Moment& right) { return left.job < right.job; });
   std::vector<TrialFault> faults;
   for (const Moment& moment : ordered) {
-    for (const FaultAction action : {FaultAction::kill, FaultAction::kill_child, FaultAction::cut,
-                                     FaultAction::fail, FaultAction::twin, FaultAction::replica}) {
+    for (const FaultAction action :
+         {FaultAction::kill, FaultAction::kill_child, FaultAction::cut, FaultAction::fail, FaultAction::stall,
+          FaultAction::twin, FaultAction::replica}) {
       if (makes_sense(action, moment.kind, further)) faults.push_back({action, moment});
     }
   }

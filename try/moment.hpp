@@ -40,10 +40,11 @@ enum class FaultAction : std::uint8_t {
   kill_child,  // only the process ends that does the work, as for want of memory; the one that reads the
                // queue lives
   cut,         // that connection is reset, and the guest lives on
-  fail,  // the provider or the database answers with an error; it has done nothing, unless that is after a
-         // charge
-  busy,  // the provider still works on the first request with this key, and answers its repeat with 409
-  twin,  // the guest is held there while the same job comes a second time
+  fail,   // the provider or the database answers with an error; it has done nothing, unless that is after a
+          // charge
+  busy,   // the provider still works on the first request with this key, and answers its repeat with 409
+  stall,  // the provider has charged, and answers only when the guest has given up, or long after
+  twin,   // the guest is held there while the same job comes a second time
   // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
   // a queue a twin always does.
   replica,
@@ -103,6 +104,7 @@ std::string moment_sentence(const Moment& moment, Transport transport);
 struct FurtherFaults {
   bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
   bool has_replica = false;
+  bool provider_stalls = false;
   bool works_in_child = false;
   bool charges_fail_late =
       false;  // a gateway before the provider answers with an error, and the charge is made

@@ -141,6 +141,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
 // False: nothing more may pass there.
 Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, LinkPointer link) {
   Schedule& schedule = *job.schedule;
+  schedule.troubled = guest;
   switch (fault.action) {
     case FaultAction::kill:
       schedule.tell("The guest is killed here, and started again.", StoryLine::Kind::fault);
@@ -161,12 +162,25 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
       schedule.tell(error_of(fault), StoryLine::Kind::fault);
       link->error = fault.action;
       break;
+    case FaultAction::stall:
+      co_await stall(schedule, link);
+      break;
     case FaultAction::twin:
     case FaultAction::replica:
       co_await hold_for_copy(fault, job, guest);
       co_return true;
   }
   co_return !guest->is_dead;
+}
+
+Task<> Harness::stall(Schedule& schedule, LinkPointer link) {
+  schedule.tell("The provider keeps its answer back.", StoryLine::Kind::fault);
+  schedule.is_stalled = true;
+  const auto end = LoopClock::now() + options_.wait;
+  while (LoopClock::now() < end && !link->is_left()) co_await pause(20ms);
+  schedule.is_stalled = false;
+  schedule.tell(link->is_left() ? "The guest has given up waiting for it." : "The provider answers at last.");
+  bell_.ring();
 }
 
 // What jobs share shows when one is slow: a transaction that another commits, an acknowledgment for several.

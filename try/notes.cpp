@@ -57,6 +57,11 @@ void Harness::tell_what_was_not_seen() {
       "Repeats came within seconds, and an outage was over with the next request. What the clock changes, "
       "such "
       "as a key made of the date or a record that expires, and a limit of tries were not put to the test.");
+  if (options_.wait == 0ms)
+    answer_.notes.emplace_back(
+        "Not waited for: a timeout of the guest, and a retry that it makes seconds after an error. --wait "
+        "\"10 s\" "
+        "does.");
   const bool has_committed =
       std::any_of(answer_.sights.begin(), answer_.sights.end(),
                   [](const Sight& sight) { return sight.kind == MomentKind::committed; });

@@ -102,6 +102,7 @@ void Harness::fail_for_want_of_effects() {
 }
 
 Task<> Harness::try_asked() {
+  further_.provider_stalls = options_.wait > 0ms;
   further_.charges_fail_late = !options_.fault.empty();
   const std::vector<TrialFault> all = single_faults(schedules_.front().moments, further_);
   std::vector<std::vector<TrialFault>> singles;

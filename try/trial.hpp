@@ -37,10 +37,13 @@ struct TrialOptions {
   ProviderRules provider;  // of the mock
   std::string part;        // of a scenario's board, that the guest stands for; empty: it has only one
   std::uint32_t jobs = 3;
-  std::uint32_t replicas = 0;           // processes of an endpoint, 1 or 2; 0: 2 with a database, else 1
-  std::string fault;                    // try this one alone, by its name; empty: all
-  std::uint32_t most_faults = 1;        // in one run; 2: after each single fault, pairs of them
-  bool tries_many_at_once = true;       // where no single fault breaks anything
+  std::uint32_t replicas = 0;      // processes of an endpoint, 1 or 2; 0: 2 with a database, else 1
+  std::string fault;               // try this one alone, by its name; empty: all
+  std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
+  bool tries_many_at_once = true;  // where no single fault breaks anything
+  // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
+  // error is watched. 0: neither is tried.
+  std::chrono::milliseconds wait{0};
   std::chrono::milliseconds budget{0};  // none: 0
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.

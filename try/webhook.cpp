@@ -106,13 +106,14 @@ Task<std::optional<HttpAnswer>> Harness::post_event(const Job& job, LinkPointer 
 
 Task<> Harness::send_event(Schedule& schedule, Job& job) {
   schedule.current = &job;
-  auto end = LoopClock::now() + kPatience;
+  auto end = LoopClock::now() + kPatience + options_.wait;
   const auto has_patience = [&] { return job.attempts < kMostAttempts && LoopClock::now() < end; };
   while (!job.is_settled && (has_patience() || may_wait_for_lease(job))) {
     if (!has_patience()) co_await pause(500ms);
     if (job.attempts++ > 0 && guest_)
       co_await at_rest(guest_, std::max(kAtRest, 2 * afterwards_), kAnswerMost);
     const auto before = LoopClock::now();
+    while (schedule.is_stalled) co_await bell_.wait(LoopClock::now() + 1s);
     const GuestPointer guest = co_await running_guest(schedule);
     if (!guest) break;
     const LinkPointer link = co_await reach(guest);

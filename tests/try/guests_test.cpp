@@ -265,6 +265,24 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   CHECK(answer.crowd->found == "payments are never charged");
 }
 
+TEST_CASE("timeouts and timers of a guest are waited for") {
+  NEEDS("node --version");
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "tries_again_later", "1000"});
+  options.fault = "cut after the charge of job 1";
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"cut after the charge"});
+
+  options.wait = std::chrono::seconds(3);
+  options.command.back() = "2000";
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"cut after the charge"});
+
+  options.wait = std::chrono::seconds(2);
+  options.fault = "stall after the charge of job 1";
+  options.command[2] = "new_key_after_timeout";
+  CHECK(names_of(run_trial(options), Outcome::twice) == Names{"stall after the charge"});
+  options.command[2] = "keyed";
+  CHECK(names_of(run_trial(options), Outcome::holds) == Names{"stall after the charge"});
+}
+
 TEST_CASE("what does not work without a fault is no verdict") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));

@@ -80,6 +80,17 @@ const designs = {
     const again = (error) => (error.message.startsWith("status 5") ? charge(order, `${order}-2`) : Promise.reject(error));
     return await charge(order, order).catch(again), 200;
   },
+  // The same where no answer comes in time.
+  new_key_after_timeout: async (event, order) => {
+    const late = new Promise((resolve) => setTimeout(resolve, 1000, "late"));
+    if ((await Promise.race([charge(order, order), late])) === "late") await charge(order, `${order}-2`);
+    return 200;
+  },
+  // Has the event come again after an error, and also tries again by itself.
+  tries_again_later: async (event, order) => {
+    const later = () => setTimeout(() => charge(order, `${order}-2`), Number(process.argv[3]));
+    return charge(order, order).then(() => 200, () => (later(), 500));
+  },
   // A 409 is taken for "done already".
   conflict_is_done: async (event, order) => {
     const book = () => fs.writeFileSync(`${process.env.BOOKS}/${order}`, "");
