@@ -49,9 +49,6 @@ std::string crowd_sentence(const trial::TrialAnswer& answer) {
   if (answer.transport == trial::Transport::webhook)
     return "Given each event many times at once: " + answer.crowd->found + ".";
   if (answer.crowd->faults.empty()) return "Given many payments at once: " + answer.crowd->found + ".";
-  if (answer.crowd->faults.front().moment.kind == trial::MomentKind::settled)
-    return "Killed right after it acknowledged a payment on which it still worked, among many others: " +
-           answer.crowd->found + ".";
   const bool is_death = answer.crowd->faults.front().action == trial::FaultAction::kill;
   return std::string(is_death ? "Killed" : "Cut off") +
          " while it worked on many payments at once: " + answer.crowd->found + ".";

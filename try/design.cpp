@@ -253,6 +253,7 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
       if (!breaks && is_break(row.outcome) && design.unshown.empty()) design.unshown = row.name;
     }
   }
+  if (!breaks && answer.crowd && design.unshown.empty()) design.unshown = "many payments at once";
   return misfit;
 }
 

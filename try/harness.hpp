@@ -249,7 +249,6 @@ class Harness {
   [[nodiscard]] bool is_seen_through(const Job& job) const;
   Task<bool> until_seen_through(const Job& job);
   Task<> settled_down(const Job& job, const Job& next);
-  [[nodiscard]] bool lacks_work(const Job& job) const;
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
   [[nodiscard]] bool holds_for_lease(LoopClock::time_point since, bool is_refused) const;
   void learn_of_lease(const Job& job);

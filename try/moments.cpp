@@ -100,8 +100,6 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   if (kind == MomentKind::delivered) guest->given = job;
   if (schedule.is_crowd) {
     ++job->seen[kind];
-    // A settled job is of interest where its work is not done: several were acknowledged in one go.
-    if (kind == MomentKind::settled && !lacks_work(*job)) co_return true;
     if (!schedule.is_next_in_crowd(kind)) co_return true;
     if (schedule.is_overtaken) co_await let_others_overtake(*job, guest);
     const bool may_pass = co_await hit(schedule.faults[schedule.hits++], *job, guest, link);
@@ -225,16 +223,6 @@ Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer gu
   // Many end when their broker is gone. A request that was on its way arrives all the same.
   schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
                                : "The first copy goes on.");
-}
-
-// Whether something was done for it without faults that has not been done yet.
-bool Harness::lacks_work(const Job& job) const {
-  const auto& expected = schedules_.front().jobs.back().seen;
-  return std::any_of(expected.begin(), expected.end(), [&](const auto& pair) {
-    const auto found = job.seen.find(pair.first);
-    const bool is_work = pair.first == MomentKind::charged || pair.first == MomentKind::committed;
-    return is_work && (found == job.seen.end() || found->second < pair.second);
-  });
 }
 
 std::chrono::milliseconds Harness::stillness() const {

@@ -200,8 +200,7 @@ Task<> Harness::try_crowds() {
   const std::vector<TrialFault> overtaken{{FaultAction::kill, {slow, 1, 1}}};
   if (seen.contains(slow) && !works_after_answer()) co_await try_crowd(overtaken, true);
   if (!has_queue) co_return;
-  std::vector<TrialFault> faults{
-      {FaultAction::kill, {MomentKind::settled, 1, 1}}};  // before its work is done
+  std::vector<TrialFault> faults;
   for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
     if (!seen.contains(kind)) continue;
     for (const FaultAction action : {FaultAction::kill, FaultAction::cut})

@@ -440,8 +440,8 @@ TEST_CASE("a worker of a real RabbitMQ", "[rabbitmq]") {
     CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
     REQUIRE(answer.crowd.has_value());
     CHECK(answer.crowd->found == "payments are never charged");
-    REQUIRE(answer.crowd->faults.size() == 1);
-    CHECK(answer.crowd->faults.front().moment.kind == MomentKind::settled);
+    CHECK(answer.crowd->was_overtaken);
+    CHECK(design_of(answer).value().unshown == "many payments at once");
   }
   SECTION("cannot take back a request when it ends with its connection") {
     CHECK(row_under("ends_with_broker", "twin before the charge of job 1").outcome == Outcome::twice);
