@@ -241,6 +241,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   const InterruptWatch watch;
   options.interrupted = [] { return interrupted(); };
   trial::TrialAnswer answer = run_with_progress(options, console);
+  answer.trouble = without_passwords(answer.trouble);
   if (!answer.trouble.empty()) {
     report_bad_input(answer.trouble, answer.nearest, Format::text, console);
     write_output(answer.output, console);

@@ -63,10 +63,10 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + shell_word(value);
+    if (!value.empty()) words += " " + name + " " + shell_word(without_passwords(value));
   }
   words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + shell_word(word);
+  for (const std::string& word : options.command) words += " " + shell_word(without_passwords(word));
   return words;
 }
 

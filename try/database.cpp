@@ -1,5 +1,6 @@
 // The proxy between a guest and its PostgreSQL: sees when a commit is asked for and when it is done, which no
 // other wire shows. A death between two commits breaks many consumers that look careful.
+#include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/database_session.hpp"
@@ -122,6 +123,12 @@ Task<bool> is_serializable_by_default(tcp::socket& server) {
   }
 }
 
+bool is_for_tests(std::string name) {
+  for (const char* const other : {"latest", "contest", "protest", "attest", "greatest", "fastest", "hottest"})
+    boost::ierase_all(name, other);
+  return boost::icontains(name, "test");
+}
+
 }  // namespace
 
 Task<> Harness::serve_database(GuestPointer guest) {
@@ -142,6 +149,9 @@ Task<> Harness::serve_database_link(DatabaseLinkPointer link) {
   boost::system::error_code fault;
   const tcp::endpoint there(asio::ip::make_address(database_.host), database_.port);
   co_await link->server.async_connect(there, asio::redirect_error(kAwait, fault));
+  if (fault && link->guest->schedule == &schedules_.front())
+    fail(TrialEnd::bad_input,
+         "no database at " + database_.host + ":" + std::to_string(database_.port) + ": " + fault.message());
   if (!fault) link->server.set_option(tcp::no_delay(true), fault);
   if (!fault) {
     spawn(pass_from_database(link));
@@ -298,7 +308,13 @@ void Harness::prepare_database() {
                   "postgres://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" +
                       std::string(elsewhere) + "\" behind it leads past Ackboard, and so does a socket");
   }
-  if (name.find("test") == name.npos)
+  for (const std::string_view mode : {"sslmode=require", "sslmode=verify", "ssl=true"}) {
+    if (database_.after.find(mode) != std::string::npos)
+      return fail(TrialEnd::bad_input,
+                  "Ackboard cannot see through TLS: write sslmode=disable in the address of the database for "
+                  "the trial");
+  }
+  if (!is_for_tests(name))
     fail(TrialEnd::bad_input,
          "the database " + name.substr(std::min<std::size_t>(1, name.size())) +
              " does not say that it is for tests: use one that has \"test\" in its name");

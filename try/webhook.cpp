@@ -108,7 +108,7 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
   schedule.current = &job;
   auto end = LoopClock::now() + kPatience + options_.wait;
   const auto has_patience = [&] { return job.attempts < kMostAttempts && LoopClock::now() < end; };
-  while (!job.is_settled && (has_patience() || may_wait_for_lease(job))) {
+  while (!job.is_settled && answer_.end == TrialEnd::tried && (has_patience() || may_wait_for_lease(job))) {
     if (!has_patience()) co_await pause(500ms);
     if (job.attempts++ > 0 && guest_)
       co_await at_rest(guest_, std::max(kAtRest, 2 * afterwards_), kAnswerMost);
@@ -153,7 +153,8 @@ Task<> Harness::send_events(Schedule& schedule) {
   for (Job& job : schedule.jobs) {
     if (schedule.current != nullptr && !schedule.is_crowd) co_await settled_down(*schedule.current, job);
     co_await send_event(schedule, job);
-    if (!job.is_answered) co_return;  // one that refuses a payment may take the next
+    // One that refuses a payment may take the next; without faults that has told enough.
+    if (!job.is_answered || (schedule.is_stuck && &schedule == &schedules_.front())) co_return;
     job.settled_at = LoopClock::now();
   }
   if (!schedule.is_crowd) co_await until_seen_through(schedule.jobs.back());

@@ -174,6 +174,33 @@ TEST_CASE("a server on another machine is used only where that machine is allowe
   CHECK(said_with("--broker amqps://127.0.0.1").find("cannot see through TLS") != std::string::npos);
 }
 
+TEST_CASE("what is wrong with a database or a path is named, and not what follows from it") {
+  NEEDS("python3 --version");
+  const auto said_with = [](const std::string& words) {
+    const Said said = ackboard_try("--webhook /webhook " + words);
+    CHECK(said.status == 2);
+    return std::regex_replace(said.out, std::regex("\\s+"), " ");
+  };
+  using Catch::Contains;
+  CHECK_THAT(said_with("--database postgres://127.0.0.1/latest -- true"),
+             Contains("does not say that it is for tests"));
+  CHECK_THAT(said_with("--database postgres://127.0.0.1/test?sslmode=require -- true"),
+             Contains("cannot see through TLS"));
+  CHECK_THAT(said_with("--database postgres://127.0.0.1:1/test -- python3 -c \"import os, socket; "
+                       "socket.create_connection(('127.0.0.1', os.environ['PGPORT'])).recv(1)\""),
+             Contains("no database at 127.0.0.1:1"));
+  CHECK_THAT(said_with("-- sh -c 'exec python3 -m http.server --bind 127.0.0.1 $PORT'"),
+             Contains("with status 501"));
+}
+
+TEST_CASE("a report has no password") {
+  NEEDS("python3 --version");
+  const Said said = ackboard_try(
+      "--webhook /webhook --jobs 1 --report github=- --env CACHE=redis://shop:secret@127.0.0.1/0 "
+      "--fault 'kill after the charge of job 1' -- python3 examples/webhook_naive.py");
+  CHECK_THAT(said.out, Catch::Contains("redis://shop:***@127.0.0.1/0") && !Catch::Contains("secret"));
+}
+
 TEST_CASE("a report on standard output is all that stands there") {
   NEEDS("python3 --version");
   const std::string fault = "--fault 'kill at the delivery of job 1' ";
