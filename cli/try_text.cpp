@@ -122,7 +122,8 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "The provider was given one key for two different requests. Make the key from the payment's own id, "
         "never from a delivery tag or a counter, and send the same each time: no time, no new number.");
   } else if (any([&](const trial::TrialRow& row) {
-               return has(row, "charged twice") || has(row, "charged 3 times") || has(row, "charged more");
+               return has(row, "charged twice") || has(row, "charged 3 times") || has(row, "charged more") ||
+                      (has(row, "sent to") && row.outcome == trial::Outcome::twice);
              })) {
     advice.emplace_back(
         !answer.has_keys
@@ -130,8 +131,8 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
               "the "
               "charge, and when it comes again ask the provider first what has become of it."
             : "So that no card is charged twice: give each charge an Idempotency-Key that is made from the "
-              "payment's own id. A "
-              "record of your own cannot protect somebody else's system.");
+              "payment's own id, and is the same each time. A record of your own cannot protect somebody "
+              "else's system.");
   }
   if (any([&](const trial::TrialRow& row) {
         return has(row, "counted twice") || has(row, "counted 3 times") || has(row, "counted more");

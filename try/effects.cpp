@@ -195,7 +195,8 @@ std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
   for (const Job& job : schedule.jobs) {
     for (const std::string& operation : operations_) {
       const std::uint32_t count = job.missed.contains(operation) ? 0 : count_of(job.charges, operation);
-      if (count != 1) add(job, count, {.word = done_word(operation, operations_.size())});
+      const bool is_spare = count > 1 && is_preparation(operation, operations_);
+      if (count != 1 && !is_spare) add(job, count, {.word = done_word(operation, operations_.size())});
     }
     for (const std::string& operation : other_calls_of(job)) {
       if (takes_back(operation)) add(job, 0, {.word = "taken back at " + operation, .is_undone = true});

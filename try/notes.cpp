@@ -129,6 +129,13 @@ void Harness::tell_what_was_odd() {
         "What was missing was waited for only for seconds, as there was no sign of a relay that does it "
         "later.");
   }
+  const auto trusts_message_id = [](const Sight& sight) {
+    return sight.key.find(kMessageId) != std::string::npos;
+  };
+  if (std::any_of(answer_.sights.begin(), answer_.sights.end(), trusts_message_id))
+    answer_.notes.emplace_back(
+        "Its key is made from message_id. Not tried: a producer that publishes a payment again with a new "
+        "one.");
   if (strangers_ > 0)
     answer_.notes.push_back(std::to_string(strangers_) +
                             " requests to the provider named no payment and were not counted.");

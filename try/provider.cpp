@@ -49,7 +49,9 @@ Task<> Harness::serve_provider_link(GuestPointer guest, LinkPointer link) {
   for (;;) {
     const std::optional<HttpRequest> request = co_await read_request(link->socket, rest);
     if (!request || guest->is_dead) break;
-    const ProviderRequest asked = asked_of(*request, job_named_in(request->target));
+    const Job* const named = job_named_in(request->target);
+    ProviderRequest asked = asked_of(*request, named);
+    if (named != nullptr && options_.transport == Transport::webhook) asked.event = event_of(*named).body;
     const bool changes = asked.method != "GET" && asked.method != "HEAD";
     Job* const job = changes ? job_in(whole_request(*request), *guest) : nullptr;
     if (changes && job == nullptr) ++strangers_;

@@ -66,7 +66,25 @@ std::string id_prefix(const std::string& object) {
   return initials + "_";
 }
 
+// Null: none in there, at any depth, has that path.
+Fields object_at(const Fields& within, const std::string& path) {
+  if (!within.is_structured()) return {};
+  const auto text = [&](const char* name) {
+    return within.contains(name) && within[name].is_string() ? within[name].get<std::string>() : "?";
+  };
+  if (path.ends_with("/" + text("object") + "s/" + text("id"))) return within;
+  for (const Fields& inner : within) {
+    if (Fields found = object_at(inner, path); !found.is_null()) return found;
+  }
+  return {};
+}
+
 }  // namespace
+
+bool is_preparation(const std::string& operation, const std::vector<std::string>& operations) {
+  return operation.ends_with("/payment_intents") &&
+         std::find(operations.begin(), operations.end(), operation + "/*/confirm") != operations.end();
+}
 
 std::string operation_of(std::string_view path) {
   std::string operation;
@@ -83,6 +101,8 @@ std::string operation_of(std::string_view path) {
 // One object by its id, or those of a path as Stripe lists them, the newest first.
 ProviderAnswer ProviderBook::look_up(const ProviderRequest& request) const {
   if (const auto found = objects_.find(request.path); found != objects_.end()) return {200, found->second};
+  const Fields told = object_at(Fields::parse(request.event, nullptr, false), request.path);
+  if (!told.is_null()) return {200, told.dump()};
   if (operation_of(request.path).ends_with('*'))
     return {404, error_body("invalid_request_error", "There is no such object.")};
   const bool is_search = request.path.ends_with("/search");

@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ackboard::trial {
 
@@ -17,6 +18,7 @@ struct ProviderRequest {
   std::string body;
   std::string key;      // of the header Idempotency-Key; empty: none
   std::string about{};  // the digits of the job that its address names; empty: none
+  std::string event{};  // that was sent for that job; the provider has the objects in it
 };
 
 struct ProviderAnswer {
@@ -63,5 +65,8 @@ class ProviderBook {
 // What kind of business a request does: its path without the ids in it. "/v1/charges" for
 // "/v1/charges/ch_12/capture" is "/v1/charges/*/capture".
 std::string operation_of(std::string_view path);
+
+// It moves no money, and one more harms nobody: a payment intent is made that another of these confirms.
+bool is_preparation(const std::string& operation, const std::vector<std::string>& operations);
 
 }  // namespace ackboard::trial

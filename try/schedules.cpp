@@ -175,8 +175,9 @@ bool Harness::is_out_of_time() const {
 bool Harness::is_done_wrongly(const Schedule& schedule) const {
   return std::any_of(schedule.jobs.begin(), schedule.jobs.end(), [this](const Job& job) {
     return !job.missed.empty() || !lacks_of(job).empty() ||
-           std::any_of(job.charges.begin(), job.charges.end(),
-                       [](const auto& charge) { return charge.second > 1; });
+           std::any_of(job.charges.begin(), job.charges.end(), [this](const auto& charge) {
+             return charge.second > 1 && !is_preparation(charge.first, operations_);
+           });
   });
 }
 

@@ -103,6 +103,25 @@ TEST_CASE("the provider can fail where it is asked, and there alone") {
   CHECK(names.at(2) == "Answered with an error when it asked to charge payment 2");
 }
 
+TEST_CASE("the provider has the objects of its own event, and no others of that id") {
+  const auto status_at = [](const std::string& path) {
+    const std::string event =
+        R"({"id": "evt_17", "object": "event", "data": {"object": {"id": "pi_17", "object": "payment_intent"}}})";
+    return ProviderBook()
+        .answer({.method = "GET", .path = path, .body = "", .key = "", .event = event})
+        .status;
+  };
+  CHECK(status_at("/v1/payment_intents/pi_17") == 200);
+  CHECK(status_at("/v1/events/evt_17") == 200);
+  CHECK(status_at("/v1/charges/pi_17") == 404);
+}
+
+TEST_CASE("a payment intent is a charge unless another request confirms it") {
+  CHECK(is_preparation("/v1/payment_intents", {"/v1/payment_intents", "/v1/payment_intents/*/confirm"}));
+  CHECK_FALSE(
+      is_preparation("/v1/payment_intents", {"/v1/payment_intents", "/v1/payment_intents/*/capture"}));
+}
+
 TEST_CASE("a request's operation is its path without ids") {
   CHECK(operation_of("/v1/charges") == "/v1/charges");
   CHECK(operation_of("/v1/charges/ch_1001/capture") == "/v1/charges/*/capture");
