@@ -49,6 +49,7 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
   ExitStatus status =
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
   if (answer.crowd) return ExitStatus::goal_missed;
+  if (answer.shares_transactions) status = worse(status, ExitStatus::inconclusive);
   for (const auto* const rows : {&answer.rows, &answer.pairs}) {
     for (const trial::TrialRow& row : *rows) {
       if (row.outcome == trial::Outcome::inconclusive) status = worse(status, ExitStatus::inconclusive);

@@ -93,6 +93,11 @@ Report report_of_run(const TrialReport& report) {
                             .outcome = Check::Outcome::failed,
                             .message = report.answer.crowd->found});
   }
+  if (report.answer.shares_transactions) {
+    guest.checks.push_back({.name = "a transaction for each payment",
+                            .outcome = Check::Outcome::faulty,
+                            .message = "two handlers were in one transaction"});
+  }
   if (!report.answer.trouble.empty())
     guest.checks.push_back(
         {.name = "can be tried", .outcome = Check::Outcome::faulty, .message = report.answer.trouble});

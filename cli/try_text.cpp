@@ -95,6 +95,8 @@ std::string trial_verdict(const trial::TrialAnswer& answer) {
                ". That does not happen without faults, and Ackboard cannot tell whether it moves money.";
     }
   }
+  if (answer.shares_transactions)
+    return "Inconclusive: nothing broke, but two handlers were in one transaction.";
   if (unhit > 0)
     return "Inconclusive: " + std::to_string(unhit) + " of " + counted(tried, "fault") +
            " did not hit. The others break nothing.";
@@ -156,6 +158,11 @@ std::vector<std::string> trial_advice(const trial::TrialAnswer& answer) {
         "A payment that somebody is working on is not done yet. Let a second copy wait for the first, or "
         "come again.");
   const trial::TrialRow* const smallest = smallest_break(answer);
+  if (answer.shares_transactions)
+    advice.emplace_back(
+        "A BEGIN came over a connection whose transaction was open, so one handler can commit or roll back "
+        "the work "
+        "of another. Let each keep a connection to itself from BEGIN to COMMIT.");
   if (smallest == nullptr && answer.crowd && answer.crowd->was_overtaken)
     advice.emplace_back(
         "Payments that run at once share something. Give each a connection of its own for its transaction, "

@@ -247,6 +247,15 @@ Task<> Harness::pass_to_database(DatabaseLinkPointer link) {
   }
 }
 
+// The server warns of a BEGIN within a transaction. Some libraries always send two; else two copies of a
+// handler have one connection, and the commit or rollback of either is that of both.
+void Harness::see_second_begin(const Guest& guest) {
+  always_begins_twice_ = always_begins_twice_ || guest.schedule == &schedules_.front();
+  const Schedule& schedule = *guest.schedule;
+  const bool runs_many = schedule.twin_runs || (schedule.is_crowd && schedule.hits == 0);
+  if (runs_many && !always_begins_twice_) answer_.shares_transactions = true;
+}
+
 // The guest hears that something is done only when it has been seen here.
 Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
   std::string held;
@@ -258,6 +267,8 @@ Task<> Harness::pass_from_database(DatabaseLinkPointer link) {
       further_.commits_fail = further_.commits_fail || is_so;
     }
     held += for_the_guest(*link, *message);
+    if (message->type == 'N' && message->bytes.find("C25001") != std::string::npos)
+      see_second_begin(*link->guest);
     Job* const found = link->job == nullptr && message->type == 'D' ? job_named_in(message->bytes) : nullptr;
     if (found != nullptr && (found == link->guest->schedule->current || !found->missed.empty()))
       link->job = found;  // a relay has found work

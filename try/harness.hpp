@@ -346,6 +346,7 @@ class Harness {
   Task<bool> pass_start(DatabaseLinkPointer link);
   Task<bool> may_connect(DatabaseLinkPointer link);
   Task<> pass_to_database(DatabaseLinkPointer link);
+  void see_second_begin(const Guest& guest);
   Task<> pass_from_database(DatabaseLinkPointer link);
 
   // effects.cpp
@@ -403,6 +404,7 @@ class Harness {
   DatabaseAddress database_;
   std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
   int ending_sessions_ = 0;                // of a database, that it has not ended yet
+  bool always_begins_twice_ = false;       // a transaction
   bool uses_database_ = false;             // the guest has connected to it
   bool wanted_tls_ = false;                // and would not go on without TLS
   std::optional<OwnBroker> own_broker_;

@@ -131,6 +131,7 @@ struct TrialAnswer {
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are
   bool sees_commits = false;
+  bool shares_transactions = false;    // two handlers were in one; what that breaks was left to chance
   bool has_keys = true;                // the provider tells a repeat by its key
   bool auto_ack = false;               // it settles nothing: the broker forgets what it sends
   bool asks_again = false;             // a call that was cut off is repeated without a new delivery

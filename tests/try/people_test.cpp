@@ -188,6 +188,28 @@ TEST_CASE(
       {{"conflict_is_unexpected", Outcome::lost}, {"conflict_without_transaction", Outcome::lost}});
 }
 
+TEST_CASE(
+    "an endpoint with a database is tried as two processes, and its handlers may not share a transaction",
+    "[people]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2'");
+  const OwnPostgres postgres;
+  NEEDS(postgres.is_there() ? "true" : "false");
+  TrialOptions options;
+  options.webhook = "/webhook";
+  options.payload = "{id}";
+  options.jobs = 1;
+  options.database = postgres.url();
+  options.effects = "psql -At " + postgres.url() + " -c 'select id from orders'";
+  options.command = {python_with_pika(), guest_program("one_connection.py")};
+  options.fault = "replica before the commit of job 1";
+  const TrialAnswer apart = run_trial(options);
+  CHECK(apart.rows.at(0).outcome == Outcome::holds);
+  CHECK_FALSE(apart.shares_transactions);
+  options.fault.clear();
+  options.budget = std::chrono::minutes(2);
+  CHECK(run_trial(options).shares_transactions);
+}
+
 namespace {
 
 // Each has queues of its own, for their arguments differ.
