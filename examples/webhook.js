@@ -10,7 +10,7 @@ function charge(order) {
   return new Promise((resolve, reject) => {
     const request = http.request(process.env.PAYMENTS_URL + "/v1/charges", { method: "POST" }, (answer) => {
       answer.resume();
-      answer.on("end", resolve);
+      answer.on("end", () => (answer.statusCode === 200 ? resolve() : reject(new Error(`status ${answer.statusCode}`))));
     });
     request.on("error", reject);
     request.end(JSON.stringify({ order, amount: 999 }));

@@ -101,8 +101,7 @@ struct Schedule {
   bool is_stalled = false;        // the provider keeps an answer back
   std::weak_ptr<Guest> troubled;  // the process that the last fault has hit
   bool is_crowd = false;          // many jobs at once; a fault then counts moments of all of them
-  bool is_overtaken =
-      false;  // of a crowd: the job that its fault hits waits there until the others have passed
+  bool is_overtaken = false;      // of a crowd: its first job waits at the fault until the others have passed
   std::uint32_t crowd_moments = 0;  // of the kind that its fault waits for
   bool is_published = false;        // all jobs lie in the queue; before that none is given out
   bool was_refused = false;         // a key of the guest had been used for another request

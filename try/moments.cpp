@@ -100,7 +100,7 @@ Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointe
   if (kind == MomentKind::delivered) guest->given = job;
   if (schedule.is_crowd) {
     ++job->seen[kind];
-    if (!schedule.is_next_in_crowd(kind)) co_return true;
+    if ((schedule.is_overtaken && job->number != 1) || !schedule.is_next_in_crowd(kind)) co_return true;
     if (schedule.is_overtaken) co_await let_others_overtake(*job, guest);
     const bool may_pass = co_await hit(schedule.faults[schedule.hits++], *job, guest, link);
     co_return may_pass;

@@ -59,9 +59,7 @@ void Harness::tell_what_was_not_seen() {
       "as a key made of the date or a record that expires, and a limit of tries were not put to the test.");
   if (options_.wait == 0ms)
     answer_.notes.emplace_back(
-        "Not waited for: a timeout of the guest, and a retry that it makes seconds after an error. --wait "
-        "\"10 s\" "
-        "does.");
+        "Not waited for: a timeout of the guest, and its retries seconds after an error. --wait 10s does.");
   const bool has_committed =
       std::any_of(answer_.sights.begin(), answer_.sights.end(),
                   [](const Sight& sight) { return sight.kind == MomentKind::committed; });

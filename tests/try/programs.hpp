@@ -3,6 +3,7 @@
 
 #include <cstdlib>
 #include <string>
+#include <vector>
 
 #include "tests/catch.hpp"
 #include "try/own_worker.hpp"
@@ -25,6 +26,17 @@ inline bool works(const std::string& command) {
     WARN("skipped: no python3 with pika");                \
     return;                                               \
   }
+
+using Names = std::vector<std::string>;
+
+// "kill after the charge", for each fault that ended so.
+inline Names names_of(const ackboard::trial::TrialAnswer& answer, ackboard::trial::Outcome outcome) {
+  Names names;
+  for (const ackboard::trial::TrialRow& row : answer.rows) {
+    if (row.outcome == outcome) names.push_back(row.name.substr(0, row.name.rfind(" of job")));
+  }
+  return names;
+}
 
 inline std::string example(const std::string& name) { return ACKBOARD_SOURCE_DIR "/examples/" + name; }
 inline std::string guest_program(const std::string& name) {

@@ -1,0 +1,191 @@
+// Whole trials of workers of a real RabbitMQ.
+#include <algorithm>
+#include <chrono>
+
+#include "tests/temporary_folder.hpp"
+#include "tests/try/programs.hpp"
+#include "try/design.hpp"
+#include "try/own_broker.hpp"
+
+using namespace ackboard::trial;
+
+namespace workers_test {
+
+struct Worker {
+  void use_broker() {
+    static const OwnBroker broker([] { return false; });  // one for all sections
+    REQUIRE(broker.trouble().empty());
+    options.transport = Transport::queue;
+    options.queue = "payments";
+    options.broker = url_through(broker.address(), broker.address().port);
+    options.jobs = 1;
+  }
+
+  // What one of tests/try/guests/worker.py does under one fault.
+  TrialRow row_under(const std::string& design, const std::string& fault) {
+    options.command = {python_with_pika(), guest_program("worker.py"), design};
+    options.environment = {{"NOTES", notes.file("")}};
+    options.fault = fault;
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    REQUIRE(answer.rows.size() == 1);
+    return answer.rows.front();
+  }
+
+  TrialOptions options;
+  ackboard::TemporaryFolder notes;
+};
+
+TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq]") {
+  NEEDS_RABBITMQ();
+  use_broker();
+  SECTION("charges twice when it acknowledges after the charge") {
+    options.command = {python_with_pika(), example("worker_naive.py")};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::twice) ==
+          Names{"twin before the charge", "kill after the charge", "cut after the charge",
+                "twin after the charge", "kill before the acknowledgment", "cut before the acknowledgment"});
+  }
+  SECTION("holds when its charges have keys") {
+    options.command = {python_with_pika(), example("worker_mended.py")};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("does the same in Node") {
+    NEEDS("npm install --no-audit --no-fund --prefix " + notes.file("") + " amqplib@2.4.4");
+    options.environment = {{"NODE_PATH", notes.file("node_modules")}};
+    options.fault = "kill after the charge of job 1";
+    options.command = {"node", example("worker_naive.js")};
+    CHECK(names_of(run_trial(options), Outcome::twice) == Names{"kill after the charge"});
+    options.command = {"node", example("worker_mended.js")};
+    CHECK(names_of(run_trial(options), Outcome::holds) == Names{"kill after the charge"});
+  }
+  SECTION("may know a repeat by the id of its message, and its board says so") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "message_key"};
+    options.fault = "kill after the charge of job 1";
+    const TrialAnswer answer = run_trial(options);
+    CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
+    CHECK(design_text(design_of(answer).value()) == "call with the key message_id, ack");
+  }
+  SECTION("is started again when it gave up waiting for its turn") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
+    options.tries_many_at_once = false;  // it is slow
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("may leave it to others to declare its queue") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("may read a new queue from two processes") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
+    options.queue = "new-payments";
+    options.environment = {{"QUEUE", options.queue}};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("is started again at once when it dies while it connects") {
+    const std::vector<StoryLine> story = row_under("half_open", "kill after the charge of job 1").story;
+    const auto killed = std::find_if(story.begin(), story.end(), [](const StoryLine& line) {
+      return line.kind == StoryLine::Kind::fault;
+    });
+    REQUIRE(story.end() - killed > 1);
+    CHECK(killed[1].at - killed->at <
+          std::chrono::seconds(3));  // so long a farewell would wait for its answer
+  }
+  SECTION("charges twice when it works for longer than its lease") {
+    CHECK(row_under("unfenced_lease", "twin before the charge of job 1").found == "payment 1 charged twice");
+  }
+}
+
+TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq]") {
+  NEEDS_RABBITMQ();
+  use_broker();
+  SECTION("loses a message of its own when a repeat publishes nothing") {
+    CHECK(row_under("tell_once", "kill at the publish of job 1").found ==
+          "payment 1 never published to shipments");
+  }
+  SECTION("publishes what a dead process has left in the outbox") {
+    const TrialRow row = row_under("outbox", "kill after the acknowledgment of job 1");
+    CHECK(row.found == "");
+    CHECK(row.outcome == Outcome::holds);
+  }
+  SECTION("publishes late what its relay finds when it looks now and then") {
+    CHECK(row_under("fallback", "kill at the publish of job 1").outcome == Outcome::holds);
+  }
+  SECTION("may publish a job again after an error, and meet a twin with that copy") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "republish"};
+    for (const char* const second : {"twin before the 2nd charge", "kill at the 2nd delivery"}) {
+      options.fault = std::string("cut before the charge of job 1, then ") + second + " of job 1";
+      CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
+    }
+  }
+  SECTION("may keep that copy until it is due") {
+    const TrialRow row = row_under("countdown", "fail before the charge of job 1");
+    CHECK(row.outcome == Outcome::holds);
+    CHECK(std::none_of(row.story.begin(), row.story.end(),
+                       [](const StoryLine& line) { return line.text.find("closes") != std::string::npos; }));
+  }
+  SECTION("may publish signs of life, which are moments of no payment") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "chatty"};
+    options.fault = "kill at the publish of job 1";
+    CHECK(run_trial(options).trouble.starts_with("there is no fault"));
+  }
+}
+
+TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq]") {
+  NEEDS_RABBITMQ();
+  use_broker();
+  SECTION("loses what it acknowledged together with another job") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "together"};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
+    REQUIRE(answer.crowd.has_value());
+    CHECK(answer.crowd->found == "payments are never charged");
+    CHECK(answer.crowd->was_overtaken);
+    CHECK(design_of(answer).value().unshown == "many payments at once");
+  }
+  SECTION("cannot take back a request when it ends with its connection") {
+    CHECK(row_under("ends_with_broker", "twin before the charge of job 1").outcome == Outcome::twice);
+  }
+  SECTION("may be given a job a third time while two copies are held") {
+    options.command = {python_with_pika(), example("worker_mended.py")};
+    options.fault = "twin before the charge of job 1, then twin after the charge of job 1";
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    REQUIRE(answer.pairs.size() == 1);
+    CHECK(answer.pairs.front().outcome == Outcome::holds);
+  }
+  SECTION("loses the job of a child that is killed alone, unless it gives that back") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};
+    CHECK(names_of(run_trial(options), Outcome::lost) == Names{"kill the child before the charge"});
+    CHECK(row_under("child", "kill the child before the charge of job 1").outcome == Outcome::holds);
+  }
+  SECTION("takes all that it was sent with it when nobody acknowledges, as on a board") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "auto_ack"};
+    options.jobs = 3;
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    const auto found_after = [&](const std::string& fault) {
+      return std::find_if(answer.rows.begin(), answer.rows.end(),
+                          [&](const TrialRow& row) { return row.name == fault; })
+          ->found;
+    };
+    CHECK(found_after("kill at the delivery of job 1") == "payments 1 to 3 never charged");
+    CHECK(found_after("kill after the charge of job 2") == "payment 3 never charged");
+    const std::optional<Design> design = design_of(answer);
+    REQUIRE(design.has_value());
+    CHECK(design_text(*design) == "call with the key business_id, with automatic acknowledgments");
+    CHECK(design->compared == 9);  // each death
+    CHECK(design->agrees == 9);
+  }
+}
+
+}  // namespace workers_test
