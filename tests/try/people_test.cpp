@@ -46,6 +46,9 @@ void check_verdicts(TrialOptions options, const std::vector<std::string>& progra
       for (const TrialRow& row : answer.rows) UNSCOPED_INFO(row.name << ": " << row.found);
       CHECK(answer.end == TrialEnd::tried);
       CHECK(worst_of(answer) == expected.worst);
+      const auto holds = [](const TrialRow& pair) { return pair.outcome == Outcome::holds; };
+      if (expected.worst == Outcome::holds)
+        CHECK(std::all_of(answer.pairs.begin(), answer.pairs.end(), holds));
     }
   }
 }
@@ -82,6 +85,7 @@ TEST_CASE("endpoints that people write get the right verdict", "[people][long]")
                   {"retry", Outcome::twice},
                   {"remember_first", Outcome::lost},
                   {"remember_last", Outcome::twice},
+                  {"new_key_after_error", Outcome::twice},
                   {"keyed"},
                   {"keyed_by_event"},
                   {"shared"}});
@@ -126,6 +130,9 @@ TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq]
                     {"refuse", Outcome::lost},
                     {"auto_ack", Outcome::lost},
                     {"mail_twice", Outcome::twice},
+                    {"child_is_written_off", Outcome::lost},
+                    {"child"},
+                    {"republish"},
                     {"keyed"},
                     {"pool"},
                     {"requeue_keyed"},
