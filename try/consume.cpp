@@ -61,6 +61,7 @@ Task<> Harness::consume(Schedule& schedule) {
                                                     options_.queue + " (try --queue " + other_queue_ + ")";
     co_return;
   }
+  co_await learn_routine(schedule);
   std::vector<Message> messages;
   for (const Job& job : schedule.jobs)
     messages.push_back({fill_template(kMessageId, job.id), message_of(job)});

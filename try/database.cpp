@@ -175,8 +175,20 @@ Job* Harness::job_of_commit(const DatabaseLink& link) {
   if (link.job != nullptr) return link.job;
   Job* const current = link.guest->schedule->current;
   if (link.session.has_changed_rows()) return current;
-  if (current == nullptr) routine_queries_.insert(link.session.last_write());
-  return routine_queries_.contains(link.session.last_write()) ? nullptr : current;
+  const bool is_handled =
+      current != nullptr && current->seen.contains(MomentKind::delivered) && !current->is_settled;
+  if (!is_handled && link.guest->schedule == &schedules_.front())
+    routine_queries_.insert(link.session.last_write());
+  return is_handled && !routine_queries_.contains(link.session.last_write()) ? current : nullptr;
+}
+
+// Before the first job of all: a relay that looks often shows how it does so.
+Task<> Harness::learn_routine(Schedule& schedule) {
+  if (options_.database.empty() || &schedule != &schedules_.front()) co_return;
+  const GuestPointer guest = co_await running_guest(schedule);
+  bool is_up = guest != nullptr;
+  if (options_.transport == Transport::webhook) is_up = co_await listens(guest);
+  if (is_up) co_await pause(300ms);
 }
 
 // It may ask for encryption first. False: the guest has hung up, or is refused.

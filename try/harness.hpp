@@ -342,6 +342,7 @@ class Harness {
   Task<> serve_database(GuestPointer guest);
   Task<> serve_database_link(DatabaseLinkPointer link);
   Job* job_of_commit(const DatabaseLink& link);
+  Task<> learn_routine(Schedule& schedule);
   Task<bool> pass_start(DatabaseLinkPointer link);
   Task<bool> may_connect(DatabaseLinkPointer link);
   Task<> pass_to_database(DatabaseLinkPointer link);
@@ -401,7 +402,7 @@ class Harness {
   BrokerAddress broker_;
   AmqpClient client_{loop_};
   DatabaseAddress database_;
-  std::set<std::string> routine_queries_;  // that a guest has sent before it had any job
+  std::set<std::string> routine_queries_;  // that a guest has sent while it had no job
   int ending_sessions_ = 0;                // of a database, that it has not ended yet
   bool always_begins_twice_ = false;       // a transaction
   bool uses_database_ = false;             // the guest has connected to it

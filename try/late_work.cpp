@@ -57,7 +57,7 @@ Task<bool> Harness::let_moment_pass(Schedule& schedule) {
   if (is_out_of_time()) fail(TrialEnd::budget_ended, "");
   const GuestPointer guest = co_await running_guest(schedule);
   co_await pause(50ms);
-  co_return guest&& answer_.end == TrialEnd::tried;
+  co_return answer_.end == TrialEnd::tried&& guest != nullptr;
 }
 
 // The same in a wait for a relay that began then.

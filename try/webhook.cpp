@@ -148,6 +148,7 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
 }
 
 Task<> Harness::send_events(Schedule& schedule) {
+  co_await learn_routine(schedule);
   if (schedule.needs_replica()) co_await start_replica(schedule);
   if (schedule.needs_replica() && !replica_) co_return;
   for (Job& job : schedule.jobs) {

@@ -212,6 +212,8 @@ TEST_CASE(
   const TrialAnswer apart = run_trial(options);
   CHECK(apart.rows.at(0).outcome == Outcome::holds);
   CHECK_FALSE(apart.shares_transactions);
+  const auto is_commit = [](const Sight& sight) { return sight.kind == MomentKind::committing; };
+  CHECK(std::count_if(apart.sights.begin(), apart.sights.end(), is_commit) == 1);  // none of its idle relay
   options.fault.clear();
   options.budget = std::chrono::minutes(2);
   CHECK(run_trial(options).shares_transactions);

@@ -1,6 +1,7 @@
-"""A webhook endpoint whose threads all ask the database over one connection."""
+"""A webhook endpoint whose threads all ask the database over one connection. Its relay looks for work that there never is."""
 import http.server
 import os
+import threading
 import time
 
 import psycopg2
@@ -20,5 +21,13 @@ class Endpoint(http.server.BaseHTTPRequestHandler):
         self.end_headers()
 
 
+def relay(own):
+    own.autocommit = True
+    while True:
+        time.sleep(0.1)
+        own.cursor().execute("update orders set id = null where id = '' returning id")
+
+
 store.cursor().execute("create table if not exists orders(id text unique)")
+threading.Thread(target=relay, args=(psycopg2.connect(os.environ["DATABASE_URL"]),), daemon=True).start()
 http.server.ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Endpoint).serve_forever()
