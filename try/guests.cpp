@@ -222,9 +222,15 @@ Task<> Harness::watch_exits() {
   }
 }
 
-// Ctrl-C: a guest may wait for long, and nobody waits for it any more.
+// Ctrl-C, or the end of the budget: a guest may wait for long, and nobody waits for it any more.
 Task<> Harness::watch_interrupts() {
-  while (!options_.interrupted()) co_await pause(100ms);
+  constexpr auto kGrace = 5s;  // after the budget, for the run that goes on
+  while (!options_.interrupted()) {
+    co_await pause(100ms);
+    if (!guest_ || options_.budget == 0ms || LoopClock::now() - start_ < options_.budget + kGrace) continue;
+    fail(TrialEnd::budget_ended, "");
+    for (const GuestPointer& guest : std::vector(guests_)) kill(*guest);
+  }
   fail(TrialEnd::interrupted, "");
   for (const GuestPointer& guest : std::vector(guests_)) kill(*guest);
   co_await pause(5s);  // enough for whatever still waits for the world

@@ -50,6 +50,11 @@ TEST_CASE("a budget that ends while a lease is waited for is no verdict") {
   CHECK(said.out == "ackboard: the budget ended before the first fault was through; give it a longer one.\n");
 }
 
+TEST_CASE("a budget ends a run that would go on for long") {
+  const Said said = ackboard_try("--webhook /webhook --budget 1s -- sleep 100");
+  CHECK(said.status == 5);  // not 2, as after the 15 s that it has to listen
+}
+
 TEST_CASE("a trial that takes long says how far it is") {
   NEEDS("node --version");
   const TemporaryFolder leases;
