@@ -86,7 +86,8 @@ std::string comparison_sentence(const trial::TrialAnswer& answer, const TrialBoa
   }
   return "As a board your consumer is: " + steps + "." +
          (difference.differ == 0 ? ""
-                                 : " It differs from that at " + of_all + ", for what a board cannot say.") +
+                                 : " It differs from that at " + of_all +
+                                       ": it does more than such steps say, and what it really did counts.") +
          (written.empty() ? " --write-board FILE writes it, for `ackboard search` and the player."
                           : " " + written + " has it, for `ackboard search` and the player.");
 }

@@ -102,15 +102,16 @@ struct Schedule {
   std::weak_ptr<Guest> troubled;  // the process that the last fault has hit
   bool is_crowd = false;          // many jobs at once; a fault then counts moments of all of them
   bool is_overtaken = false;      // of a crowd: its first job waits at the fault until the others have passed
-  std::uint32_t crowd_moments = 0;  // of the kind that its fault waits for
-  bool is_published = false;        // all jobs lie in the queue; before that none is given out
-  bool was_refused = false;         // a key of the guest had been used for another request
-  bool is_stuck = false;            // the guest would not go on
-  bool still_waits = false;         // a job of it, for its retry
-  bool was_waited_for = false;      // the broker closed a channel for want of an acknowledgment
-  bool has_lost_replica = false;    // before it had done anything with its copy
-  std::string trouble;              // the last thing that went wrong with the guest
-  ProviderBook provider;            // its own, so that no key of another schedule is known
+  std::uint32_t crowd_moments = 0;      // of the kind that its fault waits for
+  bool is_published = false;            // all jobs lie in the queue; before that none is given out
+  bool was_refused = false;             // a key of the guest had been used for another request
+  bool is_stuck = false;                // the guest would not go on
+  bool still_waits = false;             // a job of it, for its retry
+  bool was_waited_for = false;          // the broker closed a channel for want of an acknowledgment
+  bool has_lost_replica = false;        // before it had done anything with its copy
+  std::string trouble;                  // the last thing that went wrong with the guest
+  ProviderBook provider;                // its own, so that no key of another schedule is known
+  std::map<std::string, Job*> objects;  // that the provider has made, by their ids
   GivenUp given_up = GivenUp::no;
   std::deque<Job> jobs;
   Job* current = nullptr;  // the one that the guest was given last
@@ -269,7 +270,6 @@ class Harness {
   Task<> hold_for_copy(const TrialFault& fault, Job& job, GuestPointer guest);
   void tell_output(Schedule& schedule);
   [[nodiscard]] Job* job_named_in(std::string_view text) const;
-  Job* job_in(std::string_view text, const Guest& guest);  // else the one that it was given last
 
   // late_work.cpp
   [[nodiscard]] std::set<std::string> lacks_of(const Job& job) const;
@@ -288,7 +288,10 @@ class Harness {
 
   // provider.cpp
   Task<> serve_provider(GuestPointer guest);
+  Job* job_of_request(const HttpRequest& request, bool changes, const Schedule& schedule);
   Task<> serve_provider_link(GuestPointer guest, LinkPointer link);
+  Task<std::optional<ProviderAnswer>> answer_to(const HttpRequest& request, GuestPointer guest,
+                                                LinkPointer link);
 
   // webhook.cpp
   Task<> send_events(Schedule& schedule);

@@ -20,6 +20,9 @@ MomentWords words_of(MomentKind kind, Transport transport) {
     case MomentKind::delivered:
       return {"at the delivery", "as {} was on its way to it", "{} is on its way to the guest",
               is_webhook ? "the sender" : "the broker"};
+    case MomentKind::looked_up:
+      return {"at the lookup", "when it asked the provider what has become of {}",
+              "the guest asks the provider what has become of {}", "the provider"};
     case MomentKind::requested:
       return {"before the charge", "after it asked to charge {}, before the provider did",
               "the guest asks the provider to charge {}", "the provider"};
@@ -86,7 +89,8 @@ bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
   if (action == FaultAction::stall) return further.provider_stalls && kind == MomentKind::charged;
   if (kind == MomentKind::settled) return action == FaultAction::kill;
   // Until its commit a query leaves nothing behind; but many take any error of it for a repeat.
-  if (kind == MomentKind::connecting || kind == MomentKind::queried) return action == FaultAction::fail;
+  if (kind == MomentKind::connecting || kind == MomentKind::queried || kind == MomentKind::looked_up)
+    return action == FaultAction::fail;
   if (action == FaultAction::fail)
     return kind == MomentKind::requested || (kind == MomentKind::charged && further.charges_fail_late) ||
            (kind == MomentKind::committing && further.commits_fail);
@@ -102,6 +106,8 @@ Crossing crossing_of(const Moment& moment, Transport transport) {
   switch (moment.kind) {
     case MomentKind::delivered:
       return {Party::source, Party::guest, (is_webhook ? "event of " : "") + payment};
+    case MomentKind::looked_up:
+      return {Party::guest, Party::provider, "look up " + payment};
     case MomentKind::requested:
       return {Party::guest, Party::provider, "charge " + payment};
     case MomentKind::charged:
@@ -162,6 +168,8 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
     case FaultAction::stall:
       return "Kept waiting " + when;
     case FaultAction::twin:
+      if (transport == Transport::queue)
+        return "Held, and replaced at its broker by a second process, " + when;
       return "Given the same payment a second time " + when;
     case FaultAction::replica:
       return "Given the same payment in a second process " + when;

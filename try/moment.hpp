@@ -16,6 +16,7 @@ namespace ackboard::trial {
 
 enum class MomentKind : std::uint8_t {
   delivered,     // the job is on its way to the guest
+  looked_up,     // the guest asks the provider what it has of the job
   requested,     // the guest asks the provider, who has done nothing yet
   charged,       // the provider has done it, and its answer is on its way
   connecting,    // the guest opens a connection to its database, over which it will ask for the job

@@ -66,6 +66,7 @@ std::string error_of(const TrialFault& fault) {
   const MomentKind kind = fault.moment.kind;
   if (fault.action == FaultAction::busy)
     return "The provider answers that the first request still runs (409).";
+  if (kind == MomentKind::looked_up) return "The provider answers with an error.";
   if (kind == MomentKind::charged) return "A gateway answers with an error in its place (504).";
   if (kind == MomentKind::connecting) return "The database refuses: too many clients (53300).";
   if (kind == MomentKind::queried) return "The database answers with an error: a timeout (57014).";
@@ -85,11 +86,6 @@ void Harness::tell_output(Schedule& schedule) {
 Job* Harness::job_named_in(std::string_view text) const {
   const auto id = find_id(text, [this](JobId each) { return jobs_.contains(each); });
   return id ? jobs_.at(*id) : nullptr;
-}
-
-Job* Harness::job_in(std::string_view text, const Guest& guest) {
-  Job* const named = job_named_in(text);
-  return named != nullptr ? named : guest.schedule->current;
 }
 
 Task<bool> Harness::at(MomentKind kind, Job* job, GuestPointer guest, LinkPointer link,

@@ -54,8 +54,9 @@ void Harness::tell_what_was_not_seen() {
   answer_.notes.push_back("Not seen: what the guest does " + where + ", such as " + what +
                           " and calls to others than PAYMENTS_URL. A death there was not tried.");
   answer_.notes.emplace_back(
-      "Repeats came within seconds, and an outage was over with the next request. What the clock changes, "
-      "such "
+      "Repeats came within seconds, and an outage was over with the next request" +
+      std::string(options_.most_faults > 1 ? " but one" : " (--faults 2 tries pairs)") +
+      ". What the clock changes, such "
       "as a key made of the date or a record that expires, and a limit of tries were not put to the test.");
   if (options_.wait == 0ms)
     answer_.notes.emplace_back(

@@ -138,7 +138,7 @@ ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
   const std::string body = fields.dump(-1, ' ', false, Fields::error_handler_t::replace);
   objects_[request.path + "/" + id] = body;
   if (!request.key.empty()) by_key_[request.key] = {whole, body};
-  return {200, body, true};
+  return {200, body, true, id};
 }
 
 ProviderAnswer ProviderBook::error() {

@@ -25,6 +25,7 @@ struct ProviderAnswer {
   int status = 200;
   std::string body;
   bool is_new = false;  // something was done that had not been done before
+  std::string id{};     // of what was made then
 };
 
 // Of keys, as a board's payment provider has them.

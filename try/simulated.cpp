@@ -73,6 +73,7 @@ class FaultWriter {
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
     if (fault.action == FaultAction::kill_child) return {};  // a replica of a board dies whole
     if (fault.action == FaultAction::stall) return {};       // nobody knows the guest's timeout
+    if (moment.kind == MomentKind::looked_up) return {};     // no step does that
     if (moment.kind == MomentKind::connecting) return {};    // the links of a board are there from its start
     if (moment.kind == MomentKind::settled)
       return Json::array({crash("after", SteppedOn{.step = "ack", .nth = 1}, moment.job)});

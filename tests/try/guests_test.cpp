@@ -261,6 +261,22 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   CHECK(answer.crowd->found == "payments are never charged");
 }
 
+TEST_CASE("a lookup at the provider can fail too") {
+  NEEDS("node --version");
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "asks_first"});
+  options.fault = "kill after the charge of job 1, then fail at the 2nd lookup of job 1";
+  const TrialAnswer answer = run_trial(options);
+  CHECK(answer.rows.at(0).outcome == Outcome::holds);
+  CHECK(answer.pairs.at(0).found == "payment 1 charged twice");
+}
+
+TEST_CASE("a request that names what the provider has made is of that payment") {
+  NEEDS("node --version");
+  const TrialAnswer answer = run_trial(webhook_trial({"node", guest_program("endpoint.js"), "two_steps"}));
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
+  CHECK(answer.notes.back().starts_with("Many payments at once broke nothing"));
+}
+
 TEST_CASE("timeouts and timers of a guest are waited for") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "tries_again_later", "1000"});

@@ -91,6 +91,17 @@ const designs = {
     const later = () => setTimeout(() => charge(order, `${order}-2`), Number(process.argv[3]));
     return charge(order, order).then(() => 200, () => (later(), 500));
   },
+  // Asks first whether it has charged already, and takes an error for a no.
+  asks_first: async (event, order) => {
+    const list = await (await fetch(`${process.env.PAYMENTS_URL}/v1/charges?order=${order}`)).json();
+    return list.data?.length || (await charge(order)), 200;
+  },
+  // Its second request names the payment only by what the first has made.
+  two_steps: async (event, order) => {
+    const asked = { method: "POST", headers: { "Idempotency-Key": order }, body: "{}" };
+    const { id } = await (await fetch(`${process.env.PAYMENTS_URL}/v1/payment_intents`, asked)).json();
+    return id ? (await charge(undefined, id, true, `/v1/payment_intents/${id}/capture`), 200) : 500;
+  },
   // A 409 is taken for "done already".
   conflict_is_done: async (event, order) => {
     const book = () => fs.writeFileSync(`${process.env.BOOKS}/${order}`, "");
