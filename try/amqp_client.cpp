@@ -146,11 +146,25 @@ Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
   co_return open_ok.has_value();
 }
 
-Task<bool> AmqpClient::open_channel() {
-  channel_ = static_cast<std::uint16_t>(channel_ % kMostChannels + 1);
+namespace {
+
+Frame opening_frame(std::uint16_t channel) {
   FieldWriter fields(methods::kChannelOpen);
   fields.short_text("");
-  const Frame frame = method_frame(channel_, fields);
+  return method_frame(channel, fields);
+}
+
+Frame purging_frame(std::uint16_t channel, const std::string& queue) {
+  FieldWriter fields(methods::kPurge);
+  fields.number(0, 2).short_text(queue).number(0, 1);
+  return method_frame(channel, fields);
+}
+
+}  // namespace
+
+Task<bool> AmqpClient::open_channel() {
+  channel_ = static_cast<std::uint16_t>(channel_ % (kMostChannels - 1) + 1);  // the last is for last words
+  const Frame frame = opening_frame(channel_);
   co_await send(frame);
   const auto opened = co_await answer(methods::kChannelOpenOk);
   co_return opened.has_value();
@@ -246,12 +260,15 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages)
 Task<> AmqpClient::purge(std::string queue) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return;
-  FieldWriter fields(methods::kPurge);
-  fields.number(0, 2).short_text(queue).number(0, 1);
-  const Frame frame = method_frame(channel_, fields);
+  const Frame frame = purging_frame(channel_, queue);
   co_await send(frame);
   const auto purged = co_await answer(methods::kPurgeOk);
   if (purged) co_await close_channel();
+}
+
+void AmqpClient::purge_if_killed(const std::string& queue) {
+  last_words_.emplace(socket_.native_handle(),
+                      bytes_of(opening_frame(kMostChannels)) + bytes_of(purging_frame(kMostChannels, queue)));
 }
 
 }  // namespace ackboard::trial

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "try/amqp_frames.hpp"
+#include "try/processes.hpp"
 
 namespace ackboard::trial {
 
@@ -45,6 +46,8 @@ class AmqpClient {
   // True once the broker has confirmed them all.
   Task<bool> publish(std::string queue, std::vector<Message> messages);
   Task<> purge(std::string queue);
+  // The same if Ackboard is killed while this client lives.
+  void purge_if_killed(const std::string& queue);
 
  private:
   Task<bool> send(Frame frame);
@@ -55,6 +58,7 @@ class AmqpClient {
   Task<> close_channel();
 
   tcp::socket socket_;
+  std::optional<LastWords> last_words_;
   std::string trouble_;
   std::uint16_t channel_ = 0;  // a new one for each act, for the broker closes it when it dislikes one
 };

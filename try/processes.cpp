@@ -52,7 +52,6 @@ void kill_marked(const std::string& folder) {
 
 // Of the guard: reads groups that begin (positive) and end (negative) until nobody is left who could write.
 [[noreturn]] void guard_until_closed(int pipe, const char* folder) {
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) ::signal(signal, SIG_IGN);
   constexpr std::size_t kMostGroups = 4096;
   static std::array<pid_t, kMostGroups> groups{};
   std::size_t count = 0;
@@ -81,9 +80,30 @@ void tell(int pipe, pid_t message) {
 
 long most_descriptors() { return std::min(sysconf(_SC_OPEN_MAX), 4096L); }
 
-void close_all_but(int kept) {
-  for (int descriptor = 0; descriptor < most_descriptors(); ++descriptor) {
-    if (descriptor != kept) close(descriptor);
+// A process that outlives Ackboard, and keeps no descriptor but `kept`. `then` is given a pipe that closes
+// when Ackboard is gone, and does not return. The pipe's other end goes to `pipe`.
+template <class Then>
+pid_t start_heir(int& pipe, int kept, Then then) {
+  std::array<int, 2> ends{};
+  if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot make a pipe");
+  const pid_t process = fork();
+  if (process < 0) throw std::runtime_error("cannot start a process");
+  if (process == 0) {
+    setsid();
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) ::signal(signal, SIG_IGN);
+    for (int descriptor = 0; descriptor < most_descriptors(); ++descriptor) {
+      if (descriptor != ends[0] && descriptor != kept) close(descriptor);
+    }
+    then(ends[0]);
+  }
+  close(ends[0]);
+  pipe = ends[1];
+  fcntl(pipe, F_SETFD, FD_CLOEXEC);
+  return process;
+}
+
+void reap(pid_t process) {
+  while (waitpid(process, nullptr, 0) < 0 && errno == EINTR) {
   }
 }
 
@@ -101,24 +121,29 @@ void keep_connections_to_ourselves() {
 ProcessGuard::ProcessGuard() {
   folder_ = (std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
   if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot make the folder " + folder_);
-  std::array<int, 2> ends{};
-  if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot make a pipe");
-  process_ = fork();
-  if (process_ < 0) throw std::runtime_error("cannot start a process");
-  if (process_ == 0) {
-    setsid();
-    close_all_but(ends[0]);
-    guard_until_closed(ends[0], folder_.c_str());
-  }
-  close(ends[0]);
-  pipe_ = ends[1];
-  fcntl(pipe_, F_SETFD, FD_CLOEXEC);
+  process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
 }
 
 ProcessGuard::~ProcessGuard() {
   close(pipe_);
-  while (waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
-  }
+  reap(process_);
+}
+
+LastWords::LastWords(int socket, const std::string& bytes) {
+  process_ = start_heir(pipe_, socket, [&](int pipe) {
+    constexpr useconds_t kMoment = 400'000;
+    for (char nothing = 0; read(pipe, &nothing, 1) < 0 && errno == EINTR;) {
+    }
+    usleep(kMoment);
+    if (write(socket, bytes.data(), bytes.size()) > 0) usleep(kMoment);  // to hang up at once would undo them
+    _exit(0);
+  });
+}
+
+LastWords::~LastWords() {
+  ::kill(process_, SIGKILL);
+  reap(process_);
+  close(pipe_);
 }
 
 void ProcessGuard::forget(pid_t group) const { tell(pipe_, -group); }

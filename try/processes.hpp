@@ -34,6 +34,20 @@ class ProcessGuard {
   std::string folder_;
 };
 
+// Should Ackboard be killed while this lives, a small process writes these bytes to that socket, a moment
+// after the other connections have ended.
+class LastWords {
+ public:
+  LastWords(int socket, const std::string& bytes);
+  ~LastWords();  // they are never said
+  LastWords(const LastWords&) = delete;
+  LastWords& operator=(const LastWords&) = delete;
+
+ private:
+  int pipe_ = -1;
+  pid_t process_ = -1;
+};
+
 struct Launch {
   std::vector<std::string> command;
   std::vector<std::pair<std::string, std::string>> environment;  // besides our own, and stronger

@@ -292,8 +292,8 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
       fail(TrialEnd::bad_input,
            "the queue " + options_.queue +
                " is not empty (messages in it: " + std::to_string(state->messages) +
-               "). Ackboard touches no message that it did not send: use a queue for tests. If a "
-               "trial that was killed has left them: rabbitmqctl purge_queue -p " +
+               "). Ackboard touches no message that it did not send: use a queue for tests. If "
+               "an earlier trial has left them: rabbitmqctl purge_queue -p " +
                broker_.virtual_host + " " + options_.queue);
     if (state && state->consumers > 0)
       fail(TrialEnd::bad_input,
@@ -311,6 +311,7 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
       co_return false;
     }
     is_queue_ours_ = true;
+    if (!own_broker_) client_.purge_if_killed(options_.queue);
   }
   link->consumes = link->guest->consumes = true;
   answer_.auto_ack = answer_.auto_ack || settles_nothing;

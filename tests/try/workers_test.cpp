@@ -104,6 +104,19 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq]") {
   }
 }
 
+TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is killed", "[rabbitmq]") {
+  NEEDS_RABBITMQ();
+  use_broker();
+  // It has the first job, and keeps it.
+  const std::string mark = notes.file("mark");
+  const std::string guest = python_with_pika() + " " + guest_program("worker.py") + " keeps_it";
+  const std::string trial = "MARK=" + mark + " exec " ACKBOARD_COMMAND " try --queue payments --broker " +
+                            options.broker + " -- " + guest;
+  REQUIRE(works("(" + trial + ") & for each in $(seq 600); do test -e " + mark +
+                " && break; sleep 0.05; done; kill -KILL $!; sleep 1; test -e " + mark));
+  CHECK(row_under("keyed", "kill at the delivery of job 1").outcome == Outcome::holds);  // and is not refused
+}
+
 TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq]") {
   NEEDS_RABBITMQ();
   use_broker();

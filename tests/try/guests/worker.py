@@ -383,6 +383,10 @@ def chatty(channel, method, order):
     keyed(channel, method, order)
 
 
+def keeps_it(channel, method, order):
+    open(os.environ["MARK"], "w").close()
+
+
 def undeclared(channel, method, order):
     """Its queue is made by somebody else."""
     keyed(channel, method, order)
