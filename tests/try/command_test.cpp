@@ -40,7 +40,7 @@ std::string content(const std::string& path) {
 
 }  // namespace
 
-TEST_CASE("a budget that ends while a lease is waited for is no verdict") {
+TEST_CASE("a budget that ends while a lease is waited for is no verdict", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder leases;
   const Said said = ackboard_try(
@@ -50,12 +50,12 @@ TEST_CASE("a budget that ends while a lease is waited for is no verdict") {
   CHECK(said.out == "ackboard: the budget ended before the first fault was through; give it a longer one.\n");
 }
 
-TEST_CASE("a budget ends a run that would go on for long") {
+TEST_CASE("a budget ends a run that would go on for long", "[real]") {
   const Said said = ackboard_try("--webhook /webhook --budget 1s -- sleep 100");
   CHECK(said.status == 5);  // not 2, as after the 15 s that it has to listen
 }
 
-TEST_CASE("a trial that takes long says how far it is") {
+TEST_CASE("a trial that takes long says how far it is", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder leases;
   const Said said = ackboard_try(
@@ -65,7 +65,7 @@ TEST_CASE("a trial that takes long says how far it is") {
   CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 12, [0-9]+ s\n)")));
 }
 
-TEST_CASE("one fault is told moment by moment, and as a diagram") {
+TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][sanitized]") {
   NEEDS("python3 --version");
   const std::string words = "--webhook /webhook --jobs 1 --fault 'kill after the charge of job 1' ";
   const std::string guest = "-- python3 examples/webhook_naive.py";
@@ -95,7 +95,7 @@ TEST_CASE("one fault is told moment by moment, and as a diagram") {
         "  p1->>p0: answer for payment 1\n");
 }
 
-TEST_CASE("a trial stands beside its board, mends it, and is reported") {
+TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][sanitized]") {
   NEEDS("python3 --version");
   const TemporaryFolder folder;
   const std::string scenario = folder.file("shop.json"), mended = folder.file("mended.json"),
@@ -152,7 +152,7 @@ TEST_CASE("all that is wrong with a command line is told at once") {
   CHECK(bare.out.find("the payload names no payment") != std::string::npos);
 }
 
-TEST_CASE("what the provider does only under a fault is not passed over") {
+TEST_CASE("what the provider does only under a fault is not passed over", "[real]") {
   NEEDS("node --version");
   const std::string words =
       "--webhook /webhook --jobs 1 --fault 'cut after the charge of job 1' -- node "
@@ -179,7 +179,7 @@ TEST_CASE("a server on another machine is used only where that machine is allowe
   CHECK(said_with("--broker amqps://127.0.0.1").find("cannot see through TLS") != std::string::npos);
 }
 
-TEST_CASE("what is wrong with a database or a path is named, and not what follows from it") {
+TEST_CASE("what is wrong with a database or a path is named, and not what follows from it", "[real]") {
   NEEDS("python3 --version");
   const auto said_with = [](const std::string& words) {
     const Said said = ackboard_try("--webhook /webhook " + words);
@@ -198,7 +198,7 @@ TEST_CASE("what is wrong with a database or a path is named, and not what follow
              Contains("with status 501"));
 }
 
-TEST_CASE("a report has no password") {
+TEST_CASE("a report has no password", "[real]") {
   NEEDS("python3 --version");
   const Said said = ackboard_try(
       "--webhook /webhook --jobs 1 --report github=- --env CACHE=redis://shop:secret@127.0.0.1/0 "
@@ -206,7 +206,7 @@ TEST_CASE("a report has no password") {
   CHECK_THAT(said.out, Catch::Contains("redis://shop:***@127.0.0.1/0") && !Catch::Contains("secret"));
 }
 
-TEST_CASE("a report on standard output is all that stands there") {
+TEST_CASE("a report on standard output is all that stands there", "[real]") {
   NEEDS("python3 --version");
   const std::string fault = "--fault 'kill at the delivery of job 1' ";
   const Said said = ackboard_try("--webhook /webhook --jobs 1 --report json=- " + fault +

@@ -26,7 +26,7 @@ TrialOptions webhook_trial(std::vector<std::string> command) {
 
 }  // namespace
 
-TEST_CASE("an endpoint that charges for each event charges twice when it dies after the charge") {
+TEST_CASE("an endpoint that charges for each event charges twice when it dies after the charge", "[real]") {
   NEEDS("python3 --version");
   const TrialAnswer answer = run_trial(webhook_trial({"python3", example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);
@@ -39,7 +39,7 @@ TEST_CASE("an endpoint that charges for each event charges twice when it dies af
                                                   "kill before the answer", "cut before the answer"});
 }
 
-TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books") {
+TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books", "[real]") {
   NEEDS("python3 --version");
   const TemporaryFolder folder;
   const std::string database = folder.file("shop.db");
@@ -54,7 +54,7 @@ TEST_CASE("the mended endpoint holds under every fault, at the provider and in i
   CHECK(names_of(answer, Outcome::holds).size() == 12);
 }
 
-TEST_CASE("an endpoint that remembers in memory forgets when it is killed") {
+TEST_CASE("an endpoint that remembers in memory forgets when it is killed", "[real]") {
   NEEDS("node --version");
   const TrialAnswer answer = run_trial(webhook_trial({"node", example("webhook.js")}));
   INFO(answer.trouble << answer.output);
@@ -64,14 +64,14 @@ TEST_CASE("an endpoint that remembers in memory forgets when it is killed") {
                                                   "kill before the answer"});
 }
 
-TEST_CASE("the example in Java holds where others charge twice") {
+TEST_CASE("the example in Java holds where others charge twice", "[real]") {
   NEEDS("javac -version");
   TrialOptions options = webhook_trial({"java", example("Webhook.java")});
   options.fault = "kill after the charge of job 1";
   CHECK(names_of(run_trial(options), Outcome::holds) == Names{"kill after the charge"});
 }
 
-TEST_CASE("a lease that a dead copy left is waited for, whatever status says so") {
+TEST_CASE("a lease that a dead copy left is waited for, whatever status says so", "[real]") {
   NEEDS("node --version");
   for (const char* const status : {"409", "500"}) {
     const TemporaryFolder folder;
@@ -85,7 +85,7 @@ TEST_CASE("a lease that a dead copy left is waited for, whatever status says so"
   }
 }
 
-TEST_CASE("a payment that is done but never accepted again is no success") {
+TEST_CASE("a payment that is done but never accepted again is no success", "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "other_body"});
   options.fault = "kill after the charge of job 1";
@@ -96,7 +96,7 @@ TEST_CASE("a payment that is done but never accepted again is no success") {
   CHECK(answer.rows.front().outcome == Outcome::lost);
 }
 
-TEST_CASE("a process of one fault does not do the work of another") {
+TEST_CASE("a process of one fault does not do the work of another", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder folder;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "inbox_from_now"});
@@ -107,7 +107,7 @@ TEST_CASE("a process of one fault does not do the work of another") {
   CHECK(std::count(lost.begin(), lost.end(), "kill before the charge") == 1);
 }
 
-TEST_CASE("what a process does wrongly with one payment only is found") {
+TEST_CASE("what a process does wrongly with one payment only is found", "[real]") {
   NEEDS("node --version");
   // The faults that end so, each with its job.
   const auto faults_of = [](const std::string& design, std::uint32_t jobs, Outcome outcome) {
@@ -135,7 +135,8 @@ TEST_CASE("what a process does wrongly with one payment only is found") {
   }
 }
 
-TEST_CASE("an endpoint that charges long after its answer loses the charge when it dies in between") {
+TEST_CASE("an endpoint that charges long after its answer loses the charge when it dies in between",
+          "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "answer_late"});
   options.fault = "kill after the answer of job 1";
@@ -144,14 +145,15 @@ TEST_CASE("an endpoint that charges long after its answer loses the charge when 
   CHECK(names_of(answer, Outcome::lost) == Names{"kill after the answer"});
 }
 
-TEST_CASE("an endpoint that charges after its answer is given the time to charge for a repeat too") {
+TEST_CASE("an endpoint that charges after its answer is given the time to charge for a repeat too",
+          "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "later_without_key"});
   options.fault = "cut before the answer of job 1";
   CHECK(names_of(run_trial(options), Outcome::twice) == Names{"cut before the answer"});
 }
 
-TEST_CASE("rows that come from an inbox, long after the answer, are waited for") {
+TEST_CASE("rows that come from an inbox, long after the answer, are waited for", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder inbox, books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "inbox"});
@@ -163,7 +165,8 @@ TEST_CASE("rows that come from an inbox, long after the answer, are waited for")
   CHECK(names_of(answer, Outcome::holds) == Names{"kill after the answer"});
 }
 
-TEST_CASE("a relay that is slow after an error holds, and one that needs a new start does not", "[long]") {
+TEST_CASE("a relay that is slow after an error holds, and one that needs a new start does not",
+          "[long][real]") {
   NEEDS("node --version");
   const auto lost_with_rest = [](const std::string& rest_ms) {
     const TemporaryFolder inbox;
@@ -177,7 +180,7 @@ TEST_CASE("a relay that is slow after an error holds, and one that needs a new s
   CHECK(lost_with_rest("999999") == Names{"cut before the charge", "fail before the charge"});
 }
 
-TEST_CASE("a first copy is held until its lease has ended") {
+TEST_CASE("a first copy is held until its lease has ended", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder folder;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "unfenced_lease", "409"});
@@ -187,7 +190,7 @@ TEST_CASE("a first copy is held until its lease has ended") {
   CHECK(names_of(run_trial(options), Outcome::twice) == Names{"twin after the charge"});
 }
 
-TEST_CASE("a lock in memory keeps no copy away from a second process") {
+TEST_CASE("a lock in memory keeps no copy away from a second process", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder folder;
   std::ofstream(folder.file("books")).flush();
@@ -216,7 +219,7 @@ TEST_CASE("a lock in memory keeps no copy away from a second process") {
   }
 }
 
-TEST_CASE("an error of the provider does not prove that nothing was charged") {
+TEST_CASE("an error of the provider does not prove that nothing was charged", "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "new_key_after_error"});
   const TrialAnswer answer = run_trial(options);
@@ -230,7 +233,7 @@ TEST_CASE("an error of the provider does not prove that nothing was charged") {
   CHECK(names_of(run_trial(options), Outcome::holds) == Names{"fail after the charge"});
 }
 
-TEST_CASE("a provider that still works on a dead process's request answers its repeat with 409") {
+TEST_CASE("a provider that still works on a dead process's request answers its repeat with 409", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "conflict_is_done"});
@@ -249,7 +252,7 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
 
-TEST_CASE("a slow payment is lost with a death where another has committed its record") {
+TEST_CASE("a slow payment is lost with a death where another has committed its record", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
@@ -261,7 +264,7 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   CHECK(answer.crowd->found == "payments are never charged");
 }
 
-TEST_CASE("a lookup at the provider can fail too") {
+TEST_CASE("a lookup at the provider can fail too", "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "asks_first"});
   options.fault = "kill after the charge of job 1, then fail at the 2nd lookup of job 1";
@@ -270,14 +273,14 @@ TEST_CASE("a lookup at the provider can fail too") {
   CHECK(answer.pairs.at(0).found == "payment 1 charged twice");
 }
 
-TEST_CASE("a request that names what the provider has made is of that payment") {
+TEST_CASE("a request that names what the provider has made is of that payment", "[real]") {
   NEEDS("node --version");
   const TrialAnswer answer = run_trial(webhook_trial({"node", guest_program("endpoint.js"), "two_steps"}));
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
   CHECK(answer.notes.back().starts_with("Many payments at once broke nothing"));
 }
 
-TEST_CASE("timeouts and timers of a guest are waited for") {
+TEST_CASE("timeouts and timers of a guest are waited for", "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "tries_again_later", "1000"});
   options.fault = "cut after the charge of job 1";
@@ -295,7 +298,7 @@ TEST_CASE("timeouts and timers of a guest are waited for") {
   CHECK(names_of(run_trial(options), Outcome::holds) == Names{"stall after the charge"});
 }
 
-TEST_CASE("what does not work without a fault is no verdict") {
+TEST_CASE("what does not work without a fault is no verdict", "[real]") {
   SECTION("a command that there is not") {
     const TrialAnswer answer = run_trial(webhook_trial({"/no/such/program"}));
     CHECK(answer.end == TrialEnd::bad_input);
@@ -323,7 +326,7 @@ TEST_CASE("what does not work without a fault is no verdict") {
   }
 }
 
-TEST_CASE("no process is left behind when Ackboard itself is killed") {
+TEST_CASE("no process is left behind when Ackboard itself is killed", "[real]") {
   const TemporaryFolder folder;
   const std::string mark = folder.file("mark");
   // The guest has a child of its own, and both write as long as they live.
@@ -346,7 +349,7 @@ TEST_CASE("no process is left behind when Ackboard itself is killed") {
   CHECK(content() == before);
 }
 
-TEST_CASE("a shim is passed once, and what it stands for is started directly from then on") {
+TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real]") {
   NEEDS("/usr/bin/python3 --version");
   const TemporaryFolder folder;
   const std::string shim = folder.file("shims/python9"), starts = folder.file("starts");

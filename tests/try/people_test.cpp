@@ -69,7 +69,7 @@ std::string rows_of(const std::string& database) {
 
 }  // namespace
 
-TEST_CASE("endpoints that people write get the right verdict", "[people][long]") {
+TEST_CASE("endpoints that people write get the right verdict", "[people][long][real]") {
   NEEDS("node --version");
   TrialOptions options;
   options.webhook = "/webhook";
@@ -91,7 +91,8 @@ TEST_CASE("endpoints that people write get the right verdict", "[people][long]")
                   {"shared"}});
 }
 
-TEST_CASE("who accepts a repeat while the first copy runs loses the payment when that dies", "[people]") {
+TEST_CASE("who accepts a repeat while the first copy runs loses the payment when that dies",
+          "[people][real]") {
   NEEDS("node --version");
   TrialOptions options;
   options.webhook = "/webhook";
@@ -109,7 +110,7 @@ TEST_CASE("who accepts a repeat while the first copy runs loses the payment when
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
 
-TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq][long]") {
+TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
   REQUIRE(broker.trouble().empty());
@@ -156,7 +157,7 @@ TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq]
 
 TEST_CASE(
     "a watched database shows a death on either side of a commit, and an error that is taken for a repeat",
-    "[people][rabbitmq]") {
+    "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
@@ -197,7 +198,7 @@ TEST_CASE(
 
 TEST_CASE(
     "an endpoint with a database is tried as two processes, and its handlers may not share a transaction",
-    "[people]") {
+    "[people][real][sanitized]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
   NEEDS(postgres.is_there() ? "true" : "false");
@@ -235,14 +236,15 @@ TrialAnswer with_retry_queue(const OwnBroker& broker, const std::string& design,
 
 }  // namespace
 
-TEST_CASE("a payment in a retry queue is judged when it has come back", "[people][rabbitmq]") {
+TEST_CASE("a payment in a retry queue is judged when it has come back", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
   CHECK(with_retry_queue(broker, "retry_queue", "4000").rows.at(0).outcome == Outcome::holds);
   CHECK(with_retry_queue(broker, "retry_with_new_key", "1500").rows.at(0).found == "payment 1 charged twice");
 }
 
-TEST_CASE("a payment that stays in a retry queue for minutes is no verdict", "[people][rabbitmq][long]") {
+TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
+          "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
@@ -251,7 +253,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict", "[p
   CHECK(answer.notes.at(0).starts_with("Messages of this trial are left in retry_with_new_key.retry"));
 }
 
-TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq]") {
+TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
   REQUIRE(broker.trouble().empty());
@@ -306,7 +308,7 @@ TEST_CASE("a port that another trial has given away is not given again") {
   CHECK(free_port() != next);
 }
 
-TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq]") {
+TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq][real][sanitized]") {
   NEEDS_RABBITMQ();
   const TemporaryFolder folder;
   TrialOptions options;

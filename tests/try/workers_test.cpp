@@ -36,7 +36,7 @@ struct Worker {
   ackboard::TemporaryFolder notes;
 };
 
-TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq]") {
+TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
   NEEDS_RABBITMQ();
   use_broker();
   SECTION("charges twice when it acknowledges after the charge") {
@@ -104,7 +104,7 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq]") {
   }
 }
 
-TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is killed", "[rabbitmq]") {
+TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is killed", "[rabbitmq][real]") {
   NEEDS_RABBITMQ();
   use_broker();
   // It has the first job, and keeps it.
@@ -117,7 +117,7 @@ TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is kill
   CHECK(row_under("keyed", "kill at the delivery of job 1").outcome == Outcome::holds);  // and is not refused
 }
 
-TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq]") {
+TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq][real]") {
   NEEDS_RABBITMQ();
   use_broker();
   SECTION("loses a message of its own when a repeat publishes nothing") {
@@ -152,7 +152,7 @@ TEST_CASE_METHOD(Worker, "a worker that publishes", "[rabbitmq]") {
   }
 }
 
-TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq]") {
+TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq][real]") {
   NEEDS_RABBITMQ();
   use_broker();
   SECTION("loses what it acknowledged together with another job") {
