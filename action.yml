@@ -1,13 +1,13 @@
 name: Ackboard
-description: Fails where a design would charge twice, lose a write, run too long or cost too much
+description: Simulates message-delivery designs and fails on duplicate charges, lost writes, or missed time and cost goals
 branding: {icon: repeat, color: blue}
 inputs:
   files:
-    description: Scenarios and folders of them, one a line
+    description: Scenario files or folders, one per line
     default: scenarios
   options:
-    description: More options of `ackboard run`, one word a line
+    description: Extra arguments for `ackboard run`, one per line (an option and its value go on separate lines)
     default: ""
 runs:
-  using: node20
+  using: node24
   main: package/action.cjs

@@ -16,7 +16,13 @@ jobs:
   debian:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 40
+    timeout-minutes: 90  # a cold run takes about 35 minutes on two cores
     steps:
-      - uses: actions/checkout@v4
+      # Without git in the container, the checkout would be a plain download with no history.
+      - run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends git ca-certificates
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+        with: {fetch-depth: 0}
       - run: bash .ci/run

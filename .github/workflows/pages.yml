@@ -1,36 +1,46 @@
-# Publishes the page and the player with each release, where GitHub Pages are switched on for the repository.
+# Publishes the web page and the player on GitHub Pages. The release workflow starts it, and you can start it by hand.
+# In the repository's settings, the source of Pages must be "GitHub Actions".
 name: pages
 
 on:
-  release:
-    types: [published]
   workflow_dispatch:
+    inputs:
+      ref:
+        description: Tag or branch to publish; empty for the branch that the workflow runs on
+        type: string
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
+
+concurrency:
+  group: pages
 
 jobs:
   build:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 40
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+        with:
+          ref: ${{ inputs.ref }}
       - run: ./dev web --build
         env:
-          # For the preview of its link.
+          # Link previews need the page's absolute address.
           ACKBOARD_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/web/site
   publish:
     needs: build
     runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -1,3 +1,6 @@
+# Pushing the tag vX.Y.Z builds and tests the packages, then publishes them on npm and as a GitHub release.
+# tests/package/release_commands.sh runs the npm commands of this file locally. A path for npm must start with "./":
+# npm reads "packages/NAME" as a GitHub repository.
 name: release
 
 on:
@@ -11,51 +14,73 @@ jobs:
   packages:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 40
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      # It makes the packages, and runs each where nothing else is installed.
+      - uses: actions/checkout@v6
+      - run: bash package/check-tag.sh "$GITHUB_REF_NAME"
+      # Builds the packages, installs each into an empty folder and runs it there.
       - run: bash tests/package/install.sh "$PWD"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: {name: packages, path: build/packages, if-no-files-found: error}
 
-  # The same bytes on every system, with nothing but Node.
+  # The npm package must run on every system with only Node installed.
   npm:
     needs: packages
     strategy: {matrix: {system: [ubuntu-latest, macos-latest, windows-latest]}}
     runs-on: ${{ matrix.system }}
+    timeout-minutes: 15
     defaults: {run: {shell: bash}}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: {node-version: 20}
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with: {node-version: 24}
+      - uses: actions/download-artifact@v8
         with: {name: packages, path: packages}
       - run: |
-          npm install --global packages/ackboard-*.tgz
-          ackboard run scenarios/mini-board.json | tee said
-          grep -F '2 variants: 1 meets its goals, 1 misses as expected.' said
+          npm install --global ./packages/ackboard-*.tgz
+          ackboard run scenarios/mini-board.json --format json | node tests/package/check_mini_board.cjs
 
   publish:
     needs: npm
     runs-on: ubuntu-latest
-    env:
-      NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+    timeout-minutes: 15
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {name: packages, path: packages}
-      - uses: actions/setup-node@v4
-        with: {node-version: 20, registry-url: "https://registry.npmjs.org"}
-      - run: if [ -n "$NODE_AUTH_TOKEN" ]; then npm publish packages/ackboard-*.tgz; else echo "There is no NPM_TOKEN."; fi
+      - uses: actions/setup-node@v6
+        with: {node-version: 24, registry-url: "https://registry.npmjs.org"}
+      - run: |
+          if [ -n "$NPM_TOKEN" ]; then
+            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-*.tgz
+          else
+            echo "::warning::The secret NPM_TOKEN is not set, so the npm package was not published. The action and the hooks need it."
+          fi
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
 
   release:
     needs: npm
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {name: packages, path: packages}
-      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes packages/*
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes packages/*
+        env:
+          GH_TOKEN: ${{ github.token }}
+
+  # A release that is created with GITHUB_TOKEN triggers no workflow, but a dispatch does. The run is on the default
+  # branch because, by default, the github-pages environment rejects deployments from tags.
+  pages:
+    needs: release
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      actions: write
+      contents: read
+    steps:
+      - run: gh workflow run pages.yml --repo "$GITHUB_REPOSITORY" --raw-field ref="$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}

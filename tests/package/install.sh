@@ -6,24 +6,28 @@ cd -- "$1"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 board=share/doc/ackboard/scenarios/mini-board.json
-expected='2 variants: 1 meets its goals, 1 misses as expected.'
+check_mini_board=$PWD/tests/package/check_mini_board.cjs
 
 mkdir "$folder/static" "$folder/debian"
 tar -xzf build/packages/ackboard-*.tar.gz --strip-components=1 -C "$folder/static"
 # An empty root has no library at all. Only root may enter one.
 if ((EUID == 0)); then
-  chroot "$folder/static" /bin/ackboard run "/$board" | grep -F "$expected"
+  chroot "$folder/static" /bin/ackboard run "/$board" --format json | node "$check_mini_board"
 else
-  env -i "$folder/static/bin/ackboard" run "$folder/static/$board" | grep -F "$expected"
+  env -i "$folder/static/bin/ackboard" run "$folder/static/$board" --format json | node "$check_mini_board"
 fi
 
 # examples/github-workflow.yml tries a consumer with this package.
-SHOP_DB="$folder/shop.db" "$folder/static/bin/ackboard" try --webhook /webhook --jobs 1 -- python3 examples/webhook_mended.py |
-  grep '^Holds under all'
+SHOP_DB="$folder/shop.db" "$folder/static/bin/ackboard" try --webhook /webhook --jobs 1 -- python3 examples/webhook_mended.py
+status=0
+"$folder/static/bin/ackboard" try --webhook /webhook --jobs 1 -- python3 examples/webhook_naive.py >/dev/null || status=$?
+((status == 1))
+
+tests/package/release_commands.sh build/packages
 
 # By npm, with the same bytes as the program for Linux, in an empty folder and without a network.
 mkdir "$folder/npm"
-npm install --silent --offline --prefix "$folder/npm" build/packages/ackboard-*.tgz
+npm install --silent --offline --prefix "$folder/npm" ./build/packages/ackboard-*.tgz
 for words in "run $board" "run $board --format json" "search $board --variant id-check --faults 1" "catalog broker" "run no.json"; do
   # shellcheck disable=SC2086
   (cd "$folder/static" && "$folder/npm/node_modules/.bin/ackboard" $words >"$folder/by-npm" 2>&1) || true
@@ -45,10 +49,11 @@ package/released.cjs check scenarios/mini-board.json
 
 dpkg-deb -x build/packages/ackboard_*.deb "$folder/debian"
 cd "$folder/debian/usr"
-bin/ackboard run "$board" | grep -F "$expected"
-bin/ackboard run share/doc/ackboard/scenarios | tail -n 1 | grep -F 'all are as they should be.'
+bin/ackboard run "$board" --format json | node "$check_mini_board"
+bin/ackboard run share/doc/ackboard/scenarios >/dev/null
 bin/ackboard-player --version
 for page in ackboard ackboard-player; do gzip -dc "share/man/man1/$page.1.gz" | grep '^\.SH NAME' >/dev/null; done
+gzip -dc share/man/man1/ackboard.1.gz | grep -x '\.SH ACKBOARD SEARCH' >/dev/null
 test -f share/applications/ackboard-player.desktop
 
 # The completions know the commands, the options of one, and files.
