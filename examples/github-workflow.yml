@@ -1,8 +1,28 @@
-# Puts the consumer of this repository to every fault, on each pull request. Copy it to .github/workflows/faults.yml.
+# Checks your designs and your real consumer on each pull request. Copy it to .github/workflows/faults.yml and keep the jobs
+# that you need. There is no published release yet, so each job builds Ackboard from a checkout.
 name: faults
 on: [pull_request]
 
 jobs:
+  design:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/checkout@v6
+        with: {repository: ackboard/ackboard, path: .ackboard} # add "ref" to pin a commit
+      - name: Build Ackboard
+        run: |
+          .ackboard/dev ackboard --version
+          echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
+      - name: Run the faults listed in each scenario
+        run: ackboard run scenarios --report github=- --report markdown="$GITHUB_STEP_SUMMARY"
+      - name: Search each scenario for other faults that violate a goal
+        run: |
+          for file in scenarios/*.json; do
+            case $file in *.schema.json) continue ;; esac
+            ackboard search "$file"
+          done
+
   try:
     runs-on: ubuntu-latest
     services:
@@ -16,14 +36,14 @@ jobs:
         ports: ["5432:5432"]
         options: --health-cmd pg_isready --health-interval 5s --health-retries 20
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: pip install pika psycopg2-binary # what your consumer needs
-      - name: Get Ackboard for Linux # the package of npm is without `try`
-        env: {GH_TOKEN: "${{ github.token }}"}
+      - uses: actions/checkout@v6
+        with: {repository: ackboard/ackboard, path: .ackboard} # add "ref" to pin a commit
+      - name: Build Ackboard
         run: |
-          gh release download v0.1.0 --repo ackboard/ackboard --pattern 'ackboard-*-linux-x86_64.tar.gz' --output - |
-            tar -xz --strip-components=1 -C "$RUNNER_TEMP"
-          echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
+          .ackboard/dev ackboard try --help
+          echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
       - run: >
           ackboard try --queue payments
           --broker amqp://guest:guest@127.0.0.1:5672/
