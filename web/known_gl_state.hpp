@@ -22,6 +22,12 @@ inline void known_gl_state(GLenum what, GLint* into) {
     case GL_SCISSOR_BOX:
       into[0] = into[1] = into[2] = into[3] = 0;
       break;
+    case GL_UNPACK_ALIGNMENT:
+      *into = 4;
+      break;
+    case GL_MAX_TEXTURE_SIZE:  // asked for once, at the start
+      glGetIntegerv(what, into);
+      break;
     case GL_MAJOR_VERSION:
       *into = 3;
       break;

@@ -5,7 +5,6 @@
 #include <emscripten/html5.h>
 #include <GLES3/gl3.h>
 #include <imgui.h>
-#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
 #include <chrono>
@@ -15,7 +14,7 @@
 
 #include "gui/logic/input_queue.hpp"
 #include "gui/logic/texts.hpp"
-#include "gui/views/imgui_setup.hpp"
+#include "gui/views/imgui_compat.hpp"
 #include "gui/views/player.hpp"
 #include "web/catalogs.hpp"
 
@@ -75,29 +74,29 @@ void feed_imgui() {
     page->frames_wanted = kFramesAfterInput;
     switch (event.what) {
       case InputEvent::What::pointer:
-        io.MousePos = {static_cast<float>(event.code), static_cast<float>(event.scan_code)};
+        feed_pointer({static_cast<float>(event.code), static_cast<float>(event.scan_code)});
         break;
       case InputEvent::What::button:
-        io.MouseDown[event.code] = event.down;
+        feed_button(event.code, event.down);
         break;
       case InputEvent::What::text:
         io.AddInputCharacter(static_cast<unsigned int>(event.code));
         break;
-      case InputEvent::What::key:
-        io.KeysDown[event.code] = event.down;
-        io.KeyCtrl = (event.modifiers & 1) != 0;
-        io.KeyShift = (event.modifiers & 2) != 0;
-        io.KeyAlt = (event.modifiers & 4) != 0;
-        if (event.down) page->player.press({static_cast<Key>(event.code), io.KeyCtrl, io.KeyShift, io.KeyAlt});
+      case InputEvent::What::key: {
+        const KeyPress press{static_cast<Key>(event.code), (event.modifiers & 1) != 0,
+                             (event.modifiers & 2) != 0, (event.modifiers & 4) != 0};
+        feed_modifiers(press.control, press.shift, press.alt);
+        feed_key(press.key, event.down);
+        if (event.down) page->player.press(press);
         break;
+      }
     }
   }
 }
 
 void load_fonts_again(Player& player) {
-  ImGui_ImplOpenGL3_DestroyFontsTexture();
   player.ui.fonts = load_fonts(player.ui.scale);
-  ImGui_ImplOpenGL3_CreateFontsTexture();
+  upload_font_texture();
   player.fonts_are_old = false;
 }
 
@@ -175,8 +174,7 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   if (!open_canvas(canvas)) return 0;
   ImGui::CreateContext();
   page = new BrowserPage;
-  name_keys();
-  set_up_imgui(static_cast<int>(Key::enter));
+  set_up_imgui();
   set_up_clipboard();
   ImGui_ImplOpenGL3_Init("#version 300 es");
   Player& player = page->player;

@@ -1,6 +1,5 @@
 #include "gui/app/picture.hpp"
 
-#include <backends/imgui_impl_opengl3.h>
 #include <EGL/egl.h>
 #include <EGL/eglext.h>
 #include <GL/gl.h>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/imgui_compat.hpp"
 #include "gui/views/player.hpp"
 #include "levels/files/whole_file.hpp"
 

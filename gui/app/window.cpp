@@ -3,8 +3,6 @@
 #include "gui/logic/texts.hpp"
 
 #define GLFW_INCLUDE_NONE
-#include <backends/imgui_impl_glfw.h>
-#include <backends/imgui_impl_opengl3.h>
 #include <GL/gl.h>
 #include <GLFW/glfw3.h>
 #include <imgui.h>
@@ -14,7 +12,7 @@
 #include <thread>
 
 #include "gui/logic/input_queue.hpp"
-#include "gui/views/imgui_setup.hpp"
+#include "gui/views/imgui_compat.hpp"
 #include "gui/views/player.hpp"
 
 namespace ackboard {
@@ -50,9 +48,7 @@ void on_scale(GLFWwindow* window, float x, float) {
   player_of(window).apply_settings();
 }
 
-// ImGui queues what is pressed from 1.87 on; before, it looks once a frame at what is down, so that a quick
-// key is lost.
-#if IMGUI_VERSION_NUM < 18700
+// Stays empty where ImGui has a queue of its own.
 InputQueue input;
 
 void queue_input(GLFWwindow* window) {
@@ -87,10 +83,6 @@ void feed_input(GLFWwindow* window) {
     }
   }
 }
-#else
-void queue_input(GLFWwindow*) {}
-void feed_input(GLFWwindow*) {}
-#endif
 
 std::string reason() {
   const char* words = nullptr;
@@ -117,8 +109,8 @@ class Window {
     glfwSetDropCallback(window_, on_drop);
     glfwSetWindowContentScaleCallback(window_, on_scale);
     ImGui_ImplGlfw_InitForOpenGL(window_, true);  // keeps our callbacks and calls them
-    queue_input(window_);
-    set_up_imgui(GLFW_KEY_ENTER);
+    if (!kImGuiQueuesInput) queue_input(window_);
+    set_up_imgui();
     ImGui_ImplOpenGL3_Init("#version 330");
     float x = 1;
     float y = 1;
@@ -145,9 +137,8 @@ class Window {
 };
 
 void load_fonts_again(Player& player) {
-  ImGui_ImplOpenGL3_DestroyFontsTexture();
   player.ui.fonts = load_fonts(player.ui.scale);
-  ImGui_ImplOpenGL3_CreateFontsTexture();
+  upload_font_texture();
   player.fonts_are_old = false;
 }
 

@@ -45,7 +45,7 @@ std::string verdict_beside(const Player& player, const BoardRun& run, float titl
                                          : Wordings{say("✓ meets its goals"), say("✓ meets"), "✓"};
   const ImFont& font = *player.ui.fonts.body;
   for (const std::string& words : wordings) {
-    if (title + text_size(player.ui.fonts.body, font.FontSize, words).x <= room) return words;
+    if (title + text_size(player.ui.fonts.body, font_size(&font), words).x <= room) return words;
   }
   return wordings.back();
 }
@@ -53,12 +53,12 @@ std::string verdict_beside(const Player& player, const BoardRun& run, float titl
 // A title that is too long stands in two smaller lines, so that two boards are told apart by more than their
 // first words.
 void draw_name(const Ui& ui, ImDrawList& list, ImVec2 at, const std::string& name, float room) {
-  if (text_size(ui.fonts.bold, ui.fonts.bold->FontSize, name).x <= room)
-    return draw_text(list, ui.fonts.bold, ui.fonts.bold->FontSize, {at.x, at.y + ui.px(10)}, ui.theme.text,
+  if (text_size(ui.fonts.bold, font_size(ui.fonts.bold), name).x <= room)
+    return draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {at.x, at.y + ui.px(10)}, ui.theme.text,
                      name);
   const std::string lines = in_lines(ui.fonts.small, name, room);
   const std::size_t end = lines.find('\n');
-  const float size = ui.fonts.small->FontSize;
+  const float size = font_size(ui.fonts.small);
   draw_text(list, ui.fonts.small, size, {at.x, at.y + ui.px(3)}, ui.theme.text, lines.substr(0, end), room);
   if (end == std::string::npos) return;
   std::string rest = lines.substr(end + 1);
@@ -74,9 +74,9 @@ void draw_title(const Player& player, std::size_t board, ImVec2 from, ImVec2 to)
   const std::string name = is_answer ? say("Your board") : say(run.playback.variant().label);
   const float margin = ui.px(14), gap = ui.px(14);
   const float room = to.x - from.x - 2 * margin - gap;
-  const float title = text_size(ui.fonts.bold, ui.fonts.bold->FontSize, name).x;
+  const float title = text_size(ui.fonts.bold, font_size(ui.fonts.bold), name).x;
   const std::string verdict = verdict_beside(player, run, title, room);
-  const float size = ui.fonts.body->FontSize;
+  const float size = font_size(ui.fonts.body);
   const float width = text_size(ui.fonts.body, size, verdict).x;
   draw_name(ui, list, {from.x + margin, from.y}, name, room - width);
   draw_text(list, ui.fonts.body, size, {to.x - width - margin, from.y + ui.px(10)},

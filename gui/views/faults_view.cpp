@@ -40,7 +40,7 @@ void draw_faults(Player& player) {
             "No fault. Click a message on its way to lose it, or crash a part.");
     return;
   }
-  ImGui::BeginChild("faults", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("faults");
   for (std::size_t at = 0; at < faults->items.size(); ++at) {
     const auto [title, rest] = fault_words(faults->items[at]);
     ImGui::PushID(static_cast<int>(at));

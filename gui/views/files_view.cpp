@@ -73,7 +73,7 @@ void draw_open_file(Player& player) {
   }
   const fs::path folder = folder_of(player);
   wrapped(player.ui.theme.faint, player.ui.fonts.small, folder.string());
-  ImGui::BeginChild("files", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("files");
   if (folder.has_parent_path() && ImGui::Selectable("..")) set_path(player, folder.parent_path().string());
   for (const fs::path& path : listed(folder)) {
     std::error_code failed;

@@ -45,7 +45,7 @@ ImFont* load(const char* file, float size) {
 ImFont* font_for(const std::vector<ImFont*>& fonts, float height) {
   constexpr float kUnnoticed = 1.05F;
   const auto found = std::find_if(fonts.begin(), fonts.end(), [height](const ImFont* font) {
-    return font->FontSize * kUnnoticed >= height;
+    return font_size(font) * kUnnoticed >= height;
   });
   return found != fonts.end() ? *found : fonts.back();
 }
@@ -66,6 +66,7 @@ Fonts load_fonts(float scale) {
                     load("DejaVuSans.ttf", kLarge * scale)};
   fonts.bolds = {fonts.bold, load("DejaVuSans-Bold.ttf", 17 * scale), fonts.title,
                  load("DejaVuSans-Bold.ttf", kLarge * scale)};
+  keep_loaded_font_sizes();
   return fonts;
 }
 

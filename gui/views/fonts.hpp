@@ -5,6 +5,8 @@
 
 #include <vector>
 
+#include "gui/views/imgui_compat.hpp"
+
 namespace ackboard {
 
 struct Fonts {

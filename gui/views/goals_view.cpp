@@ -15,8 +15,8 @@ void draw_value(const Ui& ui, const GoalResult& result) {
   const std::string value = measure_text(result.goal, result.value);
   const std::string verdict = result.met ? say("✓ pass") : say("✗ fail");
   ImFont* font = result.met ? ui.fonts.body : ui.fonts.bold;
-  const float width = text_size(font, font->FontSize, value).x + ui.px(6) +
-                      text_size(ui.fonts.small, ui.fonts.small->FontSize, verdict).x;
+  const float width = text_size(font, font_size(font), value).x + ui.px(6) +
+                      text_size(ui.fonts.small, font_size(ui.fonts.small), verdict).x;
   const bool fits = width <= ImGui::GetContentRegionAvail().x;
   text(result.met ? ui.theme.text : ui.theme.bad, font, value);
   if (fits) ImGui::SameLine(0, ui.px(6));  // else below it, beside the goal itself

@@ -50,7 +50,7 @@ void draw_best_boards(Player& player, const Level& level) {
 void draw_hint(Player& player) {
   const Level* level = player.levels.level();
   if (level == nullptr) return;
-  ImGui::BeginChild("hints", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("hints");
   for (std::size_t at = 0; at < player.levels.hints(); ++at) {
     wrapped(player.ui.theme.text, player.ui.fonts.body,
             std::to_string(at + 1) + ".  " + say(level->lesson.hints[at]));

@@ -26,16 +26,16 @@ void draw_level(Player& player, std::size_t place) {
   const ImVec2 to(from.x + size.x, from.y + size.y);
   list.AddRectFilled(from, to, ImGui::IsItemHovered() ? ui.theme.card_hovered : ui.theme.card, ui.px(8));
   list.AddRect(from, to, open ? ui.theme.accent : ui.theme.border, ui.px(8), 0, ui.theme.border_width);
-  const float size_of_stars = ui.fonts.title->FontSize;
+  const float size_of_stars = font_size(ui.fonts.title);
   const std::string won = stars_text(stars);
   const float width = text_size(ui.fonts.title, size_of_stars, won).x;
   const float most = size.x - width - ui.px(80);
   draw_text(list, ui.fonts.title, size_of_stars, {from.x + ui.px(12), from.y + ui.px(14)}, ui.theme.faint,
             std::to_string(place + 1));
-  draw_text(list, ui.fonts.bold, ui.fonts.bold->FontSize, {from.x + ui.px(48), from.y + ui.px(8)},
+  draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {from.x + ui.px(48), from.y + ui.px(8)},
             ui.theme.text, say(level.lesson.title), most);
   // As on the stage, what it teaches is told to who has won all of it.
-  draw_text(list, ui.fonts.small, ui.fonts.small->FontSize, {from.x + ui.px(48), from.y + ui.px(29)},
+  draw_text(list, ui.fonts.small, font_size(ui.fonts.small), {from.x + ui.px(48), from.y + ui.px(29)},
             ui.theme.faint, say(stars.count() == kStars ? level.lesson.idea : level.lesson.task), most);
   draw_text(list, ui.fonts.title, size_of_stars, {to.x - width - ui.px(14), from.y + ui.px(14)},
             stars.count() > 0 ? ui.theme.accent : ui.theme.faint, won);
@@ -53,7 +53,7 @@ void draw_levels(Player& player) {
   }
   wrapped(player.ui.theme.faint, player.ui.fonts.body,
           say("{1} of {2} stars.", {won, kStars * player.levels.levels().size()}));
-  ImGui::BeginChild("levels", {0, -ImGui::GetFrameHeightWithSpacing()}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("levels", {0, -ImGui::GetFrameHeightWithSpacing()});
   for (const Chapter& chapter : chapters()) {
     heading(player.ui, chapter.title);
     for (std::size_t place = chapter.first; place <= chapter.last; ++place) draw_level(player, place);

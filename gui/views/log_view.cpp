@@ -44,7 +44,7 @@ bool draw_line(Player& player, const Chronicle& chronicle, EntryId id, bool is_n
   ImGui::TextUnformatted(entry.job == kNoJob ? "" : std::to_string(job_number(entry.job)).c_str());
   ImGui::TableNextColumn();
   const std::string words = line_words(chronicle, id);
-  draw_text(*ImGui::GetWindowDrawList(), ui.fonts.small, ui.fonts.small->FontSize,
+  draw_text(*ImGui::GetWindowDrawList(), ui.fonts.small, font_size(ui.fonts.small),
             ImGui::GetCursorScreenPos(), colour, words, ImGui::GetContentRegionAvail().x);
   ImGui::Dummy({0, ImGui::GetTextLineHeight()});
   ImGui::PopStyleColor();
@@ -59,7 +59,7 @@ bool draw_line(Player& player, const Chronicle& chronicle, EntryId id, bool is_n
 
 // Lines are cut to one row each; the one in focus, else the last that happened, is told in full below.
 void draw_in_full(const Player& player, const Chronicle& chronicle, std::optional<EntryId> id) {
-  ImGui::BeginChild("in full", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("in full");
   if (id) wrapped(player.ui.theme.text, player.ui.fonts.small, line_words(chronicle, *id));
   ImGui::EndChild();
 }
@@ -105,7 +105,7 @@ void draw_log(Player& player) {
   std::size_t now = lines;  // the last line that has happened
   if (all) now = entries == 0 ? lines : entries - 1;
   for (std::size_t at = 0; !all && at < lines && index(of_job[at]) <= entries; ++at) now = at;
-  const float below = 4 * player.ui.fonts.small->FontSize + player.ui.px(8);
+  const float below = 4 * font_size(player.ui.fonts.small) + player.ui.px(8);
   const ImVec2 room(0, std::max(1.0F, ImGui::GetContentRegionAvail().y - below));
   if (!ImGui::BeginTable("log", 3, ImGuiTableFlags_ScrollY | ImGuiTableFlags_RowBg, room)) return;
   ImGui::TableSetupScrollFreeze(0, 1);
@@ -114,7 +114,7 @@ void draw_log(Player& player) {
   const std::string longest = std::to_string(chronicle.board().jobs);
   ImGui::TableSetupColumn(
       say("job").c_str(), ImGuiTableColumnFlags_WidthFixed,
-      std::max(player.ui.px(26), text_size(player.ui.fonts.small, small.FontSize, longest).x));
+      std::max(player.ui.px(26), text_size(player.ui.fonts.small, font_size(&small), longest).x));
   ImGui::TableSetupColumn(say("what happened").c_str(), ImGuiTableColumnFlags_WidthStretch);
   ImGui::PushFont(player.ui.fonts.small);
   ImGui::TableHeadersRow();

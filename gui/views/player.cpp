@@ -272,6 +272,7 @@ bool Player::moves() const {
 
 void Player::frame(Duration passed) {
   ui.widgets.clear();
+  reserve_space_key();
   if (overlay == Overlay::none && !is_menu_open()) keep_focus_from_commands();
   message_menu_open = false;
   ui.seconds += static_cast<double>(passed.count()) / 1e9;

@@ -90,7 +90,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
 }  // namespace
 
 void draw_search(Player& player) {
-  ImGui::BeginChild("search", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("search");
   if (player.search.is_running()) {
     draw_running(player);
   } else if (player.found) {

@@ -47,7 +47,7 @@ void draw_heads(Diagram& diagram, float width) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const Board& board = diagram.run.playback.board();
   for (std::uint16_t part = 0; part < board.parts.size(); ++part) {
-    const float size = ui.fonts.small->FontSize;
+    const float size = font_size(ui.fonts.small);
     const float extent =
         std::min(text_size(ui.fonts.small, size, board.parts[part].name).x, diagram.step - ui.px(6));
     draw_text(diagram.list, ui.fonts.small, size, {diagram.x_of(PartId{part}) - extent / 2, at.y},
@@ -83,7 +83,7 @@ void draw_moment(Diagram& diagram, const Moment& moment, const Arrow* arrow, flo
   char time[32];
   std::snprintf(time, sizeof(time), "%.4f s  ", static_cast<double>((moment.at - kStart).count()) / 1e9);
   const std::string words = time + moment.words;
-  const ImVec2 extent = ui.fonts.small->CalcTextSizeA(ui.fonts.small->FontSize, 1e6F, width, words.c_str());
+  const ImVec2 extent = ui.fonts.small->CalcTextSizeA(font_size(ui.fonts.small), 1e6F, width, words.c_str());
   ImGui::PushID(static_cast<int>(index(moment.entry)));
   if (ImGui::InvisibleButton("moment", {width, line + extent.y + ui.px(6)})) {
     player.session.cursor().go_to_position(diagram.board, diagram.run.playback.position_of(moment.entry));
@@ -103,7 +103,7 @@ void draw_moment(Diagram& diagram, const Moment& moment, const Arrow* arrow, flo
   if (arrow != nullptr) draw_arrow(diagram, moment.part, *arrow, y, colour);
   if (moment.part != kNoPart)
     diagram.list.AddCircleFilled({diagram.x_of(moment.part), y}, ui.px(3.5F), colour, 12);
-  diagram.list.AddText(ui.fonts.small, ui.fonts.small->FontSize, {at.x, at.y + line}, colour, words.c_str(),
+  diagram.list.AddText(ui.fonts.small, font_size(ui.fonts.small), {at.x, at.y + line}, colour, words.c_str(),
                        nullptr, width);
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 float height_of_goals(const Player& player) {
   const std::size_t rows = goals_shown(player.session).size();  // of two lines each
-  const float row = ImGui::GetTextLineHeight() + player.ui.fonts.small->FontSize +
+  const float row = ImGui::GetTextLineHeight() + font_size(player.ui.fonts.small) +
                     ImGui::GetStyle().ItemSpacing.y + 2 * ImGui::GetStyle().CellPadding.y;
   return static_cast<float>(rows) * row + player.ui.px(52.0F);
 }
@@ -34,7 +34,7 @@ void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what) {
     draw_switches(player);
     const float room = ImGui::GetContentRegionAvail().y;
     const float goals = what == SideShows::all ? std::min(height_of_goals(player), room * 0.55F) : 0;
-    ImGui::BeginChild("editing", {0, room - goals}, false, ImGuiWindowFlags_NavFlattened);
+    begin_flat_child("editing", {0, room - goals});
     draw_handler(player);
     draw_problems(player);
     draw_params(player);
@@ -42,7 +42,7 @@ void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what) {
   }
   if (what == SideShows::all) ImGui::Separator();
   if (what != SideShows::changes) {
-    ImGui::BeginChild("goals", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+    begin_flat_child("goals");
     draw_goals(player);
     ImGui::EndChild();
   }
@@ -90,9 +90,9 @@ void draw_switch(Player& player, Switch which, bool on) {
   draw_pill(ui, list, {from.x + ui.px(12), from.y + (size.y - pill.y) / 2}, pill, on);
   const float left = from.x + pill.x + ui.px(24);
   const float most = to.x - left - ui.px(6);
-  draw_text(list, ui.fonts.bold, ui.fonts.bold->FontSize, {left, from.y + ui.px(8)}, ui.theme.text,
+  draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {left, from.y + ui.px(8)}, ui.theme.text,
             on ? say("{1}: on", {say(words.name)}) : say("{1}: off", {say(words.name)}), most);
-  draw_text(list, ui.fonts.small, ui.fonts.small->FontSize, {left, from.y + ui.px(28)}, ui.theme.faint,
+  draw_text(list, ui.fonts.small, font_size(ui.fonts.small), {left, from.y + ui.px(28)}, ui.theme.faint,
             say(on ? words.on : words.off), most);
   if (has_both_ways) draw_both_ways(player, which, side);
   if (pressed) player.session.flip(which);

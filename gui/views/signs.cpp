@@ -59,14 +59,14 @@ void Signs::right(ImVec2 end, float size, ImU32 colour, std::string_view text, b
 float Signs::height_of_lines(float size, std::string_view text, float width, bool bold) const {
   const float height = ui_.px(size);
   ImFont* font = bold ? ui_.fonts.bold_for(height) : ui_.fonts.regular_for(height);
-  const std::string broken = in_lines(font, text, width * font->FontSize / height);
+  const std::string broken = in_lines(font, text, width * font_size(font) / height);
   return height * 1.35F * static_cast<float>(1 + std::count(broken.begin(), broken.end(), '\n'));
 }
 
 float Signs::lines(ImVec2 at, float size, ImU32 colour, std::string_view text, float width, bool bold) {
   const float height = ui_.px(size);
   ImFont* font = bold ? ui_.fonts.bold_for(height) : ui_.fonts.regular_for(height);
-  const std::string broken = in_lines(font, text, width * font->FontSize / height);
+  const std::string broken = in_lines(font, text, width * font_size(font) / height);
   float y = at.y;
   for (std::size_t begin = 0; begin <= broken.size();) {
     const std::size_t end = std::min(broken.find('\n', begin), broken.size());

@@ -103,7 +103,7 @@ void draw_list(Player& player) {
 
 void draw_story(Player& player) {
   Selection& selection = player.selection;
-  ImGui::BeginChild("story", {0, 0}, false, ImGuiWindowFlags_NavFlattened);
+  begin_flat_child("story");
   if (selection.job == kNoJob || selection.board >= player.session.boards() ||
       index(selection.job) >= player.session.board(selection.board).playback.board().jobs) {
     draw_list(player);

@@ -45,7 +45,7 @@ void draw_speed(Player& player) {
   ImGui::SameLine(0, player.ui.px(4));
   const std::string speed = speed_text(player);
   const float room = player.ui.px(58);
-  const float width = text_size(player.ui.fonts.body, player.ui.fonts.body->FontSize, speed).x;
+  const float width = text_size(player.ui.fonts.body, font_size(player.ui.fonts.body), speed).x;
   const float left = ImGui::GetCursorPosX();
   ImGui::SetCursorPosX(left + std::max(0.0F, (room - width) / 2));
   ImGui::AlignTextToFramePadding();
@@ -75,7 +75,7 @@ void draw_readout(Player& player) {
   ImFont* font = player.ui.fonts.body;
   const float room = ImGui::GetContentRegionAvail().x;
   for (const std::string& rest : {end + events, end}) {
-    if (text_size(font, font->FontSize, rest).x <= room) return text(player.ui.theme.faint, font, rest);
+    if (text_size(font, font_size(font), rest).x <= room) return text(player.ui.theme.faint, font, rest);
   }
   ImGui::NewLine();
 }

@@ -98,12 +98,12 @@ void draw_top(Player& player, ImVec2 from, ImVec2 to) {
   const std::string title = title_of(player);
   const float room = ImGui::GetContentRegionAvail().x;
   const float title_width =
-      std::min(text_size(ui.fonts.bold, ui.fonts.bold->FontSize, title).x + ui.px(16), room * 0.34F);
+      std::min(text_size(ui.fonts.bold, font_size(ui.fonts.bold), title).x + ui.px(16), room * 0.34F);
   const std::size_t shown = fitting(all, room - title_width);
   float width = shown < all.size() ? width_of(kMore) : 0;
   for (std::size_t way = 0; way < shown; ++way) width += width_of(all[way].label);
   const float left = room - width;
-  draw_text(*ImGui::GetWindowDrawList(), ui.fonts.bold, ui.fonts.bold->FontSize,
+  draw_text(*ImGui::GetWindowDrawList(), ui.fonts.bold, font_size(ui.fonts.bold),
             {at.x, at.y + ImGui::GetStyle().FramePadding.y}, ui.theme.text, title, left - ui.px(10));
   ImGui::SetCursorPosX(ImGui::GetCursorPosX() + left);
   for (std::size_t way = 0; way < shown; ++way) {

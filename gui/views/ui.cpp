@@ -16,18 +16,6 @@ void Ui::note(std::string_view name, ImVec2 from, ImVec2 to) {
   widgets.push_back({std::string(name), from, to, ImGui::IsItemFocused()});
 }
 
-namespace {
-
-void show_focus() {
-#if IMGUI_VERSION_NUM >= 19140
-  ImGui::SetNavCursorVisible(true);
-#else
-  ImGui::GetCurrentContext()->NavDisableHighlight = false;
-#endif
-}
-
-}  // namespace
-
 void focus_item() {
   ImGui::SetFocusID(ImGui::GetItemID(), ImGui::GetCurrentContext()->CurrentWindow);
   show_focus();
@@ -41,25 +29,14 @@ void focus_area(const std::string& window) {
   show_focus();
 }
 
-namespace {
-
-bool is_down(ImGuiKey key) {
-#if IMGUI_VERSION_NUM < 18700
-  return ImGui::IsKeyDown(ImGui::GetKeyIndex(key));
-#else
-  return ImGui::IsKeyDown(key);
-#endif
-}
-
-}  // namespace
-
 void keep_focus_from_commands() {
   static constexpr std::array kAlone{ImGuiKey_Home, ImGuiKey_End, ImGuiKey_PageUp, ImGuiKey_PageDown};
   static constexpr std::array kArrows{ImGuiKey_LeftArrow, ImGuiKey_RightArrow, ImGuiKey_UpArrow,
                                       ImGuiKey_DownArrow};
   const ImGuiIO& io = ImGui::GetIO();
-  const bool moves = std::any_of(kAlone.begin(), kAlone.end(), is_down) ||
-                     ((io.KeyCtrl || io.KeyShift) && std::any_of(kArrows.begin(), kArrows.end(), is_down));
+  const bool moves =
+      std::any_of(kAlone.begin(), kAlone.end(), is_key_down) ||
+      ((io.KeyCtrl || io.KeyShift) && std::any_of(kArrows.begin(), kArrows.end(), is_key_down));
   if (moves && !io.WantTextInput) ImGui::NavMoveRequestCancel();
 }
 
@@ -124,14 +101,14 @@ bool ends_with_number(std::string_view words) {
 }  // namespace
 
 std::string shortened(ImFont* font, std::string_view words, float width) {
-  if (words.empty() || text_size(font, font->FontSize, words).x <= width) return std::string(words);
+  if (words.empty() || text_size(font, font_size(font), words).x <= width) return std::string(words);
   std::string text;
   while (!words.empty()) {
     words.remove_suffix(1);
     // Not within a character of several bytes.
     if (!words.empty() && (static_cast<unsigned char>(words.back()) & 0x80U) != 0) continue;
     text = std::string(words) + "…";
-    if (text_size(font, font->FontSize, text).x <= width) return text;
+    if (text_size(font, font_size(font), text).x <= width) return text;
   }
   return text;
 }
@@ -144,7 +121,7 @@ std::string in_lines(ImFont* font, std::string_view words, float width) {
     if (!ends && words[at] != ' ') continue;
     if (!ends && ends_with_number(words.substr(line, at - line)) && begins_with_unit(words.substr(at + 1)))
       continue;
-    if (last > line && text_size(font, font->FontSize, words.substr(line, at - line)).x > width) {
+    if (last > line && text_size(font, font_size(font), words.substr(line, at - line)).x > width) {
       lines.append(words.substr(line, last - line)) += '\n';
       line = last + 1;
     }

@@ -13,7 +13,7 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/views/imgui_setup.hpp"
+#include "gui/views/imgui_compat.hpp"
 #include "levels/document/patch.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/values/value_parts.hpp"
@@ -25,8 +25,7 @@ ImGuiWithoutWindow::ImGuiWithoutWindow(float width, float height) {
   ImGui::CreateContext();
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {width, height};
-  name_keys();
-  set_up_imgui(static_cast<int>(Key::enter));
+  set_up_imgui();
 }
 
 ImGuiWithoutWindow::~ImGuiWithoutWindow() { ImGui::DestroyContext(); }
@@ -64,6 +63,7 @@ void Driver::frame(Duration passed) {
   ImGui::NewFrame();
   player.frame(passed);
   ImGui::Render();
+  if (imgui_errors() != 0) FAIL("ImGui reports a misuse of its API in this frame");
 }
 
 void Driver::frames(int count) {
@@ -91,20 +91,11 @@ void Driver::click(std::string_view name) {
 }
 
 void Driver::click_at(ImVec2 point) {
-  ImGuiIO& io = ImGui::GetIO();
-#if IMGUI_VERSION_NUM < 18700
-  io.MousePos = point;
+  feed_pointer(point);
   frame();
-  io.MouseDown[0] = true;
+  feed_button(0, true);
   frame();
-  io.MouseDown[0] = false;
-#else
-  io.AddMousePosEvent(point.x, point.y);
-  frame();
-  io.AddMouseButtonEvent(0, true);
-  frame();
-  io.AddMouseButtonEvent(0, false);
-#endif
+  feed_button(0, false);
   frames(2);
 }
 
@@ -121,26 +112,15 @@ void Driver::type(const std::string& text) {
   frames(2);
 }
 
-void Driver::hold(Key key, bool down) {
-  ImGuiIO& io = ImGui::GetIO();
-#if IMGUI_VERSION_NUM < 18700
-  io.KeysDown[static_cast<int>(key)] = down;
-#else
-  for (const Named& named : kNamed) {
-    if (named.key == key) io.AddKeyEvent(named.of_imgui, down);
-  }
-#endif
-}
+void Driver::hold(Key key, bool down) { feed_key(key, down); }
 
 void Driver::key(Key key, bool control, bool shift) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.KeyCtrl = control;
-  io.KeyShift = shift;
+  feed_modifiers(control, shift, false);
   player.press({key, control, shift, false});
   hold(key, true);
   frame();
   hold(key, false);
-  io.KeyCtrl = io.KeyShift = false;
+  feed_modifiers(false, false, false);
   frames(2);
 }
 

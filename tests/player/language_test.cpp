@@ -139,11 +139,11 @@ class Reader {
     const std::vector<Widget> widgets = driver_.player.ui.widgets;
     for (const Widget& each : widgets) {
       if (!met_.emplace(driver_.player.session.name(), each.name).second) continue;
-      ImGui::GetIO().MousePos = {(each.from.x + each.to.x) / 2, (each.from.y + each.to.y) / 2};
+      feed_pointer({(each.from.x + each.to.x) / 2, (each.from.y + each.to.y) / 2});
       driver_.frames(2);
       look();
     }
-    ImGui::GetIO().MousePos = {-1, -1};
+    feed_pointer({-1, -1});
     driver_.frames(2);
   }
 

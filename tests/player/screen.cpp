@@ -7,6 +7,8 @@
 #include <map>
 #include <utility>
 
+#include "gui/views/imgui_compat.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -14,8 +16,8 @@ namespace {
 using TexturePlace = std::pair<float, float>;
 std::map<TexturePlace, const ImFontGlyph*> glyphs_by_place() {
   std::map<TexturePlace, const ImFontGlyph*> glyphs;
-  for (const ImFont* font : ImGui::GetIO().Fonts->Fonts) {
-    for (const ImFontGlyph& glyph : font->Glyphs) {
+  for (ImFont* font : ImGui::GetIO().Fonts->Fonts) {
+    for (const ImFontGlyph& glyph : glyphs_of(font)) {
       if (glyph.Visible != 0) glyphs.emplace(TexturePlace{glyph.U0, glyph.V0}, &glyph);
     }
   }

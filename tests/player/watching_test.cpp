@@ -257,4 +257,20 @@ TEST_CASE("progress is kept for the next start, settings too", "[player]") {
   CHECK(driver.player.settings.theme == "light");
 }
 
+TEST_CASE("Space plays and does not press the focused button, and Enter presses it", "[player]") {
+  Driver driver;
+  driver.open_bench();
+  driver.frames(3);
+  driver.player.ui.area_wanted = "Top";
+  driver.frames(3);
+  for (int tries = 0; tries < 20 && driver.focused() != "Settings"; ++tries) driver.key(Key::right);
+  REQUIRE(driver.focused() == "Settings");
+  const bool played = driver.player.session.cursor().clock().is_playing();
+  driver.key(Key::space);
+  CHECK(driver.player.session.cursor().clock().is_playing() != played);
+  CHECK(driver.player.overlay == Overlay::none);
+  driver.key(Key::enter);
+  CHECK(driver.player.overlay == Overlay::settings);
+}
+
 }  // namespace ackboard::watching_test

@@ -31,7 +31,7 @@ TEST_CASE("a text breaks at spaces, and not within a number or between it and it
       const std::string line = lines.substr(from, end - from);
       const bool is_one_word = line.find(' ') == std::string::npos || line.starts_with("12,000") ||
                                line.starts_with("0.") || line.starts_with("4 ");
-      CHECK((is_one_word || font->CalcTextSizeA(font->FontSize, 1e6F, 0, line.c_str()).x <= width));
+      CHECK((is_one_word || font->CalcTextSizeA(font_size(font), 1e6F, 0, line.c_str()).x <= width));
       from = end + 1;
     }
   }
