@@ -34,15 +34,27 @@ endfunction()
 
 set(ackboard_has_player OFF)
 if(IMGUI_SOURCE AND BOOST_SOURCE)
+  include("${PROJECT_SOURCE_DIR}/cmake/supported_versions.cmake")
+  ackboard_imgui_version(imgui_version "${IMGUI_SOURCE}")
+  ackboard_version_problem(problem ImGui "${imgui_version}" "${IMGUI_SOURCE}")
+  if(problem AND NOT ACKBOARD_PLAYER STREQUAL "OFF")
+    message(FATAL_ERROR "${problem}. Pass other sources with -D IMGUI_SOURCE=FOLDER.")
+  endif()
   set(ackboard_has_player ON)
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})
   # Its catalogs and what they need; no backend for the languages of an operating system.
   set(locale "${BOOST_SOURCE}/libs/locale/src")
+  # Boost 1.80 to 1.87 keep the sources two folders deeper. Older releases have no util/encoding.cpp.
+  set(locale_sources "${locale}")
+  if(EXISTS "${locale}/boost/locale")
+    set(locale_sources "${locale}/boost/locale")
+  endif()
+  file(GLOB locale_encoding "${locale_sources}/util/encoding.cpp")
   web_package(Boost::locale PRIVATE_INCLUDE "${locale}" SOURCES
-              "${locale}/shared/message.cpp" "${locale}/shared/mo_lambda.cpp" "${locale}/shared/ids.cpp"
-              "${locale}/encoding/codepage.cpp")
+              "${locale_sources}/shared/message.cpp" "${locale_sources}/shared/mo_lambda.cpp"
+              "${locale_sources}/shared/ids.cpp" "${locale_sources}/encoding/codepage.cpp" ${locale_encoding})
   target_compile_definitions(web_Boost_locale PRIVATE BOOST_LOCALE_WITH_ICONV)
   web_package(PkgConfig::IMGUI INCLUDE "${IMGUI_SOURCE}" "${IMGUI_SOURCE}/backends" DEFINE IMGUI_IMPL_OPENGL_ES3 SOURCES
               "${IMGUI_SOURCE}/imgui.cpp" "${IMGUI_SOURCE}/imgui_draw.cpp" "${IMGUI_SOURCE}/imgui_tables.cpp"
