@@ -71,7 +71,7 @@ class BoardMaker {
     std::set<std::string> names;
     for (const PartDraft& draft : draft_.parts) {
       if (draft.name.empty()) complain("board", "has a part without a name");
-      if (!names.insert(draft.name).second) complain("board." + draft.name, "is there twice");
+      if (!names.insert(draft.name).second) complain("board." + draft.name, "is defined twice");
       add_part(draft, 1, board_.parts.size());
     }
     for (std::size_t first = 0; first < draft_.parts.size(); ++first) {
@@ -108,8 +108,7 @@ class BoardMaker {
         }
       }
     }
-    if (board_.links.size() > kMostLinks)
-      complain("links", "are more than 1,000, those of replicas included");
+    if (board_.links.size() > kMostLinks) complain("links", "has more than 1,000 links, replicas included");
   }
 
   // A part that the draft names, first.
@@ -127,25 +126,23 @@ class BoardMaker {
     const std::string path = "links." + std::to_string(at);
     const auto from = board_.find_part(draft.from);
     const auto to = board_.find_part(draft.to);
-    if (!from) complain(path + ".from", {"is no part of this board: `{1}`", {draft.from}});
-    if (!to) complain(path + ".to", {"is no part of this board: `{1}`", {draft.to}});
+    if (!from) complain(path + ".from", {"is not a part of this board: `{1}`", {draft.from}});
+    if (!to) complain(path + ".to", {"is not a part of this board: `{1}`", {draft.to}});
     if (!from || !to) return;
     const auto talk = talk_between(*board_.parts[index(*from)].kind, *board_.parts[index(*to)].kind);
     if (!talk) {
-      complain(path,
-               {"joins `{1}` to `{2}`; links go from users to a broker, from a broker to a consumer, from a "
-                "consumer to its database, to whom it calls and to brokers that it publishes to, and from a "
-                "relay to "
-                "a database and a broker",
-                {draft.from, draft.to}});
+      complain(path, {"cannot join `{1}` to `{2}`; a link goes from users to a broker, from a broker to a "
+                      "consumer, from a consumer to a database, service, payment provider or broker, or from "
+                      "a relay to a database or broker",
+                      {draft.from, draft.to}});
       return;
     }
     if (!draft.queue.empty() && *talk != Talk::consuming)
-      complain(path + ".queue", "names a queue, but nothing is taken from one over this link");
+      complain(path + ".queue", "applies only to a link from a broker to a consumer");
     const bool is_there = std::any_of(
         draft_.links.begin(), draft_.links.begin() + static_cast<long>(at),
         [&draft](const LinkDraft& other) { return other.from == draft.from && other.to == draft.to; });
-    if (is_there) return complain(path, {"is there twice: `{1}`", {draft.from + "->" + draft.to}});
+    if (is_there) return complain(path, {"is defined twice: `{1}`", {draft.from + "->" + draft.to}});
     add_link(at, *from, *to, *talk);
   }
 
@@ -187,7 +184,7 @@ class BoardMaker {
     const QueueId id{static_cast<std::uint8_t>(found - board_.queues.begin())};
     if (found == board_.queues.end()) {
       if (board_.queues.size() == kMostQueues) {
-        complain("links", "name more than 200 queues");
+        complain("links", "names more than 200 queues");
         return QueueId{};
       }
       board_.queues.push_back({.broker = broker, .name = name, .consumers = {}, .fed_by = {}});
@@ -217,7 +214,8 @@ class BoardMaker {
                               [&](LinkId link) { return talk_of(link) == Talk::consuming; });
       if (!part.kind->can_be_called || !talks(Talk::asking)) continue;
       if (talks(Talk::consuming))
-        complain("board." + part.drafted, "is called by a handler and hosts one itself; make it two parts");
+        complain("board." + part.drafted,
+                 "is called by a handler and also consumes from a broker; split it into two parts");
       part.role = Role::called;
     }
   }
@@ -237,7 +235,7 @@ class BoardMaker {
     }
     const bool asks = std::any_of(board_.parts.begin(), board_.parts.end(),
                                   [](const Part& part) { return part.role == Role::publisher; });
-    if (!asks && !board_.parts.empty()) complain("board", "has no users, so there would be no job");
+    if (!asks && !board_.parts.empty()) complain("board", "has no part of kind `users`, so it has no jobs");
   }
 
   // Publishers first: how many jobs there are decides how long a record is.
@@ -249,8 +247,8 @@ class BoardMaker {
         board_.parts[at].kind->lay_out(board_, PartId{static_cast<std::uint16_t>(at)});
       }
     }
-    if (board_.jobs > kMostJobs) complain("board", "asks for more than 100,000,000 jobs");
-    if (board_.most_effects > kMostEffects) complain("board", "has more than 200 effects for each job");
+    if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
+    if (board_.most_effects > kMostEffects) complain("board", "has more than 200 effects per job");
   }
 
   void add_faults() {
@@ -280,7 +278,7 @@ class BoardMaker {
 
   static void check_window(const Selector& select, std::vector<FaultKind::Complaint>& complaints) {
     if (select.from && select.to && *select.from >= *select.to) {
-      complaints.push_back({"to", "is not after `from`, so the window is empty"});
+      complaints.push_back({"to", "must be later than `from`"});
     }
   }
 
@@ -371,7 +369,7 @@ std::int64_t Board::monthly_cost_micro_usd() const {
 
 Sentence takes_no_round_trip(const Board& board, std::size_t part) {
   if (board.links[index(board.parts[part].links.front())].round_trip > Duration::zero()) return {};
-  return "takes no time: the round trip of its link is 0 s";
+  return "does nothing: the link's `rtt` is 0 s";
 }
 
 BoardResult make_board(const BoardDraft& draft) { return BoardMaker(draft).make(); }

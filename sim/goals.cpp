@@ -9,9 +9,10 @@ namespace ackboard {
 namespace {
 
 constexpr std::array<ImpliedGoal, 3> kImplied{{
-    {"applied", "every job is to be done", "\"applied\": \"at least %\""},
-    {"settled", "a run is to come to its end, or what comes later is not judged", "\"settled\": \"any\""},
-    {"told_wrong", "nobody is to be told that a payment failed that was made, or they pay again",
+    {"applied", "every job must be applied", "\"applied\": \"at least %\""},
+    {"settled", "the run must finish by itself, because nothing after its end is checked",
+     "\"settled\": \"any\""},
+    {"told_wrong", "a job that took effect must not be reported to its user as failed",
      "\"told_wrong\": \"any\""},
 }};
 

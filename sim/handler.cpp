@@ -10,29 +10,30 @@ namespace {
 const std::vector<HandlerPreset>& presets() {
   static const std::vector<HandlerPreset> all{
       {"every_delivery_runs_the_effect",
-       "Nothing is remembered: every delivery has its effect.",
+       "No deduplication: every delivery applies the effect.",
        {"effect", "ack"}},
       {"id_check",
-       "The record and the effect are committed in one transaction, so a repeat finds the record.",
+       "Inbox pattern: commits the deduplication key and the effect in one transaction, so a duplicate is "
+       "skipped.",
        {"begin", "record", "effect", "commit", "ack"}},
       {"check_then_act",
-       "Looks first, records last, each step by itself: two copies at once, or a crash between, slip "
-       "through.",
+       "Checks the key first and records it last, without a transaction. Concurrent copies, or a crash "
+       "before the record, cause a duplicate.",
        {"check", "effect", "record", "ack"}},
       {"record_first",
-       "Records before the effect, each by itself: a crash between loses the effect for good.",
+       "Records the key before the effect, without a transaction. A crash between the two loses the effect.",
        {"record", "effect", "ack"}},
       {"ack_first",
-       "Acknowledges before the effect: a crash between loses the effect for good.",
+       "Acknowledges before the effect (at-most-once). A crash between the two loses the effect.",
        {"ack", "effect"}},
       {"provider_key",
-       "Calls somebody else's system with the business id, so that it knows a repeat, whoever died "
-       "meanwhile.",
+       "Inbox pattern plus a call that sends the business ID as its idempotency key, so the provider "
+       "recognizes a retry.",
        {"begin", "record", "call", "save_result", "commit", "ack"},
        KeyOf::business_id},
       {"outbox",
-       "The record, the effect and a message for others are committed in one transaction; a relay sends it "
-       "on.",
+       "Transactional outbox: commits the key, the effect and an outgoing message in one transaction. A "
+       "relay publishes the message.",
        {"begin", "record", "effect", "publish", "commit", "ack"}},
   };
   return all;
@@ -49,16 +50,13 @@ class HandlerCheck {
       case StepRole::closes:
         return commit();
       case StepRole::records:
-        return only_once(
-            recorded_,
-            "{1} stands a second time; a handler has one key for each delivery, so it is recorded once");
+        return only_once(recorded_, "{1} appears twice; a handler records one key per delivery");
       case StepRole::saves:
-        if (!recorded_)
-          faults_.push_back({at_, "{1} saves a result with a key that no step before it records"});
+        if (!recorded_) faults_.push_back({at_, "{1} needs a `record` step before it"});
         return;
       case StepRole::acknowledges:
         return only_once(acknowledged_,
-                         "{1} stands a second time; a broker closes the channel on a second acknowledgment");
+                         "{1} appears twice; a broker closes the channel on a second acknowledgment");
       case StepRole::applies:
       case StepRole::looks_up:
       case StepRole::calls:

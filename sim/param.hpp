@@ -61,14 +61,14 @@ Sentence takes_no_round_trip(const Board& board, std::size_t part);
 
 // How long each part that connects to a broker takes for it.
 inline constexpr std::string_view kToSelectConfirms =
-    "AMQP 0-9-1: 1 for TCP, 3 to open the connection, 1 for the channel, 1 to select confirms";
+    "AMQP 0-9-1: TCP 1, connection 3, channel 1, confirm.select 1";
 inline ParamSpec reconnect_spec(std::string_view source, decltype(ParamSpec::in_vain) in_vain = nullptr) {
   return {.name = "reconnect_round_trips",
           .type = ParamType::count,
           .standard = std::int64_t{6},
           .least = std::int64_t{0},
           .most = std::int64_t{1000},
-          .meaning = "Round trips from a lost connection to a new one that can be used.",
+          .meaning = "Round trips needed to reconnect after a lost connection.",
           .source = source,
           .in_vain = in_vain};
 }

@@ -7,44 +7,41 @@ namespace {
 
 constexpr ProtocolKind kProtocols[] = {
     {.name = "amqp",
-     .meaning =
-         "AMQP 0-9-1: everything of a link shares one TCP connection, and an acknowledgment has no reply.",
+     .meaning = "AMQP 0-9-1. One TCP connection per link; an acknowledgment gets no reply.",
      .source = "measured on RabbitMQ 3.10.8: publish to confirm is one round trip; rabbitmq-website, "
                "docs/confirms.md",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
      .loses_one_alone = false},
     {.name = "http1",
-     .meaning = "HTTP/1.1 over kept connections, as many as there are requests at once; the answer is the "
-                "acknowledgment.",
-     .source = "RFC 9112; measured on a kept connection: one round trip for a request",
+     .meaning = "HTTP/1.1 with one keep-alive connection per concurrent request. The response to a delivery "
+                "acknowledges it.",
+     .source = "RFC 9112; measured: one round trip per request on an open connection",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
      .loses_one_alone = true},
     {.name = "http2",
-     .meaning = "HTTP/2: many requests at once over one connection; the answer to a delivery is its "
-                "acknowledgment.",
-     .source = "RFC 9113; a request over an open connection takes one round trip",
+     .meaning =
+         "HTTP/2 with concurrent requests on one connection. The response to a delivery acknowledges it.",
+     .source = "RFC 9113: one round trip per request on an open connection",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
      .loses_one_alone = true},
     {.name = "sql",
-     .meaning =
-         "A connection to a database: a statement waits for its answer, and all share one TCP connection.",
+     .meaning = "A database connection. Statements share one TCP connection, and each waits for its result.",
      .source = "measured on PostgreSQL 15: a statement takes one round trip",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
      .loses_one_alone = false},
     {.name = "in_process",
-     .meaning = "Both ends live in one process: a call, which takes no time on the way.",
-     .source = "by definition: nothing crosses a network",
+     .meaning = "A function call within one process, with no network delay.",
+     .source = "by definition",
      .request_round_trips = 0,
      .acknowledgment_round_trips = 0,
      .loses_one_alone = true},
     {.name = "sqs",
-     .meaning =
-         "The API of Amazon SQS: a message is deleted by a request of its own, and the worker waits for its "
-         "answer.",
+     .meaning = "The Amazon SQS API. An acknowledgment is a DeleteMessage request, and the worker waits for "
+                "its response.",
      .source = "SQS developer guide: DeleteMessage after ReceiveMessage",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
@@ -52,10 +49,9 @@ constexpr ProtocolKind kProtocols[] = {
      .answers_acknowledgments = true,
      .needs_lease = true},
     {.name = "kafka",
-     .meaning =
-         "Kafka's protocol: all requests of a link share one TCP connection, and the client repeats what was "
-         "lost with it.",
-     .source = "Kafka protocol guide; measured on librdkafka 2.0.2: a commit that is cut off is sent again",
+     .meaning = "The Kafka protocol. One TCP connection per link; the client retries requests that were lost "
+                "with it.",
+     .source = "Kafka protocol guide; measured on librdkafka 2.0.2: an interrupted commit is retried",
      .request_round_trips = 1,
      .acknowledgment_round_trips = 1,
      .loses_one_alone = false},

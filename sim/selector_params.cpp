@@ -45,15 +45,16 @@ std::int64_t most_publishes(const Board& board) {
 
 Sentence selects_no_job(const Board& board, std::size_t fault) {
   if (!concerns_connection(board.faults[fault])) return {};
-  return "never comes: what happens to a connection concerns no job; use nth, from, to or probability";
+  return "never matches: a connection event belongs to no job; use nth, from, to or probability";
 }
 
 // Why a selector of jobs never comes whose first one is this.
 Sentence job_never_comes(const Board& board, std::size_t fault, std::optional<std::int64_t> first) {
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
   if (first.value_or(0) <= static_cast<std::int64_t>(board.jobs)) return {};
-  return {board.jobs == 1 ? "never comes: this board has {1} job" : "never comes: this board has {1} jobs",
-          {std::to_string(board.jobs)}};
+  return {
+      board.jobs == 1 ? "never matches: this board has {1} job" : "never matches: this board has {1} jobs",
+      {std::to_string(board.jobs)}};
 }
 
 }  // namespace
@@ -71,8 +72,8 @@ Sentence no_such_delivery(const Board& board, std::size_t fault) {
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
   const std::int64_t tries = most_tries(board);
   if (row.select.delivery == Selector::kAny || row.select.delivery.value_or(0) <= tries) return {};
-  return {tries == 1 ? "never comes: a message is delivered at most once (tries)"
-                     : "never comes: a message is delivered at most {1} times (tries)",
+  return {tries == 1 ? "never matches: a message is delivered at most once (tries)"
+                     : "never matches: a message is delivered at most {1} times (tries)",
           {std::to_string(tries)}};
 }
 
@@ -81,14 +82,14 @@ Sentence no_such_message(const Board& board, std::size_t fault) {
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
   const std::int64_t publishes = most_publishes(board);
   if (row.select.message == Selector::kAny || row.select.message.value_or(0) <= publishes) return {};
-  return {publishes == 1 ? "never comes: a job is published at most once"
-                         : "never comes: a job is published at most {1} times",
+  return {publishes == 1 ? "never matches: a job is published at most once"
+                         : "never matches: a job is published at most {1} times",
           {std::to_string(publishes)}};
 }
 
 Sentence begins_after_the_end(const Board& board, std::size_t fault) {
   if (board.faults[fault].select.from.value_or(Duration::zero()) < board.until) return {};
-  return "never comes: `until` ends the run before";
+  return "is never reached: `until` ends the run first";
 }
 
 Sentence is_never_drawn(const Board& board, std::size_t fault) {
@@ -97,7 +98,7 @@ Sentence is_never_drawn(const Board& board, std::size_t fault) {
 
 Sentence comes_after_the_end(const Board& board, std::size_t fault) {
   if (board.faults[fault].at < later(kStart, board.until)) return {};
-  return "never comes: `until` ends the run before";
+  return "is never reached: `until` ends the run first";
 }
 
 Sentence has_no_such_step(const Board& board, std::size_t fault) {
@@ -107,7 +108,7 @@ Sentence has_no_such_step(const Board& board, std::size_t fault) {
   if (!names_step || part.role != Role::consumer) return {};
   const bool has = std::any_of(part.steps.begin(), part.steps.end(),
                                [&](const BoardStep& step) { return step.kind_index == row.what; });
-  return has ? Sentence{} : Sentence{"never comes: the handler of `{1}` has no such step", {part.drafted}};
+  return has ? Sentence{} : Sentence{"never matches: the handler of `{1}` has no such step", {part.drafted}};
 }
 
 }  // namespace ackboard

@@ -44,40 +44,43 @@ void add_selector_params(std::vector<ParamSpec>& specs) {
                      .unset = unset,
                      .in_vain = in_vain};
   };
-  specs.push_back(
-      param<Params, &Params::job>(number("job", "Only this job, counted from 1.", "every job", no_such_job)));
-  specs.push_back(param<Params, &Params::every>(number(
-      "every", "Only every n-th job: 10 hits jobs 10, 20, 30 and so on.", "every job", no_so_many_jobs)));
-  specs.push_back(param<Params, &Params::delivery>(number(
-      "delivery", "Only this delivery of a message, counted from 1; any: every delivery of every message.",
-      "the first, if job or every is given; else any", no_such_delivery, "any")));
+  specs.push_back(param<Params, &Params::job>(
+      number("job", "Selects this job, counted from 1.", "every job", no_such_job)));
+  specs.push_back(param<Params, &Params::every>(
+      number("every", "Selects every nth job: 10 selects jobs 10, 20, 30 and so on.", "every job",
+             no_so_many_jobs)));
+  specs.push_back(param<Params, &Params::delivery>(
+      number("delivery", "Selects this delivery attempt of a message, counted from 1.",
+             "1 if `job` or `every` is set, otherwise any", no_such_delivery, "any")));
   specs.push_back(param<Params, &Params::message>(number(
       "message",
-      "Only this message of its job, counted from 1; of publishes and confirms: only this publish.",
-      "the first, if job or every is given and delivery is not any; else any", no_such_message, "any")));
+      "Selects this message of a job that was published more than once, counted from 1. For a publish or "
+      "confirm, it selects the publish attempt.",
+      "1 if `job` or `every` is set and `delivery` is not \"any\", otherwise any", no_such_message, "any")));
   specs.push_back(param<Params, &Params::request>(
-      number("request", "Only this request of a call, counted from 1, or its answer; any: every one.",
-             "the first, if job or every is given; else any", nullptr, "any")));
+      number("request", "Selects this attempt of a call, or its response, counted from 1.",
+             "1 if `job` or `every` is set, otherwise any", nullptr, "any")));
   specs.push_back(param<Params, &Params::nth>(number(
-      "nth", "Only the n-th of those that all else selects, in the order of time.", "all of them", nullptr)));
+      "nth", "Selects only the nth match of the other selectors, in time order.", "every match", nullptr)));
   specs.push_back(param<Params, &Params::from>(
-      moment("from", "Only from this moment on, since the start.", "from the start", begins_after_the_end)));
-  specs.push_back(param<Params, &Params::to>(
-      moment("to", "Only before this moment, since the start.", "to the end", nullptr)));
-  specs.push_back(param<Params, &Params::probability>({.name = "probability",
-                                                       .type = ParamType::probability,
-                                                       .least = std::int64_t{0},
-                                                       .most = std::int64_t{1'000'000'000},
-                                                       .meaning = "Each of them only with this probability.",
-                                                       .unset = "1",
-                                                       .in_vain = is_never_drawn}));
+      moment("from", "Selects matches at or after this time.", "from the start", begins_after_the_end)));
+  specs.push_back(
+      param<Params, &Params::to>(moment("to", "Selects matches before this time.", "to the end", nullptr)));
+  specs.push_back(
+      param<Params, &Params::probability>({.name = "probability",
+                                           .type = ParamType::probability,
+                                           .least = std::int64_t{0},
+                                           .most = std::int64_t{1'000'000'000},
+                                           .meaning = "The probability that the fault hits each match.",
+                                           .unset = "1",
+                                           .in_vain = is_never_drawn}));
   specs.push_back(param<Params, &Params::optional>(
       {.name = "optional",
        .type = ParamType::boolean,
        .standard = false,
        .meaning =
-           "Whether it may hit nothing; else a variant that it spares proves nothing by meeting its goals.",
-       .source = "a fault is there to be met"}));
+           "If true, the fault may hit nothing. If false, a variant that it never hits proves nothing.",
+       .source = "a fault that never happens tests nothing"}));
 }
 
 }  // namespace ackboard

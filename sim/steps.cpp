@@ -10,38 +10,39 @@ namespace {
 
 constexpr StepKind kSteps[] = {
     {.name = "begin",
-     .meaning = "Opens a database transaction: what follows counts when it commits, or not at all.",
+     .meaning = "Opens a database transaction. Writes inside it count only when it commits.",
      .role = StepRole::opens},
     {.name = "check",
-     .meaning =
-         "Looks the key up among the committed rows of the record; if it is there, the delivery is a repeat.",
+     .meaning = "Looks for the key among the committed rows of the deduplication table. If it is there, the "
+                "delivery is a duplicate.",
      .role = StepRole::looks_up},
     {.name = "record",
-     .meaning = "Inserts the key; waits while another transaction has inserted it; if that commits, this is "
-                "a repeat.",
+     .meaning = "Inserts the key into the deduplication table. With a unique index, it waits for any open "
+                "transaction that has the key; a committed key makes the delivery a duplicate.",
      .role = StepRole::records},
     {.name = "effect",
      .meaning =
-         "Applies the effect (the charge, the ledger row); inside a transaction it counts when that commits.",
+         "Applies a local effect, such as a ledger row. Inside a transaction, it counts at the commit.",
      .role = StepRole::applies,
      .takes_handling_time = true},
     {.name = "commit",
-     .meaning = "Closes the transaction: its record and its effects count from now on.",
+     .meaning = "Commits the transaction: its key, effects and outbox messages become permanent.",
      .role = StepRole::closes},
     {.name = "ack",
-     .meaning = "Acknowledges the delivery: the broker forgets the message when the acknowledgment arrives.",
+     .meaning = "Acknowledges the delivery (SQS DeleteMessage, Kafka offset commit). It counts when it "
+                "reaches the broker.",
      .role = StepRole::acknowledges},
     // Behind the others: their places are in codes and in counterexamples.
     {.name = "call",
-     .meaning = "Asks somebody else's system for the effect, such as a charge; no rollback undoes it.",
+     .meaning = "Calls an external service for an effect, such as a charge. A rollback does not undo it.",
      .role = StepRole::calls},
     {.name = "save_result",
-     .meaning = "Stores the answer with the record: a repeat that finds the key without it goes on and calls "
-                "again.",
+     .meaning = "Stores the call's result with the recorded key. A redelivery that finds the key without a "
+                "result calls again.",
      .role = StepRole::saves},
     {.name = "publish",
-     .meaning = "Puts a message for others into the outbox of its database, from where a relay sends it; or "
-                "publishes it to a broker at once.",
+     .meaning =
+         "Publishes a message, either directly to a broker or to the database's outbox for a relay to send.",
      .role = StepRole::publishes},
 };
 

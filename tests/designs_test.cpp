@@ -89,7 +89,7 @@ TEST_CASE("two workers on one queue need one record: with a database each the le
     CHECK(run.count("effects of charge") == row.charges);
     CHECK(run.count("effects of ledger") == row.ledger);
     const auto answer = ackboard_says({"check", "-"}, two_workers(row.database, row.key));
-    const bool warns = answer.error.find("a repeat that comes there finds nothing") != std::string::npos;
+    const bool warns = answer.error.find("a duplicate delivered there is not detected") != std::string::npos;
     CHECK(warns == (row.database == "own"));
   }
 }
@@ -238,7 +238,7 @@ TEST_CASE("a board of SQS without a lease is an error, for nothing else brings i
   const auto answer = ackboard_says({"run", testing::source_path("scenarios/designs/sqs-workers.json"),
                                      "--set", R"(board.sqs={"kind": "broker"})"});
   CHECK(answer.status == 2);
-  CHECK(answer.error.find("a message comes back when its lease ends; say `lease`") != std::string::npos);
+  CHECK(answer.error.find("needs a lease broker; set it to `lease`") != std::string::npos);
 }
 
 }  // namespace ackboard::designs_test

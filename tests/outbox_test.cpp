@@ -151,11 +151,11 @@ TEST_CASE("a board whose messages come from nowhere, or from themselves, is refu
     return all;
   };
   CHECK(told(R"({"board": {"worker": {"handler": "id_check"}}})")
-            .find("no handler behind it has the step \"publish\"") != std::string::npos);
+            .find("no upstream handler has the step \"publish\"") != std::string::npos);
   CHECK(told(R"({"links": [{"from": "shop", "to": "orders", "protocol": "amqp"},
                             {"from": "orders", "to": "worker", "protocol": "amqp"},
                             {"from": "worker", "to": "db", "protocol": "sql"}]})")
-            .find("nobody who sends it on") != std::string::npos);
+            .find("has no destination") != std::string::npos);
 }
 
 }  // namespace ackboard::outbox_test

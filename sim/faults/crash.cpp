@@ -54,27 +54,31 @@ std::span<const ParamSpec> crash_params() {
     std::vector<ParamSpec> all{
         param<CrashParams, &CrashParams::part>({.name = "part",
                                                 .type = ParamType::part,
-                                                .meaning = "Which part crashes: any but users.",
+                                                .meaning = "The part that crashes. Users cannot crash.",
                                                 .required = true}),
-        param<CrashParams, &CrashParams::at>({.name = "at",
-                                              .type = ParamType::duration,
-                                              .least = Duration::zero(),
-                                              .most = kLongestDuration,
-                                              .meaning = "It crashes at this moment, since the start.",
-                                              .unset = "it crashes before or after a step",
-                                              .in_vain = comes_after_the_end}),
+        param<CrashParams, &CrashParams::at>(
+            {.name = "at",
+             .type = ParamType::duration,
+             .least = Duration::zero(),
+             .most = kLongestDuration,
+             .meaning = "Crash at this time. Set exactly one of `at`, `before` and `after`.",
+             .unset = "not set",
+             .in_vain = comes_after_the_end}),
         param<CrashParams, &CrashParams::before>(
             {.name = "before",
              .type = ParamType::choice,
-             .meaning = "A consumer crashes just before this step of its handler.",
-             .unset = "it crashes at a moment or after a step",
+             .meaning = "Crash a consumer just before this handler step.",
+             .unset = "not set",
              .choices = step_names(),
              .in_vain = has_no_such_step}),
         param<CrashParams, &CrashParams::after>(
             {.name = "after",
              .type = ParamType::choice,
-             .meaning = "It crashes just after this step of its handler, or after it handled this.",
-             .unset = "it crashes at a moment or before a step",
+             .meaning = "Crash just after this handler step, or after the part handles this event. Broker "
+                        "events: publish, acknowledgment, lease_end, dispatch, connection_loss, "
+                        "subscription. Consumer: delivery, reconnection. Database or called part: request, "
+                        "work, connection_loss, subscription. Relay: confirm, reconnection.",
+             .unset = "not set",
              .choices = moment_names(),
              .in_vain = has_no_such_step}),
         param<CrashParams, &CrashParams::restart_after>(
@@ -83,8 +87,8 @@ std::span<const ParamSpec> crash_params() {
              .standard = kUsualRestart,
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning = "How long it takes until it is up again.",
-             .source = "Ackboard's choice: a supervisor restarts it",
+             .meaning = "Downtime before the part restarts.",
+             .source = "Ackboard's choice: a supervisor restarts the process",
              .endless = "never"}),
     };
     add_selector_params<CrashParams>(all);
@@ -98,7 +102,7 @@ void compile_moment(const CrashParams& params, Fault& fault, std::vector<FaultKi
   fault.at = kStart + *params.at;
   if (params.selects()) {
     complaints.push_back(
-        {"at", "names a moment, so nothing else can select it; leave out job, every, nth and the like"});
+        {"at", "cannot be combined with a selector; remove job, every, nth and any other selector"});
   }
 }
 
@@ -146,12 +150,13 @@ void compile_step(const CrashParams& params, const Part& part, Fault& fault,
     fault.after = false;
     fault.what = static_cast<std::uint8_t>(*handled);
     if (!handles(part.role, Handled{fault.what})) {
-      complaints.push_back({where, {"names what `{1}` never handles", {part.name}}});
+      complaints.push_back({where, {"names an event that `{1}` never handles", {part.name}}});
     }
   }
   if (!params.selects()) {
-    complaints.push_back(
-        {where, "crashes every time; to mean that say \"from\": \"0 s\", else a job, nth or the like"});
+    complaints.push_back({where,
+                          "would crash every time; add a selector such as job or nth, or \"from\": \"0 s\" "
+                          "if you mean every time"});
   }
 }
 
@@ -160,9 +165,10 @@ void compile_crash(const Board& board, Fault& fault, std::vector<FaultKind::Comp
   fault.select = params;
   fault.amount = params.restart_after;
   if (!board.place_at_part(fault, params.part))
-    return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+    return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
-  if (!part.kind->can_crash) complaints.push_back({"part", {"is `{1}`; users do not crash", {part.name}}});
+  if (!part.kind->can_crash)
+    complaints.push_back({"part", {"is `{1}`, but users cannot crash", {part.name}}});
   const int stated =
       int{params.at.has_value()} + int{params.before.has_value()} + int{params.after.has_value()};
   if (stated != 1) {
@@ -202,7 +208,10 @@ std::any crash_exactly(const Board& board, const Injection& injection, std::uint
 extern const FaultKind crash_fault;
 const FaultKind crash_fault{
     .name = "crash",
-    .meaning = "A part stops, at a moment or before or after a step of its handler, and starts again.",
+    .meaning =
+        "A part crashes and restarts, and loses its buffered and uncommitted work. `\"after\": \"ack\"` "
+        "crashes a consumer just after its `ack` step; `\"after\": \"acknowledgment\"` crashes a broker just "
+        "after it receives an acknowledgment.",
     .params = crash_params,
     .defaults = [] { return std::any(CrashParams{}); },
     .compile = compile_crash,

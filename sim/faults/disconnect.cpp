@@ -22,20 +22,20 @@ std::span<const ParamSpec> disconnect_params() {
     std::vector<ParamSpec> all{
         param<DisconnectParams, &DisconnectParams::link>({.name = "link",
                                                           .type = ParamType::link,
-                                                          .meaning = "Which link: its name, from->to.",
+                                                          .meaning = "The link to disconnect.",
                                                           .required = true}),
         param<DisconnectParams, &DisconnectParams::at>({.name = "at",
                                                         .type = ParamType::duration,
                                                         .least = Duration::zero(),
                                                         .most = kLongestDuration,
-                                                        .meaning = "At this moment, since the start.",
-                                                        .unset = "with something that crosses it",
+                                                        .meaning = "The time of the fault.",
+                                                        .unset = "not set",
                                                         .in_vain = comes_after_the_end}),
         param<DisconnectParams, &DisconnectParams::with>(
             {.name = "with",
              .type = ParamType::choice,
-             .meaning = "With what crosses it then, which is lost too.",
-             .unset = "at a moment",
+             .meaning = "Disconnect when this is sent, and lose it too. Set either `at` or `with`.",
+             .unset = "not set",
              .choices = crossing_names()}),
         param<DisconnectParams, &DisconnectParams::lasts>(
             {.name = "for",
@@ -43,17 +43,16 @@ std::span<const ParamSpec> disconnect_params() {
              .standard = Duration{0s},
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning = "How long no new connection can be opened.",
-             .source = "a connection that was reset can be opened again at once",
+             .meaning = "How long the link stays down.",
+             .source = "a client can reconnect at once after a reset",
              .endless = "ever"}),
         param<DisconnectParams, &DisconnectParams::silent>(
             {.name = "silent",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning =
-                 "Whether neither end is told: what crosses the link comes when it is there again, or is "
-                 "lost once no heartbeat came for too long.",
-             .source = "a process that dies closes its connections; a cable that is pulled does not"}),
+             .meaning = "If true, neither end is notified. Traffic is delayed until the link returns, or "
+                        "lost if the heartbeat times out first. Needs `at` and `for`.",
+             .source = "a process that dies closes its connections; a network partition does not"}),
     };
     add_selector_params<DisconnectParams>(all);
     return all;
@@ -67,9 +66,9 @@ void compile_moment(const DisconnectParams& params, Fault& fault,
   fault.at = kStart + *params.at;
   if (params.selects())
     complaints.push_back(
-        {"at", "names a moment, so nothing else can select it; leave out job, every, nth and the like"});
+        {"at", "cannot be combined with a selector; remove job, every, nth and any other selector"});
   if (params.silent && params.lasts == Duration::zero())
-    complaints.push_back({"for", "is missing: say how long the link is silent"});
+    complaints.push_back({"for", "is missing: set how long the link stays silent"});
 }
 
 void compile_crossing(const Board& board, const DisconnectParams& params, Fault& fault,
@@ -79,11 +78,11 @@ void compile_crossing(const Board& board, const DisconnectParams& params, Fault&
   // Where nothing is lost alone, what is lost takes the connection with it anyway.
   fault.question = link.loses_one_alone ? Question::connection : Question::crossing;
   if (!carries(link, Crossing{fault.what}))
-    complaints.push_back({"with", {"never crosses `{1}`", {params.link}}});
-  if (params.silent) complaints.push_back({"silent", "needs a moment: say \"at\" instead of \"with\""});
+    complaints.push_back({"with", {"is never sent over `{1}`", {params.link}}});
+  if (params.silent) complaints.push_back({"silent", "needs a time: use \"at\" instead of \"with\""});
   if (!params.selects())
     complaints.push_back(
-        {"with", "hits every time; say which: a job, every, nth, a window or a probability"});
+        {"with", "would disconnect every time; add a selector: job, every, nth, from, to or probability"});
 }
 
 void compile_disconnect(const Board& board, Fault& fault, std::vector<FaultKind::Complaint>& complaints) {
@@ -92,9 +91,9 @@ void compile_disconnect(const Board& board, Fault& fault, std::vector<FaultKind:
   fault.amount = params.lasts;
   fault.how = params.silent ? kSilently : 0;
   if (!board.place_at_link(fault, params.link))
-    return complaints.push_back({"link", {"is no link of this board: `{1}`", {params.link}}});
+    return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
   if (params.at.has_value() == params.with.has_value())
-    return complaints.push_back({"", "needs either a moment (at) or what crosses the link then (with)"});
+    return complaints.push_back({"", "needs exactly one of at and with"});
   if (params.at) return compile_moment(params, fault, complaints);
   compile_crossing(board, params, fault, complaints);
 }
@@ -114,7 +113,7 @@ std::any disconnect_exactly(const Board& board, const Injection& injection, std:
 extern const FaultKind disconnect_fault;
 const FaultKind disconnect_fault{
     .name = "disconnect",
-    .meaning = "The connection of a link is lost, with all that is on its way; openly or silently.",
+    .meaning = "A link's connection drops, and the traffic in flight is lost.",
     .params = disconnect_params,
     .defaults = [] { return std::any(DisconnectParams{}); },
     .compile = compile_disconnect,

@@ -24,20 +24,21 @@ std::span<const ParamSpec> fail_params() {
         param<FailParams, &FailParams::part>(
             {.name = "part",
              .type = ParamType::part,
-             .meaning = "Whose step or answer fails: a part that runs a handler, or one that is called.",
+             .meaning = "The part that fails: a consumer, or a provider or service that a handler calls.",
              .required = true}),
-        param<FailParams, &FailParams::step>({.name = "step",
-                                              .type = ParamType::choice,
-                                              .meaning = "The step of the handler that ends in an error.",
-                                              .unset = "what a called part was asked for",
-                                              .choices = step_names(),
-                                              .in_vain = has_no_such_step}),
+        param<FailParams, &FailParams::step>(
+            {.name = "step",
+             .type = ParamType::choice,
+             .meaning = "The handler step that throws. Required for a consumer.",
+             .unset = "not set",
+             .choices = step_names(),
+             .in_vain = has_no_such_step}),
         param<FailParams, &FailParams::after_work>(
             {.name = "after_work",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning = "Whether a called part did what it was asked before it answers with an error.",
-             .source = "an error most often means that nothing was done"}),
+             .meaning = "If true, the called part applies the effect and then returns the error.",
+             .source = "an error usually means that nothing was done"}),
     };
     add_selector_params<FailParams>(all);
     return all;
@@ -52,21 +53,23 @@ void compile_fail(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   fault.what = static_cast<std::uint8_t>(params.step.value_or(0));
   fault.after = params.after_work;
   if (!params.selects())
-    complaints.push_back(
-        {"", "fails every time; to mean that say \"from\": \"0 s\", else a job, nth or the like"});
+    complaints.push_back({"",
+                          "would fail every time; add a selector such as job or nth, or \"from\": \"0 s\" if "
+                          "you mean every time"});
   if (!board.place_at_part(fault, params.part))
-    return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+    return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
   if (part.role == Role::called) {
     if (params.step)
       complaints.push_back({"step", {"names a step, but `{1}` has no handler", {part.drafted}}});
   } else if (part.role != Role::consumer) {
     complaints.push_back(
-        {"part", {"is `{1}`, which neither runs a handler nor is called by one", {part.drafted}}});
+        {"part", {"is `{1}`, which is not a consumer, a payment provider or a service", {part.drafted}}});
   } else {
-    if (!params.step) complaints.push_back({"step", "is missing: say which step of the handler fails"});
+    if (!params.step) complaints.push_back({"step", "is missing: name the handler step that fails"});
     if (params.after_work)
-      complaints.push_back({"after_work", "fits a part that is called; a step that fails has done nothing"});
+      complaints.push_back(
+          {"after_work", "applies only to a called part; a handler step fails before it does its work"});
   }
 }
 
@@ -86,7 +89,7 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
 extern const FaultKind fail_fault;
 const FaultKind fail_fault{
     .name = "fail",
-    .meaning = "A step of a handler ends in an error, or a part that is called answers with one.",
+    .meaning = "A handler step throws, or a called part returns an error (HTTP 500).",
     .params = fail_params,
     .defaults = [] { return std::any(FailParams{}); },
     .compile = compile_fail,

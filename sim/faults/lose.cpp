@@ -45,15 +45,16 @@ Sentence is_never_sent(const Board& board, std::size_t fault) {
 std::span<const ParamSpec> lose_params() {
   static const std::vector<ParamSpec> specs = [] {
     std::vector<ParamSpec> all{
-        param<LoseParams, &LoseParams::what>({.name = "what",
-                                              .type = ParamType::choice,
-                                              .meaning = "What is lost.",
-                                              .choices = crossing_names(),
-                                              .required = true,
-                                              .in_vain = is_never_sent}),
+        param<LoseParams, &LoseParams::what>(
+            {.name = "what",
+             .type = ParamType::choice,
+             .meaning = "What is lost. `answer` is the response to a request.",
+             .choices = crossing_names(),
+             .required = true,
+             .in_vain = is_never_sent}),
         param<LoseParams, &LoseParams::link>({.name = "link",
                                               .type = ParamType::link,
-                                              .meaning = "Where it is lost: the link's name, from->to.",
+                                              .meaning = "The link that loses it.",
                                               .unset = "every link that carries it"}),
     };
     add_selector_params<LoseParams>(all);
@@ -68,27 +69,25 @@ void compile_lose(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   fault.what = static_cast<std::uint8_t>(params.what);
   fault.select = params;
   if (!params.selects()) {
-    complaints.push_back(
-        {"", "does not say which to lose; name a job, every, nth, a window (from, to) or a probability"});
+    complaints.push_back({"", "needs a selector: job, every, nth, from, to or probability"});
   }
   const bool publishing = params.what == Crossing::publish || params.what == Crossing::confirm;
   if (publishing && params.delivery) {
-    complaints.push_back(
-        {"delivery",
-         {"does not fit a {1}, which belongs to no delivery; to say which publish of the job, use message",
-          {std::string(name_of(params.what))}}});
+    complaints.push_back({"delivery",
+                          {"does not apply to a {1}; use message to select one publish of a job",
+                           {std::string(name_of(params.what))}}});
   }
   if (params.link.empty()) return;
   if (!board.place_at_link(fault, params.link))
-    return complaints.push_back({"link", {"is no link of this board: `{1}`", {params.link}}});
+    return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
   if (carries(board.links[fault.place], params.what)) return;
   complaints.push_back(
       {"link",
        {params.what == Crossing::acknowledgment
-            ? "never carries an {1}: publishes and confirms cross links from users, deliveries and "
-              "acknowledgments links to consumers, requests and answers links from them"
-            : "never carries a {1}: publishes and confirms cross links from users, deliveries and "
-              "acknowledgments links to consumers, requests and answers links from them",
+            ? "never carries an {1}: links to a broker carry publishes and confirms, links from a broker "
+              "carry deliveries and acknowledgments, and the others carry requests and answers"
+            : "never carries a {1}: links to a broker carry publishes and confirms, links from a broker "
+              "carry deliveries and acknowledgments, and the others carry requests and answers",
         {std::string(name_of(params.what))}}});
 }
 
@@ -125,7 +124,9 @@ std::any lose_exactly(const Board& board, const Injection& injection, std::uint3
 extern const FaultKind lose_fault;
 const FaultKind lose_fault{
     .name = "lose",
-    .meaning = "A publish, a confirm, a delivery, an acknowledgment, a request or an answer does not arrive.",
+    .meaning =
+        "The network loses a publish, confirm, delivery, acknowledgment, request or response. Depending on "
+        "the protocol and the broker, the connection drops with it.",
     .params = lose_params,
     .defaults = [] { return std::any(LoseParams{}); },
     .compile = compile_lose,

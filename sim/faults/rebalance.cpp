@@ -22,15 +22,17 @@ std::span<const ParamSpec> rebalance_params() {
         param<RebalanceParams, &RebalanceParams::part>(
             {.name = "part",
              .type = ParamType::part,
-             .meaning = "Which consumer of a topic is taken for dead.",
+             .meaning =
+                 "The consumer that the group evicts. Its broker must have `\"redelivery\": \"offset\"`.",
              .required = true}),
-        param<RebalanceParams, &RebalanceParams::at>({.name = "at",
-                                                      .type = ParamType::duration,
-                                                      .least = Duration::zero(),
-                                                      .most = kLongestDuration,
-                                                      .meaning = "At this moment, since the start.",
-                                                      .unset = "just before it commits the position of a job",
-                                                      .in_vain = comes_after_the_end}),
+        param<RebalanceParams, &RebalanceParams::at>(
+            {.name = "at",
+             .type = ParamType::duration,
+             .least = Duration::zero(),
+             .most = kLongestDuration,
+             .meaning = "The time of the fault.",
+             .unset = "just before the consumer commits the offset of a selected job",
+             .in_vain = comes_after_the_end}),
     };
     add_selector_params<RebalanceParams>(all);
     return all;
@@ -42,14 +44,14 @@ void compile_rebalance(const Board& board, Fault& fault, std::vector<FaultKind::
   const auto& params = std::any_cast<const RebalanceParams&>(fault.params);
   fault.select = params;
   if (!board.place_at_part(fault, params.part))
-    return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+    return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
   const bool reads_topic =
       part.role == Role::consumer && board.links[index(part.links.front())].has_positions;
   if (!reads_topic)
     return complaints.push_back(
         {"part",
-         {"is `{1}`, which reads no topic: only a broker with \"redelivery\": \"offset\" has groups",
+         {"is `{1}`, which is not in a consumer group; that needs a broker with \"redelivery\": \"offset\"",
           {part.name}}});
   fault.place = static_cast<std::uint16_t>(part.links.front());
   if (params.at) {
@@ -57,14 +59,15 @@ void compile_rebalance(const Board& board, Fault& fault, std::vector<FaultKind::
     fault.at = kStart + *params.at;
     if (params.selects())
       complaints.push_back(
-          {"at", "names a moment, so nothing else can select it; leave out job, every, nth and the like"});
+          {"at", "cannot be combined with a selector; remove job, every, nth and any other selector"});
     return;
   }
   fault.question = Question::membership;
   fault.what = static_cast<std::uint8_t>(Crossing::acknowledgment);
   if (!params.selects())
     complaints.push_back(
-        {"", "happens at every commit; say when: at, a job, every, nth, a window or a probability"});
+        {"",
+         "would happen at every commit; add at, or a selector: job, every, nth, from, to or probability"});
 }
 
 std::any rebalance_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
@@ -80,7 +83,9 @@ std::any rebalance_exactly(const Board& board, const Injection& injection, std::
 extern const FaultKind rebalance_fault;
 const FaultKind rebalance_fault{
     .name = "rebalance",
-    .meaning = "A group takes a consumer for dead that lives, and divides its partitions anew.",
+    .meaning =
+        "A consumer group evicts a live consumer, as after a long pause, and reassigns its partitions. The "
+        "consumer's offset commits are rejected until it rejoins.",
     .params = rebalance_params,
     .defaults = [] { return std::any(RebalanceParams{}); },
     .compile = compile_rebalance,

@@ -21,23 +21,22 @@ std::span<const ParamSpec> redrive_params() {
   static const std::vector<ParamSpec> specs{
       param<RedriveParams, &RedriveParams::part>({.name = "part",
                                                   .type = ParamType::part,
-                                                  .meaning = "Whose dead letters are moved back.",
+                                                  .meaning = "The broker. It must have a dead-letter queue.",
                                                   .required = true}),
-      param<RedriveParams, &RedriveParams::at>(
-          {.name = "at",
-           .type = ParamType::duration,
-           .least = Duration::zero(),
-           .most = kLongestDuration,
-           .meaning = "At this moment, since the start; their tries begin anew.",
-           .required = true,
-           .in_vain = comes_after_the_end}),
+      param<RedriveParams, &RedriveParams::at>({.name = "at",
+                                                .type = ParamType::duration,
+                                                .least = Duration::zero(),
+                                                .most = kLongestDuration,
+                                                .meaning = "The time of the redrive.",
+                                                .required = true,
+                                                .in_vain = comes_after_the_end}),
       param<RedriveParams, &RedriveParams::optional>(
           {.name = "optional",
            .type = ParamType::boolean,
            .standard = false,
-           .meaning =
-               "Whether it may find none; else a variant that it spares proves nothing by meeting its goals.",
-           .source = "a fault is there to be met"}),
+           .meaning = "If true, the dead-letter queue may be empty. If false, a variant in which nothing is "
+                      "moved proves nothing.",
+           .source = "a fault that never happens tests nothing"}),
   };
   return specs;
 }
@@ -48,9 +47,9 @@ void compile_redrive(const Board& board, Fault& fault, std::vector<FaultKind::Co
   fault.at = kStart + params.at;
   fault.select.optional = params.optional;
   if (!board.place_at_part(fault, params.part))
-    return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+    return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   if (board.parts[fault.place].role != Role::broker)
-    return complaints.push_back({"part", {"is `{1}`, which is no broker", {params.part}}});
+    return complaints.push_back({"part", {"is `{1}`, which is not a broker", {params.part}}});
   if (!board.params<BrokerParams>(PartId{fault.place}).dead_letter_queue)
     complaints.push_back({"part", {"is `{1}`, which has no dead-letter queue", {params.part}}});
 }
@@ -60,7 +59,9 @@ void compile_redrive(const Board& board, Fault& fault, std::vector<FaultKind::Co
 extern const FaultKind redrive_fault;
 const FaultKind redrive_fault{
     .name = "redrive",
-    .meaning = "Somebody moves the dead letters of a broker back into their queues, to be tried anew.",
+    .meaning =
+        "An operator moves a broker's dead letters back to their queues. Each gets a full set of `tries` "
+        "again.",
     .params = redrive_params,
     .defaults = [] { return std::any(RedriveParams{}); },
     .compile = compile_redrive,

@@ -23,22 +23,21 @@ std::span<const ParamSpec> repeat_params() {
              .standard = Duration{1s},
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning = "How long after the first time the user asks again.",
+             .meaning = "The delay between the original request and the repeat.",
              .source = "Ackboard's choice: a second click"}),
         param<RepeatParams, &RepeatParams::new_id>(
             {.name = "new_id",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning =
-                 "Whether it comes with a new business id, as a form does that makes one for each click.",
-             .source = "a business id belongs to the job"}),
+             .meaning = "If true, the repeat has a new business ID, as when a form generates one per click.",
+             .source = "a business ID identifies the job"}),
         param<RepeatParams, &RepeatParams::new_amount>(
             {.name = "new_amount",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning =
-                 "Whether it comes with another amount, which a provider may refuse under a known key.",
-             .source = "the same is asked for"}),
+             .meaning = "If true, the repeat has a different amount, which a provider may reject under a "
+                        "known idempotency key.",
+             .source = "a retry sends the same request"}),
     };
     add_selector_params<RepeatParams>(all);
     return all;
@@ -53,8 +52,9 @@ void compile_repeat(const Board&, Fault& fault, std::vector<FaultKind::Complaint
   fault.amount = params.after;
   fault.how = static_cast<std::uint8_t>((params.new_id ? kNewId : 0) | (params.new_amount ? kNewAmount : 0));
   if (!params.selects())
-    complaints.push_back({"", "does not say which jobs; name a job, every, nth, a window or a probability"});
-  if (params.delivery) complaints.push_back({"delivery", "does not fit: it is asked before there is one"});
+    complaints.push_back({"", "needs a selector: job, every, nth, from, to or probability"});
+  if (params.delivery)
+    complaints.push_back({"delivery", "does not apply: a user repeats a job, not a delivery"});
 }
 
 // A second click; and one that comes when every queue has forgotten the first, or a search would call a board
@@ -79,7 +79,9 @@ std::any repeat_exactly(const Board&, const Injection& injection, std::uint32_t 
 extern const FaultKind repeat_fault;
 const FaultKind repeat_fault{
     .name = "repeat",
-    .meaning = "A user asks for a job once more, and it is published again; it stays one job.",
+    .meaning =
+        "A user submits the same job again (a client retry or a second click), so it is published as a "
+        "second message.",
     .params = repeat_params,
     .defaults = [] { return std::any(RepeatParams{}); },
     .compile = compile_repeat,

@@ -25,33 +25,34 @@ struct SlowParams : Selector {
 std::span<const ParamSpec> slow_params() {
   static const std::vector<ParamSpec> specs = [] {
     std::vector<ParamSpec> all{
-        param<SlowParams, &SlowParams::part>({.name = "part",
-                                              .type = ParamType::part,
-                                              .meaning = "Whose work takes longer.",
-                                              .unset = "it is a link that is slow"}),
+        param<SlowParams, &SlowParams::part>(
+            {.name = "part",
+             .type = ParamType::part,
+             .meaning = "The part whose work is slow. Set either `part` or `link`.",
+             .unset = "not set"}),
         param<SlowParams, &SlowParams::link>({.name = "link",
                                               .type = ParamType::link,
-                                              .meaning = "Over which link the way takes longer: from->to.",
-                                              .unset = "it is a part that is slow"}),
+                                              .meaning = "The link that is slow.",
+                                              .unset = "not set"}),
         param<SlowParams, &SlowParams::what>({.name = "what",
                                               .type = ParamType::choice,
-                                              .meaning = "What takes longer on its way over the link.",
-                                              .unset = "it is a part that is slow",
+                                              .meaning = "What the link delays. Required with `link`.",
+                                              .unset = "not set",
                                               .choices = crossing_names()}),
         param<SlowParams, &SlowParams::factor>({.name = "factor",
                                                 .type = ParamType::count,
                                                 .standard = std::int64_t{1},
                                                 .least = std::int64_t{1},
                                                 .most = std::int64_t{1'000'000},
-                                                .meaning = "How many times as long it takes.",
-                                                .source = "as long as usual"}),
+                                                .meaning = "Multiplies the normal duration.",
+                                                .source = "no slowdown"}),
         param<SlowParams, &SlowParams::by>({.name = "by",
                                             .type = ParamType::duration,
                                             .standard = Duration{0s},
                                             .least = Duration::zero(),
                                             .most = kLongestDuration,
-                                            .meaning = "How much longer it takes besides.",
-                                            .source = "as long as usual"}),
+                                            .meaning = "Extra time, added after `factor` is applied.",
+                                            .source = "no slowdown"}),
     };
     add_selector_params<SlowParams>(all);
     return all;
@@ -62,25 +63,25 @@ std::span<const ParamSpec> slow_params() {
 void compile_place(const Board& board, const SlowParams& params, Fault& fault,
                    std::vector<FaultKind::Complaint>& complaints) {
   if (params.part.empty() == params.link.empty())
-    return complaints.push_back({"", "needs either a part or a link that is slow"});
+    return complaints.push_back({"", "needs exactly one of part and link"});
   if (params.link.empty()) {
     fault.question = Question::working;
-    if (params.what) complaints.push_back({"what", "fits a link, and this names a part"});
+    if (params.what) complaints.push_back({"what", "applies only to a link, but this fault names a part"});
     if (!board.place_at_part(fault, params.part))
-      return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+      return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
     const Role role = board.parts[fault.place].role;
     if (role == Role::publisher || role == Role::broker)
       complaints.push_back(
-          {"part", {"is `{1}`, whose work takes no time; name a link of it", {params.part}}});
+          {"part", {"is `{1}`, whose work takes no time; slow one of its links instead", {params.part}}});
     return;
   }
   fault.question = Question::travelling;
   if (!board.place_at_link(fault, params.link))
-    return complaints.push_back({"link", {"is no link of this board: `{1}`", {params.link}}});
-  if (!params.what) return complaints.push_back({"what", "is missing: say what takes longer on its way"});
+    return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
+  if (!params.what) return complaints.push_back({"what", "is missing: name what the link delays"});
   fault.what = static_cast<std::uint8_t>(*params.what);
   if (!carries(board.links[fault.place], Crossing{fault.what}))
-    complaints.push_back({"what", {"never crosses `{1}`", {params.link}}});
+    complaints.push_back({"what", {"is never sent over `{1}`", {params.link}}});
 }
 
 void compile_slow(const Board& board, Fault& fault, std::vector<FaultKind::Complaint>& complaints) {
@@ -89,10 +90,11 @@ void compile_slow(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   fault.factor = params.factor;
   fault.amount = params.by;
   if (params.factor == 1 && params.by == Duration::zero())
-    complaints.push_back({"", "slows nothing; say how much: \"by\": \"15 s\", or \"factor\": 10"});
+    complaints.push_back({"", "slows nothing; set \"by\": \"15 s\" or \"factor\": 10, for example"});
   if (!params.selects())
-    complaints.push_back(
-        {"", "is slow every time; to mean that say \"from\": \"0 s\", else a job or a window"});
+    complaints.push_back({"",
+                          "would be slow every time; add a selector such as job or nth, or \"from\": \"0 s\" "
+                          "if you mean every time"});
   compile_place(board, params, fault, complaints);
 }
 
@@ -110,7 +112,7 @@ std::any slow_exactly(const Board& board, const Injection& injection, std::uint3
 extern const FaultKind slow_fault;
 const FaultKind slow_fault{
     .name = "slow",
-    .meaning = "The work of a part takes longer, or the way over a link.",
+    .meaning = "A part works more slowly, or a link delays its traffic.",
     .params = slow_params,
     .defaults = [] { return std::any(SlowParams{}); },
     .compile = compile_slow,

@@ -18,7 +18,7 @@ std::span<const ParamSpec> unroute_params() {
     std::vector<ParamSpec> all{
         param<UnrouteParams, &UnrouteParams::part>({.name = "part",
                                                     .type = ParamType::part,
-                                                    .meaning = "Which broker has no queue for it.",
+                                                    .meaning = "The broker that cannot route the message.",
                                                     .required = true})};
     add_selector_params<UnrouteParams>(all);
     return all;
@@ -32,13 +32,13 @@ void compile_unroute(const Board& board, Fault& fault, std::vector<FaultKind::Co
   fault.select = params;
   if (!params.selects())
     complaints.push_back(
-        {"", "hits every publish; say which: a job, a window (from, to), nth or a probability"});
+        {"", "would hit every publish; add a selector: job, every, nth, from, to or probability"});
   if (params.delivery)
-    complaints.push_back({"delivery", "does not fit: there is none of what no queue takes"});
+    complaints.push_back({"delivery", "does not apply: an unroutable message is never delivered"});
   if (!board.place_at_part(fault, params.part))
-    return complaints.push_back({"part", {"is no part of this board: `{1}`", {params.part}}});
+    return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   if (board.parts[fault.place].role != Role::broker)
-    complaints.push_back({"part", {"is `{1}`, which is no broker", {params.part}}});
+    complaints.push_back({"part", {"is `{1}`, which is not a broker", {params.part}}});
 }
 
 }  // namespace
@@ -46,7 +46,9 @@ void compile_unroute(const Board& board, Fault& fault, std::vector<FaultKind::Co
 extern const FaultKind unroute_fault;
 const FaultKind unroute_fault{
     .name = "unroute",
-    .meaning = "A broker has no queue for what is published: it confirms it, and nobody ever gets it.",
+    .meaning =
+        "A publish is unroutable because its queue or binding is missing. A connection broker confirms and "
+        "drops it, unless the publisher sets `mandatory`; other brokers reject it.",
     .params = unroute_params,
     .defaults = [] { return std::any(UnrouteParams{}); },
     .compile = compile_unroute,

@@ -205,7 +205,7 @@ std::span<const ParamSpec> database_params() {
 
 void check_is_asked(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   if (board.parts[index(id)].links.empty())
-    complaints.push_back({"", "nobody asks this part: add a link from a worker to it"});
+    complaints.push_back({"", "is not used: add a link from a worker to it"});
 }
 
 // ---- somebody else's system
@@ -328,7 +328,7 @@ std::span<const ParamSpec> service_params() {
          .standard = service_defaults().handling_time,
          .least = Duration::zero(),
          .most = kLongestDuration,
-         .meaning = "How long each request takes; it counts at the end of that time.",
+         .meaning = "How long a request takes. Its effect is applied at the end.",
          .source = "Ackboard's choice for a partner's API"})};
     add_called_params<ServiceParams>(all, nullptr);
     return all;
@@ -363,7 +363,9 @@ void crash_called(Simulation& simulation, PartId part) {
 extern const PartKind database_part;
 const PartKind database_part{
     .name = "database",
-    .meaning = "One transactional store for all workers that are linked to it: their records and their rows.",
+    .meaning =
+        "A transactional database shared by the workers linked to it. It stores their effects, deduplication "
+        "table and outbox.",
     .role = Role::store,
     .can_crash = true,
     .params = database_params,
@@ -390,7 +392,7 @@ const PartKind database_part{
 extern const PartKind service_part;
 const PartKind service_part{
     .name = "service",
-    .meaning = "Any other system that a worker calls: a mail sender, a partner's API.",
+    .meaning = "An external service that a worker calls, such as a mail sender or a partner's API.",
     .role = Role::called,
     .can_crash = true,
     .effect = {.done = "sent", .noun = "request"},

@@ -49,11 +49,11 @@ inline constexpr KeyRules kKeyRules[] = {
     {24h, false, false, false},
 };
 inline constexpr ProductFacts kProviders[] = {
-    {"stripe", "Stripe. The header `Idempotency-Key`; a remembered error is given again, a 500 too.",
+    {"stripe", "Stripe (`Idempotency-Key`). Replays a stored error, even a 500.",
      "docs.stripe.com, idempotent requests"},
-    {"paypal", "PayPal. The header `PayPal-Request-Id`; what failed is tried again.",
+    {"paypal", "PayPal (`PayPal-Request-Id`). Runs a failed request again.",
      "developer.paypal.com, idempotency"},
-    {"checkout_com", "Checkout.com. The header `Cko-Idempotency-Key`; only what succeeded is remembered.",
+    {"checkout_com", "Checkout.com (`Cko-Idempotency-Key`). Stores only successful responses.",
      "checkout.com/docs, idempotency"},
 };
 
@@ -73,15 +73,15 @@ void set_product(std::any& params, const Value& value) {
 template <class Params>
 void add_called_params(std::vector<ParamSpec>& specs, Sentence (*is_not_called)(const Board&, std::size_t)) {
   static constexpr std::string_view kNames[] = {kProviders[0].name, kProviders[1].name, kProviders[2].name};
-  ParamSpec product = param<Params, &Params::product>(
-      {.name = "product",
-       .type = ParamType::choice,
-       .meaning = "Treats keys as this one does: stripe keeps them for 24 h and gives a remembered error "
-                  "again; paypal keeps them for 6 h; checkout_com for 24 h, and only of what succeeded.",
-       .unset = "keys as the IETF draft has them, kept for 24 h",
-       .choices = kNames,
-       .products = kProviders,
-       .in_vain = is_not_called});
+  ParamSpec product =
+      param<Params, &Params::product>({.name = "product",
+                                       .type = ParamType::choice,
+                                       .meaning = "Applies a real provider's rules for idempotency keys. "
+                                                  "`ackboard catalog stripe` shows an example.",
+                                       .unset = "the IETF draft's rules, keys kept for 24 h",
+                                       .choices = kNames,
+                                       .products = kProviders,
+                                       .in_vain = is_not_called});
   product.set = set_product<Params>;
   specs.push_back(product);
   const auto yes_or_no = [&](std::string_view name, bool standard, std::string_view meaning,
@@ -95,30 +95,31 @@ void add_called_params(std::vector<ParamSpec>& specs, Sentence (*is_not_called)(
   };
   specs.push_back(param<Params, &Params::idempotency_keys>(
       yes_or_no("idempotency_keys", Params{}.idempotency_keys,
-                "Whether it knows the key of a request again, and gives a repeat the first answer.",
-                Params{}.idempotency_keys ? "Stripe, PayPal, Checkout.com and Adyen do"
-                                          : "most do not; ask whose it is")));
+                "If true, a request with a known idempotency key gets the first response, or 409 while the "
+                "first is in progress.",
+                Params{}.idempotency_keys ? "Stripe, PayPal, Checkout.com and Adyen support keys"
+                                          : "most services do not support keys")));
   specs.push_back(param<Params, &Params::requires_key>(
-      yes_or_no("requires_key", false, "Whether a request without a key is answered with 400.",
-                "IETF draft on the Idempotency-Key header; most providers accept requests without one")));
+      yes_or_no("requires_key", false, "If true, a request without an idempotency key gets 400.",
+                "optional at most providers; the 400 is from the IETF Idempotency-Key draft")));
   specs.push_back(param<Params, &Params::keys_kept_for>(
       {.name = "keys_kept_for",
        .type = ParamType::duration,
        .standard = Duration{24h},
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How long it knows a key; a repeat that comes later is a new request.",
+       .meaning = "How long an idempotency key is kept. A later retry counts as a new request.",
        .source = "Stripe and Checkout.com: 24 h; PayPal: 6 h",
        .endless = "for ever",
        .in_vain = is_not_called}));
   specs.push_back(param<Params, &Params::remembers_errors>(yes_or_no(
       "remembers_errors", false,
-      "Whether a repeat gets the error again that the first request ended in; else it is tried anew.",
-      "PayPal and Checkout.com try again; Stripe gives the same answer, a 500 too")));
-  specs.push_back(param<Params, &Params::compares_amount>(
-      yes_or_no("compares_amount", true,
-                "Whether a known key with another amount is answered with 422; else the first answer comes.",
-                "IETF draft on the Idempotency-Key header; Stripe refuses too, Worldline does not")));
+      "If true, a retry gets the first request's error again. If false, a failed request runs again.",
+      "PayPal and Checkout.com run it again; Stripe replays the error")));
+  specs.push_back(param<Params, &Params::compares_amount>(yes_or_no(
+      "compares_amount", true,
+      "If true, a known key with a different amount gets 422. If false, it gets the first response.",
+      "IETF Idempotency-Key draft; Stripe also rejects it, Worldline does not")));
 }
 
 }  // namespace ackboard

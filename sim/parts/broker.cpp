@@ -21,7 +21,7 @@ void check_product(const BrokerParams& params, std::vector<PartKind::Complaint>&
   if (kind == own) return;
   const std::string_view product = queue_product_names()[static_cast<std::size_t>(*params.product)];
   complaints.push_back({"redelivery",
-                        {"is `{1}`, but {2} is `{3}`; leave it out, or say `{3}`",
+                        {"is `{1}`, but {2} uses `{3}`; remove it, or set it to `{3}`",
                          {std::string(kind), std::string(product), std::string(own)}}});
 }
 
@@ -37,15 +37,15 @@ void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint
     const QueueKind& kind = kind_of_queues(board.params<BrokerParams>(id));
     if (kind.is_timed() || row.from != id || !row.protocol->needs_lease) continue;
     complaints.push_back({"redelivery",
-                          {"is `{1}`, but over `{2}` a message comes back when its lease ends; say `lease`",
+                          {"is `{1}`, but the protocol `{2}` needs a lease broker; set it to `lease`",
                            {std::string(kind.name), std::string(row.protocol->name)}}});
     break;
   }
-  if (!fed) complaints.push_back({"", "nobody publishes to this broker: add a link from users to it"});
+  if (!fed) complaints.push_back({"", "has no publisher: add a link from users to it"});
   if (fed) check_sources(board, id, complaints);
-  if (!serves) complaints.push_back({"", "this broker serves nobody: add a link from it to a consumer"});
+  if (!serves) complaints.push_back({"", "has no consumer: add a link from it to a worker"});
   if (most_messages(board.params<BrokerParams>(id)) < 1) {
-    complaints.push_back({"memory", "is too small to hold one message; a broker holds 100,000 for each GB"});
+    complaints.push_back({"memory", "is too small for one message; a broker holds 100,000 per GB"});
   }
 }
 
@@ -99,7 +99,8 @@ void lay_out_broker(Board& board, PartId id) {
 extern const PartKind broker_part;
 const PartKind broker_part{
     .name = "broker",
-    .meaning = "Holds messages, delivers them, and delivers them again when they are not settled.",
+    .meaning =
+        "A message broker with at-least-once delivery: it redelivers a message that is not acknowledged.",
     .role = Role::broker,
     .can_crash = true,
     .params = broker_params,

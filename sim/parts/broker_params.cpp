@@ -33,19 +33,18 @@ Sentence needs_leases(const Board& board, std::size_t part) {
 Sentence needs_positions(const Board& board, std::size_t part) {
   const QueueKind& kind = *board.parts[part].queue_kind;
   if (kind.has_positions) return {};
-  return {"does nothing on a {1} broker, which has no topics; they need \"redelivery\": \"offset\"",
-          {std::string(kind.name)}};
+  return {"does nothing on a {1} broker; it needs \"redelivery\": \"offset\"", {std::string(kind.name)}};
 }
 
 Sentence needs_tries(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "does nothing: a topic delivers a message as often as somebody reads it";
+  return "does nothing: an offset broker has no delivery limit";
 }
 
 // One that is given back has no place to go to but its own.
 Sentence needs_a_queue(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "does nothing: a topic keeps its order, and a consumer goes back in it";
+  return "does nothing on an offset broker, whose partitions are read in order";
 }
 
 // A handler can refuse a message for good, whatever tries are left.
@@ -68,22 +67,22 @@ Sentence needs_a_last_try(const Board& board, std::size_t part) {
                        params.dead_letters_expired.value_or(board.parts[part].queue_kind->keeps_expired);
   if (board.parts[part].tries != INT64_MAX || lets_go) return {};
   if (may_be_refused(board, part)) return {};
-  return "does nothing with unlimited tries, because none is the last";
+  return "does nothing with unlimited tries: no message is ever dead-lettered";
 }
 
 Sentence needs_connections(const Board& board, std::size_t part) {
   if (board.parts[part].queue_kind->lives_by_connections()) return {};
-  return "does nothing: only on a connection broker a message is held without a clock";
+  return "does nothing: it needs \"redelivery\": \"connection\"";
 }
 
 Sentence knows_only_retries(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "does nothing: a topic knows only what a producer's library sends once more (\"drops_retries\")";
+  return "does nothing: an offset broker deduplicates only the producer's own retries (\"drops_retries\")";
 }
 
 Sentence needs_a_log(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "does nothing: a topic keeps committed positions as safe as its messages";
+  return "does nothing: an offset broker stores committed offsets as durably as messages";
 }
 
 // Whether it comes before the position that is committed with it: only who reads a topic has one.
@@ -99,11 +98,11 @@ Sentence needs_who_reads_a_topic(const Board& board, std::size_t part) {
     has = true;
     if (!board.params<ConsumerParams>(link.client).handler_commits())
       return {
-          "does nothing for `{1}`: its client library commits positions by itself, outside of every "
-          "transaction; leave out \"commit_every\" and \"auto_ack\"",
+          "does nothing for `{1}`, which auto-commits offsets outside any transaction; remove "
+          "\"commit_every\" and \"auto_ack\"",
           {client.drafted}};
   }
-  return has ? "" : "does nothing: nobody publishes to it who reads from another topic";
+  return has ? "" : "does nothing: no consumer of another topic publishes to this broker";
 }
 
 // A handler that gives nothing back needs no rule for that.
@@ -128,7 +127,7 @@ Sentence needs_a_queue_that_lets_go(const Board& board, std::size_t part) {
 
 Sentence needs_a_short_queue(const Board& board, std::size_t part) {
   if (!board.parts[part].queue_kind->has_positions) return {};
-  return "is not simulated for a topic; what it deletes by age is \"time_to_live\"";
+  return "is not simulated for an offset broker; use \"time_to_live\" for retention";
 }
 
 Sentence needs_a_window(const Board& board, std::size_t part) {
@@ -144,10 +143,9 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .standard = Duration{30min},
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning =
-           "After how long without an acknowledgment a channel is closed, so that all it holds comes back. "
-           "It is looked for every 60 s.",
-       .source = "RabbitMQ since 3.8.17: consumer_timeout is 30 min; measured on 3.10.8",
+       .meaning = "Connection broker: closes a channel whose delivery stays unacknowledged this long, and "
+                  "requeues its messages. Checked every 60 s.",
+       .source = "RabbitMQ consumer_timeout since 3.8.17; measured on 3.10.8",
        .endless = "never",
        .in_vain = needs_connections}));
   all.push_back(param<BrokerParams, &BrokerParams::unsettled_limit>(
@@ -155,37 +153,35 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{100'000'000},
-       .meaning = "How many messages of a queue its consumers may hold together; above it only repeats are "
-                  "handed out.",
-       .unset = "as many as each consumer takes",
+       .meaning = "Maximum unacknowledged messages per queue (JetStream MaxAckPending). At the limit, only "
+                  "redeliveries are sent.",
+       .unset = "no limit",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::message_groups>(
       {.name = "message_groups",
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = kMostPartitions,
-       .meaning =
-           "Into how many groups the jobs fall, in turn. While a message of a group is with a consumer, "
-           "no other one of that group is handed out, unless in the same batch.",
-       .unset = "no message waits for another",
+       .meaning = "Number of message groups (SQS FIFO MessageGroupId), assigned to jobs round-robin. A group "
+                  "has one message or batch in flight at a time.",
+       .unset = "no groups",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::length_limit>(
       {.name = "length_limit",
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{100'000'000},
-       .meaning = "How many messages may wait in a queue. Those that consumers hold count too, but not on a "
-                  "connection broker.",
-       .unset = "as many as its memory holds",
+       .meaning = "Maximum queue length (RabbitMQ x-max-length). Unacknowledged messages count too, except "
+                  "on a connection broker.",
+       .unset = "limited by memory",
        .in_vain = needs_a_short_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::overflow>(
       {.name = "overflow",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning =
-           "What a full queue does: it drops its oldest message, though that was confirmed, or it refuses "
-           "the new one.",
-       .source = "measured on RabbitMQ 3.10.8: drop-head unless x-overflow says otherwise",
+       .meaning = "What a full queue does: drop its oldest message, although it was confirmed (drop-head), "
+                  "or reject the publish (reject-publish).",
+       .source = "RabbitMQ x-overflow; measured on 3.10.8",
        .choices = kOverflow,
        .in_vain = needs_a_limit}));
   all.push_back(param<BrokerParams, &BrokerParams::time_to_live>(
@@ -193,24 +189,23 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How long a message may wait before its broker lets it go.",
+       .meaning = "How long a message may wait before it expires (message TTL, retention period).",
        .unset = "for ever"}));
   all.push_back(param<BrokerParams, &BrokerParams::dead_letters_expired>(
       {.name = "dead_letters_expired",
        .type = ParamType::boolean,
-       .meaning =
-           "Whether what waited for too long, or was too much for its queue, goes to the dead-letter queue; "
-           "else it is gone.",
-       .source = "RabbitMQ does so, Service Bus if it is asked to; SQS, Pub/Sub and JetStream delete it",
-       .unset = "yes on a connection broker, no on others",
+       .meaning = "If true, messages that expire or overflow go to the dead-letter queue. If false, they are "
+                  "dropped.",
+       .source =
+           "RabbitMQ dead-letters them; optional in Service Bus; SQS, Pub/Sub and JetStream delete them",
+       .unset = "true on a connection broker, otherwise false",
        .in_vain = needs_a_queue_that_lets_go}));
   all.push_back(param<BrokerParams, &BrokerParams::names_messages>(
       {.name = "names_messages",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether the broker gives each message its id, so that one that a relay sends again, or somebody "
-           "moves back (\"redrive\"), has a new one; else its publisher does.",
+       .meaning = "If true, the broker assigns message IDs, so a message that a relay resends or a redrive "
+                  "moves gets a new ID. If false, the publisher assigns them.",
        .source = "SQS developer guide, MessageId and dead-letter queue redrive",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::drops_repeats_for>(
@@ -218,44 +213,41 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning =
-           "How long the broker knows a publish again: a repeat is confirmed and dropped. The time begins "
-           "with the first one.",
-       .unset = "not at all",
+       .meaning = "Deduplication window, counted from the first publish (SQS FIFO deduplication interval, "
+                  "JetStream duplicate window). The broker confirms and drops a duplicate.",
+       .unset = "no deduplication",
        .in_vain = knows_only_retries}));
   all.push_back(param<BrokerParams, &BrokerParams::known_by>(
       {.name = "known_by",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "What makes a publish a repeat: the business id that it names, or the same content.",
-       .source = "SQS FIFO: an id of one's own, or a hash of the body; JetStream: Nats-Msg-Id",
+       .meaning = "What the deduplication window compares: the business ID or the message content.",
+       .source = "SQS FIFO MessageDeduplicationId or a hash of the body; JetStream Nats-Msg-Id",
        .choices = kKnownBy,
        .in_vain = needs_a_window}));
   all.push_back(param<BrokerParams, &BrokerParams::forgets_settled>(
       {.name = "forgets_settled",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Whether a restart makes it forget the publishes whose messages were acknowledged.",
-       .source = "measured on JetStream 2.9.10: a work queue does, other streams do not",
+       .meaning = "If true, a broker restart removes acknowledged messages from the deduplication window.",
+       .source = "measured on JetStream 2.9.10: true only for work-queue streams",
        .in_vain = needs_a_window}));
   all.push_back(param<BrokerParams, &BrokerParams::drops_retries>(
       {.name = "drops_retries",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether it knows what the library of a producer sends once more by itself. What a user sends "
-           "again, or a process that has started anew, is new to it.",
+       .meaning = "Offset broker: drops the producer library's own retries (idempotent producer). A user's "
+                  "retry, or a resend after a restart, is not detected.",
        .source = "Kafka: enable.idempotence is true from 3.0; measured with librdkafka 2.0.2",
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::transactional>(
       {.name = "transactional",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether what a handler publishes here is there only once it has committed its position in the "
-           "topic that it reads: both or neither. An effect elsewhere is no part of that.",
-       .source = "Kafka: needs a producer with a transactional.id, and readers with isolation.level "
-                 "read_committed; by its documentation, not measured",
+       .meaning = "Offset broker: a handler's publishes to this broker commit atomically with its consumed "
+                  "offset (Kafka transactions). Other effects are not covered.",
+       .source = "Kafka needs transactional.id and isolation.level=read_committed; from its documentation, "
+                 "not measured",
        .in_vain = needs_who_reads_a_topic}));
   all.push_back(param<BrokerParams, &BrokerParams::saves_acks_after>(
       {.name = "saves_acks_after",
@@ -263,27 +255,26 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .standard = Duration{0s},
        .least = Duration::zero(),
        .most = Duration{1h},
-       .meaning = "How long an acknowledgment is only in its memory. A crash brings those messages back.",
-       .source =
-           "measured after kill -9: up to 1 s on a classic queue of RabbitMQ, 0.1 s on a quorum queue, 0.3 s "
-           "on JetStream",
+       .meaning = "How long an acknowledgment stays only in the broker's memory. A broker crash in that time "
+                  "redelivers the message.",
+       .source = "measured with kill -9: RabbitMQ classic up to 1 s, quorum 0.1 s, JetStream 0.3 s",
        .in_vain = needs_a_log}));
   all.push_back(param<BrokerParams, &BrokerParams::returns_at_disconnect>(
       {.name = "returns_at_disconnect",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether what a client holds comes back as soon as its connection ends, and not with its lease.",
-       .source = "measured: beanstalkd 1.12 does, JetStream, Redis and SQS do not",
+       .meaning = "Lease broker: redelivers a client's messages as soon as it disconnects, without waiting "
+                  "for their leases.",
+       .source = "measured: true for beanstalkd 1.12; false for JetStream, Redis and an SQS emulator",
        .in_vain = needs_leases}));
   all.push_back(param<BrokerParams, &BrokerParams::outlives_crash>(
       {.name = "outlives_crash",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "What it still has after a crash: what was published as persistent, all that it confirmed, "
-                  "or nothing.",
-       .source = "measured: persistent on a classic queue, confirmed on a quorum queue; Redis without a log "
-                 "and beanstalkd without -b keep their messages in memory",
+       .meaning = "Which messages survive a broker crash: those published as persistent, all confirmed ones, "
+                  "or none.",
+       .source = "measured: RabbitMQ classic is persistent, quorum is confirmed; Redis without appendonly "
+                 "and beanstalkd without -b keep nothing",
        .choices = kOutlivesCrash}));
 }
 
@@ -294,15 +285,17 @@ void add_topic_params(std::vector<ParamSpec>& all) {
        .standard = std::int64_t{1},
        .least = std::int64_t{1},
        .most = kMostPartitions,
-       .meaning = "Into how many parts a topic is divided; one consumer of a group reads each, in order.",
+       .meaning =
+           "Offset broker: number of partitions. One consumer of a group reads each partition, in order.",
        .source = "Kafka: num.partitions is 1",
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::partition_by>(
       {.name = "partition_by",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "Which partition a message comes to: that of its business id, or the next in turn.",
-       .source = "Kafka's Java client: a hash of the key, if there is one",
+       .meaning =
+           "Offset broker: picks a message's partition by its business ID (key) or round-robin (turn).",
+       .source = "Kafka's Java client hashes the key",
        .choices = kPartitionBy,
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::rebalance>(
@@ -310,8 +303,8 @@ void add_topic_params(std::vector<ParamSpec>& all) {
        .type = ParamType::choice,
        .standard = std::int64_t{0},
        .meaning =
-           "What consumers give up when their group changes: all partitions, or those that change hands.",
-       .source = "Kafka's Java client: the range assignor, which is eager, comes first",
+           "Offset broker: a rebalance revokes all partitions (eager) or only those that move (cooperative).",
+       .source = "Kafka's Java client prefers the range assignor, which is eager",
        .choices = kRebalance,
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::session_timeout>(
@@ -320,15 +313,16 @@ void add_topic_params(std::vector<ParamSpec>& all) {
        .standard = Duration{45s},
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "After how long without a sign of life a group gives a consumer's partitions to others.",
+       .meaning = "Offset broker: how long a consumer may miss heartbeats before the group reassigns its "
+                  "partitions.",
        .source = "Kafka: session.timeout.ms is 45 s from 3.0",
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::begins_at>(
       {.name = "begins_at",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning =
-           "Where a group begins that has committed no position: behind all that is there, or at its start.",
+       .meaning = "Offset broker: where a group starts in a partition with no committed offset. latest skips "
+                  "the existing messages.",
        .source = "Kafka: auto.offset.reset is latest",
        .choices = kBeginsAt,
        .in_vain = needs_positions}));
@@ -343,8 +337,8 @@ Sentence fills_no_buffer(const Board& board, std::size_t part) {
     const Link& link = board.links[index(id)];
     if (link.talk != Talk::consuming || board.params<ConsumerParams>(link.client).prefetch) continue;
     return {
-        "pushes messages into the buffers of its clients, usually {1}; `{2}` says no \"prefetch\", so it "
-        "holds no more than it works on",
+        "usually has clients that prefetch {1}; `{2}` sets no \"prefetch\", so it is simulated without a "
+        "buffer",
         {std::string(usual), board.parts[index(link.client)].drafted}};
   }
   return {};
@@ -357,9 +351,9 @@ std::span<const ParamSpec> broker_params() {
     ParamSpec product = param<BrokerParams, &BrokerParams::product>(
         {.name = "product",
          .type = ParamType::choice,
-         .meaning = "Takes its values for all that is not said here from this one; `ackboard catalog "
-                    "sqs-standard` lists them.",
-         .unset = "the defaults below",
+         .meaning = "Uses a real product's defaults for every parameter that you do not set. `ackboard "
+                    "catalog sqs-standard` shows an example.",
+         .unset = "none",
          .choices = queue_product_names(),
          .products = queue_products(),
          .in_vain = fills_no_buffer});
@@ -370,11 +364,10 @@ std::span<const ParamSpec> broker_params() {
             {.name = "redelivery",
              .type = ParamType::choice,
              .standard = std::int64_t{0},
-             .meaning = "When an unsettled message comes back: when its connection ends, when its lease "
-                        "ends, or when "
-                        "somebody else reads on from the last committed position.",
-             .source = "connection: RabbitMQ, docs/confirms.md; lease: SQS, Service Bus, Pub/Sub, JetStream; "
-                       "offset: Kafka",
+             .meaning = "When an unacknowledged message is redelivered. connection: when its connection "
+                        "closes. lease: when its lease expires. offset: when a consumer resumes from the "
+                        "last committed offset.",
+             .source = "connection: RabbitMQ; lease: SQS, Service Bus, Pub/Sub, JetStream; offset: Kafka",
              .choices = queue_kind_names()}),
         param<BrokerParams, &BrokerParams::tries>(
             {.name = "tries",
@@ -382,26 +375,25 @@ std::span<const ParamSpec> broker_params() {
              .standard = std::int64_t{5},
              .least = std::int64_t{1},
              .most = std::int64_t{1'000'000},
-             .meaning = "How often a message is delivered at the most; a delivery limit L of RabbitMQ is L + "
-                        "1 tries.",
-             .source =
-                 "Kafka share groups 5, Pub/Sub dead letter 5, AWS advice for Lambda 5; not RabbitMQ's 20",
+             .meaning = "Maximum delivery attempts per message (SQS maxReceiveCount). A RabbitMQ "
+                        "delivery-limit of L is L + 1 tries.",
+             .source = "5 in Kafka share groups, Pub/Sub dead-letter policies and AWS's advice for Lambda",
              .endless = "unlimited",
              .in_vain = needs_tries}),
         param<BrokerParams, &BrokerParams::counts_given_back>(
             {.name = "counts_given_back",
              .type = ParamType::boolean,
              .standard = true,
-             .meaning =
-                 "Whether a delivery that its handler gives back counts as a try; else only one that was "
-                 "lost does.",
-             .source = "RabbitMQ up to 4.2 and all others: yes; its quorum queues from 4.3: no",
+             .meaning = "If true, a delivery that the handler requeues (nacks) counts toward `tries`. If "
+                        "false, only lost deliveries count.",
+             .source = "true everywhere except RabbitMQ quorum queues from 4.3",
              .in_vain = needs_somebody_who_gives_back}),
         param<BrokerParams, &BrokerParams::dead_letter_queue>(
             {.name = "dead_letter_queue",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning = "Whether a message is set aside after its last try; without, it is dropped.",
+             .meaning = "If true, a message that is rejected or runs out of tries is dead-lettered. If "
+                        "false, it is dropped.",
              .source = "RabbitMQ, Kafka share groups: none unless configured",
              .in_vain = needs_a_last_try}),
         param<BrokerParams, &BrokerParams::lease>(
@@ -410,18 +402,18 @@ std::span<const ParamSpec> broker_params() {
              .standard = Duration{30s},
              .least = Duration{1ms},
              .most = kLongestDuration,
-             .meaning = "How long a message is hidden after it was read; only on a lease broker.",
-             .source = "SQS visibility timeout 30 s; JetStream ack wait 30 s",
+             .meaning = "Lease broker: how long a delivered message stays hidden from consumers (visibility "
+                        "timeout, ack deadline, lock duration).",
+             .source = "SQS visibility timeout; JetStream AckWait",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::backoff>(
             {.name = "backoff",
              .type = ParamType::durations,
              .least = Duration{1ms},
              .most = kLongestDuration,
-             .meaning =
-                 "The leases of the first delivery of a message, of its second and so on; the last one holds "
-                 "for all that follow.",
-             .unset = "all have the same lease",
+             .meaning = "Lease broker: the lease of the first delivery, the second, and so on (JetStream "
+                        "BackOff). The last value repeats.",
+             .unset = "always `lease`",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::returns_after>(
             {.name = "returns_after",
@@ -429,28 +421,26 @@ std::span<const ParamSpec> broker_params() {
              .standard = Duration{0s},
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning =
-                 "How long a message that a handler gives back stays hidden. Its worker is free meanwhile.",
+             .meaning = "Lease broker: how long a requeued (nacked) message stays hidden. The worker is free "
+                        "in that time.",
              .source =
-                 "SQS: ChangeMessageVisibility; JetStream: -NAK with a delay, measured; at once unless a "
-                 "client asks for it",
+                 "no delay unless the client asks: SQS ChangeMessageVisibility, JetStream -NAK (measured)",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::pushes>(
             {.name = "pushes",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning =
-                 "Whether a consumer is handed messages as soon as its prefetch has room, so that they age "
-                 "in its buffer; else it asks when a worker is free.",
-             .source = "measured on JetStream; Service Bus, Pub/Sub and Celery by their documentation; SQS "
-                       "does not",
+             .meaning = "Lease broker: if true, it fills the consumer's prefetch buffer, where leases keep "
+                        "running. If false, the consumer polls when a worker is free.",
+             .source = "SQS is polled; JetStream (measured), Service Bus, Pub/Sub and Celery push",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::late_ack>(
             {.name = "late_ack",
              .type = ParamType::choice,
              .standard = std::int64_t{0},
-             .meaning =
-                 "What an acknowledgment does that arrives after the lease ended; only on a lease broker.",
+             .meaning = "Lease broker: whether an acknowledgment still counts after the lease expired. "
+                        "accepted_if_latest: unless the message was redelivered since. accepted_if_out: only "
+                        "while a redelivery is in flight.",
              .source =
                  "refused: SQS FIFO, Service Bus; accepted_if_latest: SQS standard; accepted: JetStream; "
                  "accepted_if_out: Celery on Redis",
@@ -460,10 +450,10 @@ std::span<const ParamSpec> broker_params() {
             {.name = "ack_covers_earlier",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning =
-                 "Whether one acknowledgment for several (\"ack_every\") stands for all that was handed "
-                 "out before, handled or not; else it names each.",
-             .source = "JetStream: AckAll; SQS, Service Bus, Pub/Sub, Redis and beanstalkd name each message",
+             .meaning = "Lease broker: if true, an `ack_every` acknowledgment is cumulative and covers all "
+                        "earlier deliveries, handled or not.",
+             .source = "true for JetStream AckAll; SQS, Service Bus, Pub/Sub, Redis and beanstalkd "
+                       "acknowledge each message",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::sweep>(
             {.name = "sweep",
@@ -471,8 +461,8 @@ std::span<const ParamSpec> broker_params() {
              .standard = Duration{0s},
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning = "How often ended leases are looked for: a message comes back with the next look. 0 "
-                        "s: at once.",
+             .meaning =
+                 "Lease broker: the interval between checks for expired leases. 0 s redelivers at once.",
              .source =
                  "SQS, Service Bus, JetStream: at once; Celery on Redis: about every 100 s (kombu PR 2558)",
              .in_vain = needs_leases}),
@@ -480,13 +470,11 @@ std::span<const ParamSpec> broker_params() {
             {.name = "requeue_to",
              .type = ParamType::choice,
              .standard = std::int64_t{0},
-             .meaning =
-                 "Where a message goes that comes back: to its old place; or before all that is new, in the "
-                 "order "
-                 "in which they came back. end: the same, but behind all others if its handler gave it back.",
-             .source = "measured: old_place on a classic queue of RabbitMQ, front on JetStream and on a "
-                       "quorum queue with "
-                       "a delivery limit, end on one without",
+             .meaning = "Where a requeued message goes. old_place: its original position. front: ahead of "
+                        "new messages, in order of return. end: the back of the queue if the handler nacked "
+                        "it, otherwise like front.",
+             .source = "measured: RabbitMQ classic is old_place; JetStream and quorum with a delivery limit "
+                       "are front; quorum without one is end",
              .choices = kRequeueTo,
              .in_vain = needs_a_queue}),
     };
@@ -505,12 +493,12 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
   if (const Duration most = longest_lease(*product);
       param == "lease" && board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)}).lease > most) {
     const auto minutes = most / 1min;
-    return {"is simulated, but {1} allows {2} at the most",
+    return {"is simulated, but {1} allows at most {2}",
             {std::string(queue_product_names()[static_cast<std::size_t>(*product)]),
              minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
   }
   if (!queue_product_lacks(*product, param)) return {};
-  return {"is simulated, but {1} has nothing like it",
+  return {"is simulated, but {1} has no such setting",
           {std::string(queue_product_names()[static_cast<std::size_t>(*product)])}};
 }
 

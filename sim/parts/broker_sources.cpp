@@ -77,15 +77,14 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
   const Sources sources = sources_of(board, broker);
   if (sources.are_users && !sources.queues.empty())
     return complaints.push_back(
-        {"", "takes messages from users and from handlers of other queues; make it two brokers"});
+        {"", "receives messages from both users and handlers; split it into two brokers"});
   if (sources.are_users) return;
   if (sources.queues.empty())
-    return complaints.push_back({"", "gets no messages: no handler behind it has the step \"publish\""});
+    return complaints.push_back({"", "receives no messages: no upstream handler has the step \"publish\""});
   if (origin_of(board, broker, kMostBrokersInARow) == kNoPart)
-    complaints.push_back(
-        {"",
-         "gets the jobs of several brokers, or its own once more; what handlers publish to a "
-         "broker comes from the users of one other"});
+    complaints.push_back({"",
+                          "receives jobs from several brokers, or in a cycle; all its jobs must come from "
+                          "the users of one other broker"});
 }
 
 void lay_out_sources(Board& board, PartId broker) {

@@ -92,11 +92,10 @@ void check_effects(const Board& board, PartId id, std::vector<PartKind::Complain
     const std::string own = names_of(effects_of_handler(board, id));
     const std::string others = names_of(effects_of_handler(board, link.to));
     if (own == others) return;
-    return complaints.push_back(
-        {"handler",
-         {"has the effects {1}, but `{2}`, which takes from the same queue, has {3}; all consumers of a "
-          "queue have the same",
-          {own, board.parts[index(link.to)].name, others}}});
+    return complaints.push_back({"handler",
+                                 {"has the effects {1}, but `{2}` on the same queue has {3}; all consumers "
+                                  "of a queue must have the same effects",
+                                  {own, board.parts[index(link.to)].name, others}}});
   }
 }
 
@@ -110,23 +109,21 @@ void check_asked(const Board& board, const Part& part, std::size_t at, const Han
   if (!step.to.empty()) {
     complaints.push_back(
         {"handler",
-         {"step {1}, `{2}`, asks `{3}`, to which this part has no such link", {place, name, step.to}}});
+         {"step {1}, `{2}`, names `{3}`, but this part has no suitable link to it", {place, name, step.to}}});
   } else if (publishes) {
-    complaints.push_back(
-        {"handler",
-         {others == 0
-              ? "step {1}, `{2}`, has nobody who sends it on: link a relay to the database of this part, "
-                "or this part to a broker"
-              : "step {1}, `{2}`, does not say where it publishes: add \"to\"",
-          {place, name}}});
+    complaints.push_back({"handler",
+                          {others == 0 ? "step {1}, `{2}`, has no destination: link this part to a broker, "
+                                         "or link a relay to its database"
+                                       : "step {1}, `{2}`, has several possible destinations: add \"to\"",
+                           {place, name}}});
   } else if (others == 0) {
-    complaints.push_back(
-        {"handler",
-         {"step {1}, `{2}`, has nobody to call: add a link from this part to a payment_provider",
-          {place, name}}});
+    complaints.push_back({"handler",
+                          {"step {1}, `{2}`, has nothing to call: add a link from this part to a "
+                           "payment_provider or a service",
+                           {place, name}}});
   } else {
     complaints.push_back(
-        {"handler", {"step {1}, `{2}`, does not say whom it calls: add \"to\"", {place, name}}});
+        {"handler", {"step {1}, `{2}`, could call several parts: add \"to\"", {place, name}}});
   }
 }
 
@@ -231,7 +228,7 @@ void check_ack_every(const Board& board, PartId id, std::vector<PartKind::Compla
   const bool makes_room = queue_kinds()[static_cast<std::size_t>(broker.redelivery)]->is_read;
   if (makes_room || params.auto_ack || params.ack_every <= params.prefetch.value_or(INT64_MAX)) return;
   complaints.push_back({"ack_every",
-                        {"waits for {1} messages, of which `prefetch` lets {2} come",
+                        {"waits for {1} messages, but `prefetch` allows only {2}",
                          {std::to_string(params.ack_every), std::to_string(*params.prefetch)}}});
 }
 
@@ -262,14 +259,13 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
     const std::string most = std::to_string(most_workers(params));
     complaints.push_back(
         {"workers",
-         {params.workers == 1
-              ? "asks for {1} worker, but its machine runs {2} at the most: 50 for each vcpu"
-              : "asks for {1} workers, but its machine runs {2} at the most: 50 for each vcpu",
+         {params.workers == 1 ? "is {1} worker, but its machine runs at most {2} (50 per vcpu)"
+                              : "is {1} workers, but its machine runs at most {2} (50 per vcpu)",
           {std::to_string(params.workers), most}}});
   }
   if (params.batch > 1 && params.prefetch && params.batch > *params.prefetch) {
     complaints.push_back({"batch",
-                          {"asks for {1} messages, of which `prefetch` lets {2} come",
+                          {"is {1} messages, but `prefetch` allows only {2}",
                            {std::to_string(params.batch), std::to_string(*params.prefetch)}}});
   }
   const auto brokers = std::count_if(part.links.begin(), part.links.end(), [&](LinkId link) {
@@ -277,14 +273,13 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
   });
   if (brokers != 1) {
     complaints.push_back(
-        {"",
-         {"a consumer has exactly one link, from a broker; this part has {1}", {std::to_string(brokers)}}});
+        {"", {"needs exactly one link from a broker; it has {1}", {std::to_string(brokers)}}});
   } else {
     check_effects(board, id, complaints);
     check_ack_every(board, id, complaints);
   }
   if (const std::size_t stores = links_to(board, part, Role::store).size(); stores > 1)
-    complaints.push_back({"", {"uses one database; this part has links to {1}", {std::to_string(stores)}}});
+    complaints.push_back({"", {"can use only one database; it has links to {1}", {std::to_string(stores)}}});
   for (const HandlerFault& fault : check_handler(params.handler)) {
     const bool at_step = fault.step < params.handler.steps.size();
     const std::string who = at_step ? "step " + std::to_string(fault.step + 1) + ", `" +
@@ -297,7 +292,7 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
     check_asked(board, part, at, step, complaints);
     if (step.kind->role != StepRole::calls && step.key == KeyOf::none)
       complaints.push_back({"handler",
-                            {"step {1}, `{2}`, needs a key: without one nothing is known again",
+                            {"step {1}, `{2}`, needs a key to detect duplicates",
                              {std::to_string(at + 1), std::string(step.kind->name)}}});
   }
 }

@@ -22,8 +22,7 @@ bool has_step(const Board& board, std::size_t part, StepRole role) {
 Sentence more_than_prefetch(const Board& board, std::size_t part) {
   const std::uint32_t prefetch = link_of(board, part).prefetch;
   if (board.parts[part].workers <= prefetch) return {};
-  return {"are more than it holds deliveries at a time: with a prefetch of {1} the others never have work",
-          {std::to_string(prefetch)}};
+  return {"exceeds the prefetch of {1}, so the extra workers are always idle", {std::to_string(prefetch)}};
 }
 
 // Repeats reach whoever is free: a record that the others do not share knows nothing of them.
@@ -36,8 +35,8 @@ Sentence shares_no_record(const Board& board, std::size_t part) {
                            board.links[index(own.store)].server == board.links[index(other.store)].server;
     if (&own != &other && !is_shared)
       return {
-          "records in a store of its own, though `{1}` takes from the same queue: a repeat that comes there "
-          "finds nothing; link both to one database",
+          "does not share its deduplication table with `{1}`, which consumes the same queue, so a duplicate "
+          "delivered there is not detected; link both to one database",
           {other.name}};
   }
   return {};
@@ -57,11 +56,10 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
   const bool settles = params.auto_ack || has_step(board, part, StepRole::acknowledges);
   if (!link_of(board, part).is_read && !settles) {
-    return "never acknowledges, and nothing else settles a delivery on a connection broker; add the step "
-           "\"ack\"";
+    return "never acknowledges, so its deliveries stay unacknowledged; add the step \"ack\"";
   }
   if (link_of(board, part).has_positions && !settles)
-    return "never acknowledges, so it commits no position; add the step \"ack\"";
+    return "never acknowledges, so it commits no offset; add the step \"ack\"";
   const bool does_something = has_step(board, part, StepRole::applies) ||
                               has_step(board, part, StepRole::calls) ||
                               has_step(board, part, StepRole::publishes);
@@ -69,56 +67,55 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
     return "has no effect, so no job is ever applied; add the step \"effect\"";
   }
   if (publishes_twice_to_one(board, part)) {
-    return "publishes twice to one place: to an ID check behind it both are one job, so it takes the second "
-           "for a "
-           "repeat";
+    return "publishes twice to one destination; both messages belong to one job, so downstream deduplication "
+           "drops the second";
   }
   if (has_step(board, part, StepRole::looks_up) && !has_step(board, part, StepRole::records)) {
-    return "looks a key up that no step records, so it finds none; add the step \"record\"";
+    return "checks a key that no step records; add the step \"record\"";
   }
   return shares_no_record(board, part);
 }
 
 Sentence calls_nobody(const Board& board, std::size_t part) {
-  return has_step(board, part, StepRole::calls) ? "" : "does nothing: its handler calls nobody";
+  return has_step(board, part, StepRole::calls) ? "" : "does nothing: the handler has no step \"call\"";
 }
 
 Sentence commits_no_position(const Board& board, std::size_t part) {
   if (link_of(board, part).has_positions) return {};
-  return "does nothing: positions are committed to a broker with \"redelivery\": \"offset\"";
+  return "does nothing: it needs a broker with \"redelivery\": \"offset\"";
 }
 
 Sentence needs_no_renewal(const Board& board, std::size_t part) {
   const QueueKind& queues = *board.parts[index(link_of(board, part).server)].queue_kind;
-  return queues.is_timed() ? "" : "does nothing: its broker has no leases that could end";
+  return queues.is_timed() ? "" : "does nothing: it needs a broker with \"redelivery\": \"lease\"";
 }
 
 Sentence renews_nothing(const Board& board, std::size_t part) {
   if (Sentence why = needs_no_renewal(board, part); !why.empty()) return why;
   if (board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)}).renew_every) return {};
-  return "does nothing: it renews no lease; say how often with \"renew_every\"";
+  return "does nothing without \"renew_every\"";
 }
 
 Sentence acknowledges_otherwise(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
   const bool has_positions = link_of(board, part).has_positions;
   if (has_positions && params.commit_every)
-    return "does nothing: its client library commits, as often as `commit_every` says";
+    return "does nothing: `commit_every` decides when offsets are committed";
   if (!has_positions && params.auto_ack)
-    return "does nothing: what it is handed counts as acknowledged already";
-  return params.batch > 1 ? "does nothing: it acknowledges when its batch is over" : "";
+    return "does nothing: `auto_ack` acknowledges each message on delivery";
+  return params.batch > 1 ? "does nothing: a batch is acknowledged when it ends" : "";
 }
 
 Sentence connects_by_itself(const Board& board, std::size_t part) {
   if (!link_of(board, part).has_positions) return {};
-  return "does nothing: the client of a topic connects again by itself, and its handler learns nothing of it";
+  return "does nothing: the client of an offset broker reconnects without interrupting the handler";
 }
 
 Sentence takes_one_by_one(const Board& board, std::size_t part) {
   if (link_of(board, part).has_positions)
-    return "does nothing: a position stands for all before it, so no single message can be left out";
+    return "does nothing: a committed offset covers all earlier messages, so none can be left out";
   if (board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)}).batch > 1) return {};
-  return "does nothing: deliveries are taken one by one; batches need \"batch\": 10";
+  return "does nothing unless \"batch\" is more than 1";
 }
 
 Sentence spent_by_no_step(const Board& board, std::size_t part) {
@@ -126,19 +123,19 @@ Sentence spent_by_no_step(const Board& board, std::size_t part) {
   const std::vector<BoardStep>& steps = board.parts[part].steps;
   const bool spent =
       std::any_of(steps.begin(), steps.end(), [](const BoardStep& step) { return step.handling; });
-  return spent ? "" : "does nothing: no step of its handler takes it";
+  return spent ? "" : "does nothing: no handler step uses it";
 }
 
 Sentence records_nothing(const Board& board, std::size_t part) {
   if (has_step(board, part, StepRole::records)) return {};
-  return "does nothing: no step of its handler records a key";
+  return "does nothing: the handler has no step \"record\"";
 }
 
 // Nothing of a handler matters where there is none.
 template <Sentence (*Why)(const Board&, std::size_t)>
 Sentence of_handler(const Board& board, std::size_t part) {
   if (board.parts[part].role == Role::called)
-    return "does nothing: this part is called, and hosts no handler";
+    return "does nothing: this part is called by a worker and runs no handler";
   return Why(board, part);
 }
 Sentence never(const Board&, std::size_t) { return {}; }
@@ -149,24 +146,25 @@ ParamSpec consumer_param(ParamSpec spec) {
 }
 
 void add_capacity_params(std::vector<ParamSpec>& all) {
-  all.push_back(
-      consumer_param<&ConsumerParams::workers>({.name = "workers",
-                                                .type = ParamType::count,
-                                                .standard = std::int64_t{1},
-                                                .least = std::int64_t{1},
-                                                .most = std::int64_t{50'000},
-                                                .meaning = "How many deliveries it handles at a time.",
-                                                .source = "one at a time is the simplest consumer",
-                                                .makes_bigger = true,
-                                                .in_vain = of_handler<more_than_prefetch>}));
+  all.push_back(consumer_param<&ConsumerParams::workers>(
+      {.name = "workers",
+       .type = ParamType::count,
+       .standard = std::int64_t{1},
+       .least = std::int64_t{1},
+       .most = std::int64_t{50'000},
+       .meaning = "Concurrency: how many deliveries each process handles at once.",
+       .source = "the simplest consumer",
+       .makes_bigger = true,
+       .in_vain = of_handler<more_than_prefetch>}));
   all.push_back(consumer_param<&ConsumerParams::prefetch>(
       {.name = "prefetch",
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{1'000'000},
-       .meaning = "How many deliveries it holds at a time, running or waiting in its buffer.",
-       .source = "RabbitMQ: 0, which is unlimited (deps/rabbit/Makefile)",
-       .unset = "unlimited on a connection broker; on others as many as its workers take",
+       .meaning =
+           "Maximum deliveries that each process holds, running or buffered (RabbitMQ prefetch count).",
+       .source = "RabbitMQ's default of 0 is unlimited",
+       .unset = "unlimited on a connection broker, otherwise workers times batch",
        .endless = "unlimited",
        .in_vain = of_handler<never>}));
   all.push_back(consumer_param<&ConsumerParams::batch>(
@@ -175,38 +173,37 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
        .standard = std::int64_t{1},
        .least = std::int64_t{1},
        .most = std::int64_t{10'000},
-       .meaning =
-           "How many deliveries a worker takes at once; it handles one after the other, and settles them "
-           "when the last is handled.",
-       .source = "one by one; AWS Lambda takes up to 10 from SQS, Kafka's poll up to 500",
+       .meaning = "Deliveries that a worker takes at once. It handles them in order and acknowledges them "
+                  "after the last.",
+       .source = "no batching; AWS Lambda takes 10 from SQS, Kafka max.poll.records is 500",
        .in_vain = of_handler<never>}));
   all.push_back(consumer_param<&ConsumerParams::lists_failures>(
       {.name = "lists_failures",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether a batch is settled with a list of what failed; else one failure brings all of it back.",
+       .meaning = "If true, only the failed messages of a batch are redelivered (partial batch response). If "
+                  "false, one failure redelivers the whole batch.",
        .source = "AWS Lambda: ReportBatchItemFailures is off unless configured",
        .in_vain = of_handler<takes_one_by_one>}));
 }
 
 void add_handler_params(std::vector<ParamSpec>& all, const ConsumerParams& defaults,
                         std::string_view handling_time_source) {
-  all.push_back(consumer_param<&ConsumerParams::handler>(
-      {.name = "handler",
-       .type = ParamType::handler,
-       .standard = defaults.handler,
-       .meaning = "What it does with a delivery: the name of a preset, or a list of steps.",
-       .source = "the simplest handler remembers nothing",
-       .in_vain = of_handler<pointless_handler>}));
+  all.push_back(
+      consumer_param<&ConsumerParams::handler>({.name = "handler",
+                                                .type = ParamType::handler,
+                                                .standard = defaults.handler,
+                                                .meaning = "The steps to run for each delivery.",
+                                                .source = "the simplest handler does not deduplicate",
+                                                .in_vain = of_handler<pointless_handler>}));
   all.push_back(consumer_param<&ConsumerParams::handling_time>(
       {.name = "handling_time",
        .type = ParamType::delay,
        .standard = defaults.handling_time,
        .least = Duration::zero(),
        .most = kLongestDuration,
-       .meaning =
-           "How long each effect takes; it counts at the end of that time. All other steps take no time.",
+       .meaning = "How long each effect takes. The effect is applied at the end. Other steps take no time "
+                  "unless they set `takes`.",
        .source = handling_time_source,
        .in_vain = spent_by_no_step}));
   add_store_params<ConsumerParams>(all, of_handler<records_nothing>);
@@ -217,23 +214,21 @@ void add_connection_params(std::vector<ParamSpec>& all) {
       {.name = "on_connection_loss",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "stop: drops what it holds. finish: works on, and its acknowledgments settle nothing.",
+       .meaning = "What happens when the broker connection drops. stop: abandon the deliveries. finish: keep "
+                  "handling them, but their acknowledgments are lost.",
        .source = "measured on RabbitMQ 3.10.8 with both kinds of client",
        .choices = kOnConnectionLoss,
        .in_vain = of_handler<connects_by_itself>}));
-  all.push_back(consumer_param<&ConsumerParams::reconnect_round_trips>(
-      reconnect_spec("AMQP 0-9-1: 1 for TCP, 3 to open the connection, 1 for the channel, 1 for the prefetch",
-                     of_handler<takes_no_round_trip>)));
+  all.push_back(consumer_param<&ConsumerParams::reconnect_round_trips>(reconnect_spec(
+      "AMQP 0-9-1: TCP 1, connection 3, channel 1, basic.qos 1", of_handler<takes_no_round_trip>)));
   ParamSpec on_failure = consumer_param<&ConsumerParams::on_failure>(
       {.name = "on_failure",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning =
-           "What becomes of a delivery whose handler failed. requeue: it is given back and delivered "
-           "again. refuse: given back for good. ack: acknowledged. leave: nothing, so it comes back when "
-           "its lease ends. crash: the process dies.",
-       .source = "measured on RabbitMQ 3.10.8: a negative acknowledgment requeues unless it says otherwise; "
-                 "with the product celery-redis ack, with redis-streams leave",
+       .meaning = "What happens when the handler fails. requeue: nack for redelivery. refuse: reject without "
+                  "requeue. ack: acknowledge anyway. leave: do not respond, and let the broker time out. "
+                  "crash: the process dies.",
+       .source = "RabbitMQ's nack, measured on 3.10.8; celery-redis defaults to ack, redis-streams to leave",
        .choices = kOnFailure,
        .in_vain = of_handler<never>});
   on_failure.set = [](std::any& params, const Value& value) {
@@ -247,8 +242,8 @@ void add_connection_params(std::vector<ParamSpec>& all) {
        .standard = Duration{0s},
        .least = Duration::zero(),
        .most = kLongestDuration,
-       .meaning = "How long a delivery waits before it is given back, when its handler failed.",
-       .source = "measured on RabbitMQ 3.10.8: a negative acknowledgment requeues at once",
+       .meaning = "How long a worker waits after a failure before it requeues (nacks) the delivery.",
+       .source = "a nack requeues at once; measured on RabbitMQ 3.10.8",
        .in_vain = of_handler<never>}));
   all.push_back(consumer_param<&ConsumerParams::retry_pause>(
       {.name = "retry_pause",
@@ -256,7 +251,8 @@ void add_connection_params(std::vector<ParamSpec>& all) {
        .standard = Duration{500ms},
        .least = Duration::zero(),
        .most = Duration{1h},
-       .meaning = "How long a call waits before it asks again; each time twice as long, up to ten times.",
+       .meaning =
+           "Backoff before a call's first retry. It doubles with each retry, up to 10 times this value.",
        .source = "stripe-node, RequestSender.ts: 0.5 s, doubled up to 5 s",
        .in_vain = of_handler<calls_nobody>}));
 }
@@ -267,7 +263,7 @@ Sentence has_other_heartbeats(const Board& board, std::size_t part) {
     const QueueKind* const queues = board.parts[index(board.links[index(link)].server)].queue_kind;
     return queues != nullptr && queues->lives_by_connections();
   });
-  return counts ? "" : "does nothing: only a connection broker counts the heartbeats of a connection";
+  return counts ? "" : "does nothing: only a connection broker checks heartbeats";
 }
 
 void add_renewal_params(std::vector<ParamSpec>& all) {
@@ -275,25 +271,26 @@ void add_renewal_params(std::vector<ParamSpec>& all) {
       {.name = "blocks_connection",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether its connections send no heartbeats while the handler runs; after two that are missing "
-           "a broker gives one up, and who publishes over it then gets an error.",
-       .source = "measured with pika's blocking connection; most clients have a thread for heartbeats",
+       .meaning = "If true, the client sends no heartbeats while the handler runs. A connection broker "
+                  "closes the connection after two missed heartbeats, and a publish on it then fails.",
+       .source = "most clients have a heartbeat thread; pika's BlockingConnection does not (measured)",
        .in_vain = of_handler<has_other_heartbeats>}));
   all.push_back(consumer_param<&ConsumerParams::renew_every>(
       {.name = "renew_every",
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How often it asks for more time for what it holds: each time a whole lease begins anew.",
+       .meaning = "Lease broker: the interval at which the consumer renews its leases (SQS "
+                  "ChangeMessageVisibility). Each renewal starts a full lease.",
        .unset = "never",
        .in_vain = of_handler<needs_no_renewal>}));
   all.push_back(consumer_param<&ConsumerParams::renews>(
       {.name = "renews",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "Whose leases it renews: of all that it holds, or only of what its handler works on.",
-       .source = "measured on JetStream, Redis and beanstalkd: only the first helps what waits in the client",
+       .meaning = "Which leases are renewed: those of all deliveries, buffered ones included (held), or only "
+                  "of those being handled (running).",
+       .source = "only held protects buffered messages; measured on JetStream, Redis and beanstalkd",
        .choices = kRenews,
        .in_vain = of_handler<renews_nothing>}));
 }
@@ -305,41 +302,36 @@ void add_group_params(std::vector<ParamSpec>& all) {
        .standard = std::int64_t{1},
        .least = std::int64_t{1},
        .most = std::int64_t{1'000'000},
-       .meaning =
-           "After how many messages it acknowledges them all at once, or commits its position in a topic. "
-           "When nothing is left to do it acknowledges what it has.",
-       .source = "after each is the most careful; AMQP: the flag `multiple`",
+       .meaning = "Sends one acknowledgment or offset commit per this many messages, and when the consumer "
+                  "becomes idle.",
+       .source = "the safest choice; larger values use AMQP's `multiple` flag",
        .in_vain = of_handler<acknowledges_otherwise>}));
   all.push_back(consumer_param<&ConsumerParams::commit_every>(
       {.name = "commit_every",
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning =
-           "How often the client library commits by itself what was acknowledged. It does so too when it "
-           "gives a partition up.",
+       .meaning = "Offset broker: the auto-commit interval for acknowledged offsets. The client also commits "
+                  "when it gives up a partition.",
        .source = "Kafka: enable.auto.commit is true, auto.commit.interval.ms is 5 s",
-       .unset = "the handler commits, with its step ack",
+       .unset = "the `ack` step commits",
        .in_vain = of_handler<commits_no_position>}));
   all.push_back(consumer_param<&ConsumerParams::auto_ack>(
       {.name = "auto_ack",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning =
-           "Whether a message counts as acknowledged as soon as it is handed out: what its consumer has "
-           "not handled when it dies is lost.",
-       .source =
-           "RabbitMQ's clients: autoAck is off; librdkafka does so unless enable.auto.offset.store is false, "
-           "the Java client does not",
+       .meaning = "If true, a message counts as acknowledged on delivery, so a crash can lose messages that "
+                  "were not handled yet.",
+       .source = "RabbitMQ autoAck is off; true matches librdkafka's default enable.auto.offset.store, but "
+                 "not Kafka's Java client",
        .in_vain = of_handler<never>}));
   all.push_back(consumer_param<&ConsumerParams::gives_up_after>(
       {.name = "gives_up_after",
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{1'000'000},
-       .meaning =
-           "After how many failed deliveries its client library gives a message of a topic up: it goes to "
-           "the dead-letter queue, or nowhere.",
+       .meaning = "Offset broker: delivery attempts after which the client skips a failing message. It is "
+                  "dead-lettered if the broker has a dead-letter queue.",
        .unset = "never",
        .in_vain = of_handler<commits_no_position>}));
   all.push_back(consumer_param<&ConsumerParams::poll_timeout>(
@@ -348,7 +340,8 @@ void add_group_params(std::vector<ParamSpec>& all) {
        .standard = Duration{5min},
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How long it may work on what it has read; after that its group takes its partitions away.",
+       .meaning = "Offset broker: the longest time between polls before the group revokes the consumer's "
+                  "partitions.",
        .source = "Kafka: max.poll.interval.ms is 5 min",
        .in_vain = of_handler<commits_no_position>}));
 }
@@ -362,8 +355,8 @@ ParamSpec replicas_param() {
        .standard = std::int64_t{1},
        .least = std::int64_t{1},
        .most = std::int64_t{100},
-       .meaning = "How many processes of it run; each crashes and restarts by itself.",
-       .source = "one process is the simplest",
+       .meaning = "Number of processes. Each crashes and restarts independently.",
+       .source = "the simplest deployment",
        .makes_bigger = true});
 }
 

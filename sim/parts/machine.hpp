@@ -34,8 +34,8 @@ void add_machine_params(std::vector<ParamSpec>& specs, std::int64_t vcpu_thousan
        .standard = vcpu_thousandths,
        .least = std::int64_t{1},
        .most = std::int64_t{1'000'000},
-       .meaning = "Virtual processors of its machine; at most 50 workers run on each.",
-       .source = "Ackboard's price list: linear, so that a price stays data on the part",
+       .meaning = "Virtual CPUs of the machine. Each runs at most 50 workers.",
+       .source = "Ackboard's price list",
        .makes_bigger = true}));
   specs.push_back(param<Params, &Params::memory_bytes>(
       {.name = "memory",
@@ -43,7 +43,7 @@ void add_machine_params(std::vector<ParamSpec>& specs, std::int64_t vcpu_thousan
        .standard = memory_bytes,
        .least = std::int64_t{1'000'000},
        .most = std::int64_t{1'000'000'000'000'000},
-       .meaning = "Memory of its machine; a broker holds at most 100,000 messages for each GB.",
+       .meaning = "Memory of the machine. A broker holds at most 100,000 messages per GB.",
        .source = "Ackboard's price list",
        .makes_bigger = true}));
   specs.push_back(param<Params, &Params::price_micro_usd>(
@@ -51,9 +51,9 @@ void add_machine_params(std::vector<ParamSpec>& specs, std::int64_t vcpu_thousan
        .type = ParamType::money,
        .least = std::int64_t{0},
        .most = std::int64_t{1'000'000'000'000'000},
-       .meaning = "What the part costs in a month.",
-       .source = "small machines: DigitalOcean and Lightsail lists, made linear",
-       .unset = "2 USD for each virtual processor and 2 USD for each GB"}));
+       .meaning = "Monthly cost of the part. A provider that is only called costs 0 USD unless you set this.",
+       .source = "linear fit to small DigitalOcean and Lightsail machines",
+       .unset = "2 USD per vCPU plus 2 USD per GB"}));
 }
 
 }  // namespace ackboard

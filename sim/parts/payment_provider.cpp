@@ -23,14 +23,14 @@ ConsumerParams provider_defaults() {
 
 Sentence is_not_called(const Board& board, std::size_t part) {
   if (board.parts[part].role == Role::called) return {};
-  return "does nothing: nobody calls this part, for a broker delivers to it";
+  return "does nothing: this part consumes from a broker, and no worker calls it";
 }
 
 std::span<const ParamSpec> provider_params() {
   static const std::vector<ParamSpec> specs = [] {
-    std::vector<ParamSpec> all =
-        consumer_params(provider_defaults(),
-                        "Ackboard's choice for a charge; public guidance: below 300 ms for an authorization");
+    std::vector<ParamSpec> all = consumer_params(
+        provider_defaults(),
+        "Ackboard's choice for a charge; public guidance for an authorization is under 300 ms");
     add_called_params<ConsumerParams>(all, is_not_called);
     return all;
   }();
@@ -62,8 +62,7 @@ ConsumerParams worker_defaults() {
 
 std::span<const ParamSpec> worker_params() {
   static const std::vector<ParamSpec> specs = [] {
-    std::vector<ParamSpec> all =
-        consumer_params(worker_defaults(), "Ackboard's choice for a write to a database of one's own");
+    std::vector<ParamSpec> all = consumer_params(worker_defaults(), "Ackboard's choice for a database write");
     all.insert(all.begin(), replicas_param());
     return all;
   }();
@@ -103,16 +102,15 @@ extern const PartKind payment_provider_part;
 const PartKind payment_provider_part{
     .name = "payment_provider",
     .meaning =
-        "Charges cards when a worker calls it; where a broker delivers to it, it hosts the handler, and its "
-        "charge is "
-        "a row in its own database.",
+        "An external payment API that a worker calls. If a broker delivers to it instead, it runs the "
+        "handler itself, and a charge is a row in its own database.",
     .role = Role::consumer,
     .can_crash = true,
     .can_be_called = true,
     .effect = {.done = "charged", .noun = "charge"},
     .simplification =
-        "It hosts the handler here, so a rollback takes its charge back; a call to somebody else's "
-        "system is not undone by any rollback of yours.",
+        "When the provider runs the handler, a rollback undoes its charge. No rollback of yours undoes a "
+        "charge at a real provider.",
     .params = provider_params,
     .defaults = [] { return std::any(provider_defaults()); },
     .params_at = params_inside<ConsumerParams>,
@@ -145,8 +143,8 @@ extern const PartKind worker_part;
 const PartKind worker_part{
     .name = "worker",
     .meaning =
-        "Runs a handler: takes deliveries from a broker, writes to its database, calls other people's "
-        "systems.",
+        "A consumer. It runs a handler for each delivery, which can write to a database, call external "
+        "services and publish.",
     .role = Role::consumer,
     .can_crash = true,
     .params = worker_params,

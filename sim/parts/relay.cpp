@@ -193,16 +193,17 @@ std::span<const ParamSpec> relay_params() {
              .standard = Duration{1s},
              .least = Duration::zero(),
              .most = kLongestDuration,
-             .meaning = "How often it looks for new messages in the outbox. 0 s: it hears of each at once.",
-             .source = "Ackboard's choice; outboxes of service buses look every 1 to 5 s, and who reads the "
-                       "log of the database hears at once"}),
+             .meaning = "The interval at which the relay polls the outbox. 0 s sees each message at once, "
+                        "like change data capture.",
+             .source = "Ackboard's choice; outbox libraries poll every 1 to 5 s"}),
         param<RelayParams, &RelayParams::batch>(
             {.name = "batch",
              .type = ParamType::count,
              .standard = std::int64_t{100},
              .least = std::int64_t{1},
              .most = std::int64_t{1'000'000},
-             .meaning = "How many messages it publishes before it marks them as sent, all at once.",
+             .meaning = "Messages that the relay publishes before it marks them as sent. After a crash it "
+                        "republishes the unmarked ones.",
              .source = "MassTransit: MessageDeliveryLimit is 100"}),
         param<RelayParams, &RelayParams::reconnect_round_trips>(reconnect_spec(kToSelectConfirms)),
     };
@@ -219,9 +220,8 @@ void check_relay(const Board& board, PartId id, std::vector<PartKind::Complaint>
                          [&](LinkId link) { return board.links[index(link)].talk == talk; });
   };
   if (const auto databases = count(Talk::relaying); databases != 1)
-    complaints.push_back({"",
-                          {"reads the outbox of exactly one database, over a link to it; this part has {1}",
-                           {std::to_string(databases)}}});
+    complaints.push_back(
+        {"", {"needs exactly one link to a database; it has {1}", {std::to_string(databases)}}});
   for (const Link& link : board.links) {
     const auto reads_same = [&](LinkId own) {
       return board.links[index(own)].talk == Talk::relaying && board.links[index(own)].server == link.server;
@@ -231,13 +231,12 @@ void check_relay(const Board& board, PartId id, std::vector<PartKind::Complaint>
       continue;
     complaints.push_back(
         {"",
-         {"reads the outbox that `{1}` reads too; each would send what the other has sent. Leave one",
+         {"reads the same outbox as `{1}`, so both would publish every message; remove one relay",
           {board.parts[index(link.client)].drafted}}});
     break;
   }
   if (const auto brokers = count(Talk::publishing); brokers != 1)
-    complaints.push_back(
-        {"", {"publishes over exactly one link to a broker; this part has {1}", {std::to_string(brokers)}}});
+    complaints.push_back({"", {"needs exactly one link to a broker; it has {1}", {std::to_string(brokers)}}});
 }
 
 void lay_out_relay(Board& board, PartId id) {
@@ -254,7 +253,8 @@ void lay_out_relay(Board& board, PartId id) {
 extern const PartKind relay_part;
 const PartKind relay_part{
     .name = "relay",
-    .meaning = "Reads the outbox of a database, and publishes to a broker what handlers have put there.",
+    .meaning =
+        "An outbox relay. It reads a database's outbox and publishes the messages to a broker, in order.",
     .role = Role::relay,
     .can_crash = true,
     .params = relay_params,

@@ -39,7 +39,8 @@ void add_store_params(std::vector<ParamSpec>& specs, Sentence (*in_vain)(const B
       {.name = "unique_record",
        .type = ParamType::boolean,
        .standard = true,
-       .meaning = "Whether the record has a unique key; without, two transactions can both insert it.",
+       .meaning = "If true, the deduplication table has a unique index. If false, two transactions can "
+                  "insert the same key.",
        .source = "PostgreSQL: a unique index makes the second insert wait",
        .in_vain = in_vain}));
   specs.push_back(param<Params, &Params::record_kept_for>(
@@ -48,17 +49,17 @@ void add_store_params(std::vector<ParamSpec>& specs, Sentence (*in_vain)(const B
        .standard = kEndless,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How long a row of the record is kept; a repeat that comes later finds nothing.",
-       .source = "nothing deletes rows unless somebody does",
+       .meaning = "How long the deduplication table keeps a key. A later duplicate is not detected.",
+       .source = "rows stay until you delete them",
        .endless = "for ever",
        .in_vain = in_vain}));
   specs.push_back(param<Params, &Params::isolation>(
       {.name = "isolation",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "serializable: a transaction that looked a key up and found nothing cannot commit once "
-                  "another has recorded it.",
-       .source = "PostgreSQL: read committed; its repeatable read lets the same repeats through",
+       .meaning = "Transaction isolation level. Under serializable, a transaction that found a key absent "
+                  "cannot commit after another records that key.",
+       .source = "PostgreSQL's default; its repeatable read allows the same duplicates",
        .choices = kIsolations,
        .in_vain = in_vain}));
 }

@@ -13,7 +13,7 @@ namespace {
 
 Sentence needs_confirms(const Board& board, std::size_t part) {
   if (board.params<UsersParams>(PartId{static_cast<std::uint16_t>(part)}).confirms) return {};
-  return "does nothing without confirms: no answer is awaited, so each job is published once";
+  return "does nothing without confirms: each job is published once";
 }
 
 constexpr std::string_view kContents[] = {"own", "alike"};
@@ -30,45 +30,44 @@ Sentence nobody_compares(const Board& board, std::size_t part) {
     const auto& params = board.params<BrokerParams>(PartId{at});
     compares = compares || (params.drops_repeats_for && params.known_by == KnownBy::content);
   }
-  return compares ? "" : "does nothing: its broker does not compare what it is sent";
+  return compares ? "" : "does nothing: no broker deduplicates by content";
 }
 
 Sentence nobody_asks_for_its_disk(const Board& board, std::size_t part) {
   const bool asks = broker_of_users(board, part).outlives_crash == OutlivesCrash::persistent;
-  return asks ? "" : "does nothing: its broker writes all messages to its disk, or none";
+  return asks ? "" : "does nothing: the broker persists either all messages or none";
 }
 
 Sentence always_has_a_queue(const Board& board, std::size_t) {
   const bool lacks_one = std::any_of(board.faults.begin(), board.faults.end(),
                                      [](const Fault& fault) { return fault.question == Question::routing; });
-  return lacks_one
-             ? ""
-             : "does nothing: there is always a queue; one that is not there yet is the fault `unroute`";
+  return lacks_one ? "" : "does nothing without an `unroute` fault";
 }
 
 std::span<const ParamSpec> users_params() {
   static const std::vector<ParamSpec> specs{
-      param<UsersParams, &UsersParams::jobs>({.name = "jobs",
-                                              .type = ParamType::count,
-                                              .least = std::int64_t{1},
-                                              .most = std::int64_t{20'000'000},
-                                              .meaning = "How many jobs they ask for.",
-                                              .source = "the scenario must say",
-                                              .unset = "as many as `arrivals` lists",
-                                              .is_traffic = true}),
+      param<UsersParams, &UsersParams::jobs>(
+          {.name = "jobs",
+           .type = ParamType::count,
+           .least = std::int64_t{1},
+           .most = std::int64_t{20'000'000},
+           .meaning = "Number of jobs. Required unless `arrivals` is a list.",
+           .source = "the scenario sets it",
+           .unset = "the length of `arrivals`",
+           .is_traffic = true}),
       param<UsersParams, &UsersParams::arrivals>(
           {.name = "arrivals",
            .type = ParamType::arrivals,
            .standard = Arrivals{},
-           .meaning =
-               "When they ask: at once, every so often, at random with a mean rate, or at listed moments.",
-           .source = "a burst is the simplest traffic; the first job is asked for at the start",
+           .meaning = "When jobs arrive: all at once, at a fixed interval, at random with a mean rate, or at "
+                      "listed times.",
+           .source = "a burst is the simplest traffic; the first job arrives at 0 s",
            .is_traffic = true}),
       param<UsersParams, &UsersParams::confirms>(
           {.name = "confirms",
            .type = ParamType::boolean,
            .standard = true,
-           .meaning = "Whether the broker confirms each publish; without, a lost publish goes unnoticed.",
+           .meaning = "Publisher confirms. If false, a lost publish goes unnoticed.",
            .source = "rabbitmq-website, docs/confirms.md: publisher confirms"}),
       param<UsersParams, &UsersParams::confirm_timeout>(
           {.name = "confirm_timeout",
@@ -76,7 +75,7 @@ std::span<const ParamSpec> users_params() {
            .standard = Duration{5s},
            .least = Duration{1ms},
            .most = kLongestDuration,
-           .meaning = "How long an answer of the broker is awaited before the job is published again.",
+           .meaning = "How long the producer waits for a confirm before it publishes again.",
            .source = "RabbitMQ's tutorial on publisher confirms waits 5 s",
            .endless = "never",
            .in_vain = needs_confirms}),
@@ -86,8 +85,8 @@ std::span<const ParamSpec> users_params() {
            .standard = std::int64_t{3},
            .least = std::int64_t{1},
            .most = std::int64_t{100},
-           .meaning = "How often a job is published at the most, before the user is told that it failed.",
-           .source = "Ackboard's choice: a first publish and two repeats",
+           .meaning = "Maximum publish attempts per job. After the last, the user gets an error.",
+           .source = "Ackboard's choice: two retries",
            .in_vain = needs_confirms}),
       param<UsersParams, &UsersParams::reconnect_round_trips>(
           reconnect_spec(kToSelectConfirms, takes_no_round_trip)),
@@ -95,25 +94,25 @@ std::span<const ParamSpec> users_params() {
           {.name = "persistent",
            .type = ParamType::boolean,
            .standard = true,
-           .meaning =
-               "Whether the broker writes their messages to its disk; what only its memory holds is gone "
-               "when it crashes, confirmed or not.",
-           .source = "measured on classic queues of RabbitMQ 3.10.8; its quorum queues keep both",
+           .meaning = "If true, the broker writes the messages to disk (AMQP delivery mode 2). If false, a "
+                      "broker crash loses them, even if confirmed.",
+           .source = "measured on RabbitMQ 3.10.8 classic queues; quorum queues persist every message",
            .in_vain = nobody_asks_for_its_disk}),
       param<UsersParams, &UsersParams::mandatory>(
           {.name = "mandatory",
            .type = ParamType::boolean,
            .standard = false,
-           .meaning =
-               "Whether they are told when no queue takes their message; else it is confirmed and gone.",
-           .source = "measured on RabbitMQ 3.10.8: the flag `mandatory` is off unless the publisher sets it",
+           .meaning = "If true, the broker returns an unroutable message to the producer. If false, a "
+                      "connection broker confirms and drops it.",
+           .source = "AMQP's `mandatory` flag; measured on RabbitMQ 3.10.8",
            .in_vain = always_has_a_queue}),
       param<UsersParams, &UsersParams::content>(
           {.name = "content",
            .type = ParamType::choice,
            .standard = std::int64_t{0},
-           .meaning = "Whether two jobs look alike but for their ids: two coffees at the same price.",
-           .source = "most messages name whom they are about",
+           .meaning = "Whether each job has its own message body, or all are alike, which content-based "
+                      "deduplication mistakes for duplicates.",
+           .source = "most message bodies contain an ID",
            .choices = kContents,
            .in_vain = nobody_compares}),
   };
@@ -126,18 +125,16 @@ void check_users(const Board& board, PartId id, std::vector<PartKind::Complaint>
   const bool listed = params.arrivals.shape == Arrivals::Shape::times;
   const auto times = static_cast<std::int64_t>(params.arrivals.times.size());
   if (!params.jobs && !listed)
-    complaints.push_back({"jobs", "is missing: say how many jobs, for example 10"});
-  if (listed && times == 0) complaints.push_back({"arrivals", "lists no moments, so there would be no job"});
+    complaints.push_back({"jobs", "is missing: set the number of jobs, for example 10"});
+  if (listed && times == 0) complaints.push_back({"arrivals", "is an empty list, so there are no jobs"});
   if (params.jobs && listed && *params.jobs != times) {
-    complaints.push_back(
-        {"jobs",
-         {"is {1}, but `arrivals` lists {2} moments; leave one of them out or let them agree",
-          {std::to_string(*params.jobs), std::to_string(times)}}});
+    complaints.push_back({"jobs",
+                          {"is {1}, but `arrivals` lists {2} times; make them agree, or remove one",
+                           {std::to_string(*params.jobs), std::to_string(times)}}});
   }
   if (part.links.size() != 1) {
-    complaints.push_back({"",
-                          {"users publish over exactly one link to a broker; this part has {1}",
-                           {std::to_string(part.links.size())}}});
+    complaints.push_back(
+        {"", {"needs exactly one link to a broker; it has {1}", {std::to_string(part.links.size())}}});
   }
 }
 
@@ -158,7 +155,7 @@ void lay_out_users(Board& board, PartId id) {
 extern const PartKind users_part;
 const PartKind users_part{
     .name = "users",
-    .meaning = "People who ask for jobs and publish them to a broker.",
+    .meaning = "Producers. They create jobs and publish them to a broker.",
     .role = Role::publisher,
     .can_crash = false,
     .params = users_params,

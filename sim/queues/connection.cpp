@@ -67,8 +67,7 @@ extern const QueueKind connection_queue;
 const QueueKind connection_queue{
     .name = "connection",
     .no_lease =
-        "does nothing on a connection broker, where no clock brings a message back; leases need "
-        "\"redelivery\": \"lease\"",
+        "does nothing on a connection broker, which has no leases; it needs \"redelivery\": \"lease\"",
     .confirms_unrouted = true,
     .keeps_expired = true,
     .on_sent = watch_delivery,

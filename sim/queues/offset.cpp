@@ -365,9 +365,7 @@ std::uint32_t partition_of_key(std::string_view key, std::uint32_t partitions) {
 extern const QueueKind offset_queue;
 const QueueKind offset_queue{
     .name = "offset",
-    .no_lease =
-        "does nothing on an offset broker, where the next reader of a partition begins at the last committed "
-        "position; leases need \"redelivery\": \"lease\"",
+    .no_lease = "does nothing on an offset broker, which has no leases; it needs \"redelivery\": \"lease\"",
     .is_read = true,
     .has_positions = true,
     .start =

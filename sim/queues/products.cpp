@@ -45,33 +45,30 @@ struct QueueProduct {
 
 // To add one: a row here.
 constexpr QueueProduct kQueueProducts[] = {
-    {.facts = {"rabbitmq-3.13-classic",
-               "RabbitMQ, a classic queue; the same up to 4.2. It never gives a message up.",
+    {.facts = {"rabbitmq-3.13-classic", "RabbitMQ classic queue, up to 4.2. It has no delivery limit.",
                "measured on RabbitMQ 3.10.8"},
      .kind = "connection",
      .saves_acks_after = 1s,
      .outlives_crash = OutlivesCrash::persistent,
      .lacks = kNotAtRabbitMq},
-    {.facts = {"rabbitmq-3.13-quorum", "RabbitMQ up to 3.13, a quorum queue without a `delivery-limit`.",
+    {.facts = {"rabbitmq-3.13-quorum", "RabbitMQ quorum queue, up to 3.13, without a `delivery-limit`.",
                "measured on RabbitMQ 3.10.8"},
      .kind = "connection",
      .requeue_to = RequeueTo::end,
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq},
-    {.facts =
-         {"rabbitmq-4.0-quorum",
-          "RabbitMQ 4.0 to 4.2, a quorum queue: its `delivery-limit` of 20 is 21 tries, and what a handler "
-          "gives back counts.",
-          "rabbitmq-website, docs/quorum-queues; the limit itself was measured on 3.10.8"},
+    {.facts = {"rabbitmq-4.0-quorum",
+               "RabbitMQ quorum queue, 4.0 to 4.2. The default `delivery-limit` of 20 is 21 tries, and nacks "
+               "count.",
+               "rabbitmq-website, docs/quorum-queues; the limit itself was measured on 3.10.8"},
      .kind = "connection",
      .tries = 21,
      .requeue_to = RequeueTo::front,
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq},
     {.facts = {"rabbitmq-4.3-quorum",
-               "RabbitMQ since 4.3, a quorum queue: its `delivery-limit` of 20 is 21 tries, and only a lost "
-               "connection counts: a handler can give a message back for ever with `basic.nack`, "
-               "though not with `basic.reject`.",
+               "RabbitMQ quorum queue, from 4.3. The default `delivery-limit` of 20 is 21 tries. Lost "
+               "connections count, but `basic.nack` does not (`basic.reject` does).",
                "rabbitmq-website, docs/quorum-queues; not measured"},
      .kind = "connection",
      .tries = 21,
@@ -80,9 +77,9 @@ constexpr QueueProduct kQueueProducts[] = {
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq},
     {.facts = {"sqs-standard",
-               "Amazon SQS, a standard queue. Its word for the lease is visibility timeout, for the tries "
-               "`maxReceiveCount` of a redrive policy.",
-               "SQS developer guide; measured on an emulator, not at Amazon"},
+               "Amazon SQS standard queue. `lease` is the visibility timeout; `tries` is the redrive "
+               "policy's `maxReceiveCount`.",
+               "SQS developer guide; measured on an emulator, not on AWS"},
      .kind = "lease",
      .late_ack = LateAck::accepted_if_latest,
      .lacks = "drops_repeats_for length_limit message_groups",
@@ -91,9 +88,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .names_messages = true,
      .promises_order = false},
     {.facts = {"sqs-fifo",
-               "Amazon SQS, a FIFO queue: it knows the id of a publish for 5 min, and deleting a message "
-               "after its "
-               "visibility timeout fails. Its message groups are `message_groups`.",
+               "Amazon SQS FIFO queue. It deduplicates publishes for 5 min and rejects a delete after the "
+               "visibility timeout. Set `message_groups` to model message groups.",
                "SQS developer guide; not measured"},
      .kind = "lease",
      .drops_repeats_for = 5min,
@@ -102,8 +98,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 12h,
      .names_messages = true},
     {.facts = {"service-bus",
-               "Azure Service Bus. Its words: lock duration for the lease, `MaxDeliveryCount` for the tries. "
-               "Its processor renews locks for 5 min by itself: say `renew_every`.",
+               "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
+               "processor renews locks for 5 min; set `renew_every` to model renewal.",
                "learn.microsoft.com, Service Bus; not measured"},
      .kind = "lease",
      .tries = 10,
@@ -112,12 +108,11 @@ constexpr QueueProduct kQueueProducts[] = {
      .pushes = true,
      .lacks = "length_limit unsettled_limit",
      .longest_lease = 5min},
-    {.facts =
-         {"pubsub",
-          "Google Pub/Sub. Its word for the lease is acknowledgement deadline. A late acknowledgment may "
-          "be ignored, so it is here. Its client libraries renew leases for an hour by themselves: say "
-          "`renew_every`.",
-          "cloud.google.com/pubsub; not measured"},
+    {.facts = {"pubsub",
+               "Google Pub/Sub. `lease` is the acknowledgment deadline. Pub/Sub may ignore a late "
+               "acknowledgment; the model always does. Its clients extend leases for up to 1 h; set "
+               "`renew_every` to model renewal.",
+               "cloud.google.com/pubsub; not measured"},
      .kind = "lease",
      .lease = 10s,
      .pushes = true,
@@ -127,13 +122,11 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 10min,
      .names_messages = true,
      .promises_order = false},
-    {.facts =
-         {"jetstream",
-          "NATS JetStream. Its words: `AckWait` for the lease, `MaxDeliver` for the tries, `MaxAckPending` "
-          "for "
-          "`unsettled_limit`. Any acknowledgment counts, however late. A client that calls `fetch` is not "
-          "pushed to.",
-          "measured on nats-server 2.9.10"},
+    {.facts = {"jetstream",
+               "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
+               "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
+               "`fetch`.",
+               "measured on nats-server 2.9.10"},
      .kind = "lease",
      .requeue_to = RequeueTo::front,
      .late_ack = LateAck::accepted,
@@ -143,8 +136,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .buffer = "500",
      .lacks = "message_groups"},
     {.facts = {"beanstalkd",
-               "beanstalkd. Its word for the lease is time to run. Once it is over, a delete counts as long "
-               "as nobody else holds the job. Without `-b` it keeps jobs only in memory.",
+               "beanstalkd. `lease` is the time to run (TTR). A late delete counts unless another client has "
+               "reserved the job. Without `-b`, jobs are kept only in memory.",
                "measured on beanstalkd 1.12; clients give a job 60 s"},
      .kind = "lease",
      .lease = 60s,
@@ -153,35 +146,32 @@ constexpr QueueProduct kQueueProducts[] = {
      .outlives_crash = OutlivesCrash::nothing,
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups time_to_live"},
     {.facts = {"celery-redis",
-               "Celery with `acks_late` on Redis. Its word for the lease is `visibility_timeout`, an hour. "
-               "What expired comes back with a sweep, about every 100 s, and then a late acknowledgment does "
-               "not take it out of the queue. Redis without `appendonly` keeps tasks only in memory.",
-               "celery docs; kombu, its transport for Redis and PR 2558; not measured"},
+               "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues expired "
+               "tasks about every 100 s, and a late acknowledgment does not remove them from the queue. "
+               "Without `appendonly`, tasks are kept only in memory.",
+               "Celery docs; kombu's Redis transport and PR 2558; not measured"},
      .kind = "lease",
      .lease = 1h,
      .late_ack = LateAck::accepted_if_out,
      .sweep = 100s,
      .pushes = true,
      .outlives_crash = OutlivesCrash::nothing,
-     .buffer = "4 for each worker",
+     .buffer = "4 per worker",
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups",
      .on_failure = OnFailure::ack},
     {.facts = {"redis-streams",
-               "Redis Streams with a consumer group. Its word for the lease is the idle time that "
-               "`XAUTOCLAIM` asks for. Any `XACK` counts, however late. Redis without `appendonly` keeps "
-               "messages only in memory.",
+               "Redis Streams with a consumer group. `lease` is the minimum idle time of `XAUTOCLAIM`. A "
+               "late `XACK` counts. Without `appendonly`, messages are kept only in memory.",
                "measured on Redis 7.0.15; clients choose the idle time"},
      .kind = "lease",
      .late_ack = LateAck::accepted,
      .outlives_crash = OutlivesCrash::nothing,
      .lacks = "drops_repeats_for unsettled_limit message_groups time_to_live",
      .on_failure = OnFailure::leave},
-    {.facts =
-         {"kafka",
-          "Apache Kafka, a topic read by a consumer group. It gives nothing back: who reads a partition "
-          "next begins at the last committed position. Its producers number what they send "
-          "(`enable.idempotence`).",
-          "measured with librdkafka 2.0.2 and its mock of a broker; the Java client by its documentation"},
+    {.facts = {"kafka",
+               "An Apache Kafka topic with a consumer group. A partition's next owner resumes from the last "
+               "committed offset. Producers are idempotent (`enable.idempotence`).",
+               "measured with librdkafka 2.0.2 and its mock cluster; the Java client from its documentation"},
      .kind = "offset",
      .drops_retries = true,
      .time_to_live = 7 * 24h},
