@@ -16,6 +16,8 @@ namespace ackboard {
 struct CatalogFact {
   std::string_view name;  // "unit"
   std::string text;       // "s"
+  // What the text and Markdown formats call the fact. If empty, they use `name`, which is also its JSON key.
+  std::string_view label{};
 };
 
 struct CatalogParam {
@@ -25,7 +27,9 @@ struct CatalogParam {
   std::string bounds;     // "1 to 100"; empty: none but those of its type
   std::string standard;   // the default, or what holds if it is not set; empty: required
   std::string_view meaning;
-  std::string_view source;  // of the default
+  std::string_view source;   // of the default
+  std::string type_form;     // how any value of its type is written; empty for a choice
+  std::string_view endless;  // the word that it takes for "no limit", if any
 };
 
 struct CatalogEntry {
@@ -40,6 +44,7 @@ struct CatalogGroup {
   std::string_view title;  // "Parts"
   std::string_view place;  // where in a scenario its names are written
   std::vector<CatalogEntry> entries;
+  std::string_view introduction{};  // Markdown that opens its section of the reference
 };
 
 std::vector<CatalogGroup> catalog();

@@ -23,14 +23,15 @@ struct CatalogArguments {
 };
 
 ExitStatus report_unknown_kind(const CatalogArguments& arguments, Console& console) {
-  return report_bad_input("there is nothing named " + in_quotes(*arguments.kind) + " in the catalog",
+  return report_bad_input("the catalog has no entry named " + in_quotes(*arguments.kind),
                           nearest_name(*arguments.kind, catalog_names()), arguments.format, console);
 }
 
 ExitStatus show_catalog(const CatalogArguments& arguments, Console& console) {
   if (arguments.schema && arguments.kind)
-    return report_bad_input("--schema is that of all kinds; leave " + in_quotes(*arguments.kind) + " out", "",
-                            arguments.format, console);
+    return report_bad_input(
+        "--schema prints the whole schema and takes no name; remove " + in_quotes(*arguments.kind), "",
+        arguments.format, console);
   if (arguments.schema) {
     write_json(console.out, scenario_schema());
     return ExitStatus::all_met;
@@ -53,11 +54,12 @@ ExitStatus show_catalog(const CatalogArguments& arguments, Console& console) {
 
 CommandAction declare_catalog(CLI::App& app) {
   const auto arguments = std::make_shared<CatalogArguments>();
-  app.add_option("KIND", arguments->kind, "Show only what has this name: a part, fault, protocol, step, ...")
+  app.add_option("KIND", arguments->kind,
+                 "Show only the entry with this name, such as broker, crash or sqs-fifo")
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json, Format::markdown});
   app.add_flag("--schema", arguments->schema,
-               "Write the JSON schema of scenario files, with which an editor completes and checks them");
+               "Print the JSON Schema of scenario files, for completion and validation in an editor");
   app.footer(
       "Examples:\n"
       "  ackboard catalog broker\n"
@@ -69,7 +71,7 @@ CommandAction declare_catalog(CLI::App& app) {
 }  // namespace
 
 extern const Command catalog_command;
-const Command catalog_command{"catalog", "List every part, fault, protocol, step, handler and measure",
+const Command catalog_command{"catalog", "List the parts, faults, steps and measures that a scenario can use",
                               declare_catalog};
 
 }  // namespace ackboard

@@ -50,6 +50,42 @@ TEST_CASE("every format of the catalog has every parameter") {
   }
 }
 
+TEST_CASE("the reference describes each parameter of an entry, or links to an entry that does") {
+  const std::string page = catalog_markdown(catalog());
+  const auto section_of = [&page](std::string_view name) {
+    const std::size_t from = page.find("\n### `" + std::string(name) + "`\n");
+    REQUIRE(from != std::string::npos);
+    return page.substr(from, page.find("\n##", from + 1) - from);
+  };
+  for (const CatalogGroup& group : catalog()) {
+    for (const CatalogEntry& entry : group.entries) {
+      for (const CatalogParam& param : entry.params) {
+        CAPTURE(entry.name, param.name);
+        const std::string name = "`" + std::string(param.name) + "`";
+        std::string section = section_of(entry.name);
+        if (!contains(section, "\n| " + name + " |")) {
+          const std::size_t link = section.rfind("](#", section.rfind(name));
+          REQUIRE(link != std::string::npos);
+          section = section_of(section.substr(link + 3, section.find(')', link) - link - 3));
+        }
+        const std::size_t row = section.find("\n| " + name + " |");
+        REQUIRE(row != std::string::npos);
+        const std::string standard = param.standard.empty() ? "required" : param.standard;
+        CHECK(contains(section.substr(row, section.find('\n', row + 1) - row), "| " + standard + " |"));
+      }
+    }
+  }
+}
+
+TEST_CASE("the JSON keys of the catalog do not follow the labels that people read") {
+  const nlohmann::json json = nlohmann::json::parse(ackboard_says({"catalog", "--format", "json"}).out);
+  for (const char* key : {"round_trips_of_a_request", "round_trips_of_a_delivery_and_its_acknowledgment",
+                          "loses_one_publish_or_confirm_alone", "loses_one_delivery_or_acknowledgment_alone"})
+    CHECK(json["protocols"][0].contains(key));
+  CHECK(json["steps"][0].contains("takes_the_handling_time"));
+  CHECK(contains(json["parts"].dump(), "\"simplified\":"));
+}
+
 TEST_CASE("every declaration says what it is for, and where its default comes from") {
   for (const CatalogGroup& group : catalog()) {
     for (const CatalogEntry& entry : group.entries) {
