@@ -37,34 +37,32 @@ struct Pattern {
 };
 // Where a handler calls, the effect is at somebody else's; else in the worker's own database.
 constexpr std::array kPatterns{
-    Pattern{"Remember nothing", R"(["effect", "ack"])"},
+    Pattern{"No deduplication", R"(["effect", "ack"])"},
     Pattern{"Acknowledge first", R"(["ack", "effect"])"},
-    Pattern{"Look the number up, write it down later", R"(["check", "effect", "record", "ack"])"},
-    Pattern{"Write the number down first, in a transaction of its own", R"(["record", "effect", "ack"])"},
-    Pattern{"Inbox: number and effect in one transaction",
-            R"(["begin", "record", "effect", "commit", "ack"])"},
-    Pattern{"The same with the message's id instead of the payment's",
+    Pattern{"Check the key, apply, then record the key", R"(["check", "effect", "record", "ack"])"},
+    Pattern{"Record the key first, in its own transaction", R"(["record", "effect", "ack"])"},
+    Pattern{"Inbox", R"(["begin", "record", "effect", "commit", "ack"])"},
+    Pattern{"Inbox keyed by message ID",
             R"(["begin", {"step": "record", "key": "message_id"}, "effect", "commit", "ack"])"},
-    Pattern{"The same without a pause before the next try",
-            R"(["begin", "record", "effect", "commit", "ack"])", R"({"requeue_after": "0 s"})"},
-    Pattern{"Set a value instead of adding one", R"([{"step": "effect", "does": "set"}, "ack"])"},
-    Pattern{"Charge elsewhere, remember nothing", R"(["call", "ack"])"},
-    Pattern{"Charge elsewhere, inbox", R"(["begin", "record", "call", "commit", "ack"])"},
-    Pattern{"Charge elsewhere, the payment's number as idempotency key",
+    Pattern{"Inbox, no delay before a requeue", R"(["begin", "record", "effect", "commit", "ack"])",
+            R"({"requeue_after": "0 s"})"},
+    Pattern{"Idempotent write (set, not add)", R"([{"step": "effect", "does": "set"}, "ack"])"},
+    Pattern{"Provider call, no deduplication", R"(["call", "ack"])"},
+    Pattern{"Provider call, inbox only", R"(["begin", "record", "call", "commit", "ack"])"},
+    Pattern{"Provider call, payment ID as idempotency key",
             R"([{"step": "call", "key": "business_id"}, "ack"])"},
-    Pattern{"Charge elsewhere, the message's id as idempotency key",
+    Pattern{"Provider call, message ID as idempotency key",
             R"([{"step": "call", "key": "message_id"}, "ack"])"},
-    Pattern{"Charge elsewhere, a new idempotency key for each try",
-            R"([{"step": "call", "key": "fresh"}, "ack"])"},
-    Pattern{"Charge elsewhere, idempotency key and inbox",
+    Pattern{"Provider call, new idempotency key per request", R"([{"step": "call", "key": "fresh"}, "ack"])"},
+    Pattern{"Provider call, payment ID as key, and inbox",
             R"(["begin", "record", {"step": "call", "key": "business_id"}, "commit", "ack"])"},
-    Pattern{"Tell others after the commit",
+    Pattern{"Inbox, publish after the commit",
             R"(["begin", "record", "effect", "commit", {"step": "publish", "to": "events"}, "ack"])"},
-    Pattern{"Tell others first, and work then",
+    Pattern{"Inbox, publish before the transaction",
             R"([{"step": "publish", "to": "events"}, "begin", "record", "effect", "commit", "ack"])"},
-    Pattern{"Outbox: what others are to know is committed with the work",
+    Pattern{"Inbox and outbox",
             R"(["begin", "record", "effect", {"step": "publish", "to": "database"}, "commit", "ack"])"},
-    Pattern{"The same, and the others remember nothing",
+    Pattern{"Inbox and outbox, no deduplication downstream",
             R"(["begin", "record", "effect", {"step": "publish", "to": "database"}, "commit", "ack"])", "{}",
             false},
 };
@@ -75,9 +73,9 @@ struct Column {
 };
 // Over AMQP a message gets lost only with its connection, so the two are one column; and who is taken for
 // dead by a group is treated like one that died.
-constexpr std::array kColumns{Column{"lost on its way", "lose,disconnect"},
-                              Column{"crash", "crash,rebalance"}, Column{"error", "fail"},
-                              Column{"slowness", "slow"}, Column{"published twice", "repeat"}};
+constexpr std::array kColumns{Column{"network loss", "lose,disconnect"}, Column{"crash", "crash,rebalance"},
+                              Column{"error", "fail"}, Column{"slow part", "slow"},
+                              Column{"client retry", "repeat"}};
 
 // A second queue of the same kind, fed by the worker or by a relay, and who takes from it.
 void add_others(Json& scenario, const Json& queue, const Pattern& pattern, const Family& family) {
@@ -142,7 +140,7 @@ std::string cell_of(const Json& board, const char* kinds) {
   }
   // Whatever else breaks must not be taken for safe.
   REQUIRE(answer.status == (twice || lost || other ? 1 : 0));
-  if (!twice && !lost) return other ? "set aside" : "holds";
+  if (!twice && !lost) return other ? "dead-lettered" : "holds";
   return std::string(twice ? "**twice**" : "") + (twice && lost ? ", " : "") + (lost ? "**lost**" : "");
 }
 
