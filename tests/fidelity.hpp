@@ -7,6 +7,7 @@
 //   }
 #pragma once
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -16,6 +17,8 @@ namespace ackboard::fidelity {
 
 // From here on, what is compared is of that record.
 void begin_record(std::string_view id);
+// Like begin_record, for expected values that were derived from a system's rules and not measured.
+void begin_derived(std::string_view name);
 
 // Fails the test unless both are the same.
 void agree(std::string_view what, const nlohmann::json& simulated, const nlohmann::json& real);
@@ -27,8 +30,23 @@ struct Registered {
   Registered(std::string_view rule, void (*compare)());
 };
 
-// docs/fidelity.md up to the end of its first part: runs all comparisons once more.
-std::string compared_markdown();
+// One value that a comparison checked.
+struct Compared {
+  std::string what;
+  std::string real;
+  std::string simulated;
+  bool is_exact = true;  // false if the test allows a tolerance
+};
+
+// Everything that one COMPARISON checked.
+struct Finding {
+  std::string rule;
+  bool is_derived = false;
+  std::map<std::string, std::vector<Compared>> records;  // by the ID of the recording
+};
+
+// Runs all comparisons again. Returns those that compared something, sorted by their first ID and their rule.
+std::vector<Finding> findings();
 
 }  // namespace ackboard::fidelity
 

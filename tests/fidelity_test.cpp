@@ -1,10 +1,14 @@
 // docs/fidelity.md is what the comparisons of these tests found.
 #include "tests/fidelity.hpp"
 
+#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <fstream>
-#include <span>
+#include <set>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
@@ -15,100 +19,199 @@
 namespace ackboard::fidelity_test {
 namespace {
 
-constexpr std::size_t kMeasured = 186;  // records in all, of which the file of the tests holds what they use
+using fidelity::Compared;
+using fidelity::Finding;
 
-// Records that no board can state, or that no count depends on.
+// A system that was recorded.
+struct System {
+  std::string_view name;
+  std::string_view recorded_on;
+  bool is_real;          // false for an emulator or a mock
+  std::size_t recorded;  // the data files hold only the recordings that are compared
+};
+
+constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
+                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 186};
+constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
+constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
+constexpr System kBeanstalkd{"beanstalkd", "Real server: 1.12", true, 28};
+constexpr System kSqs{"Amazon SQS", "**Emulator**: fauxqs 1.9.2", false, 12};
+constexpr System kKafka{"Kafka", "**Mock broker**: the librdkafka 2.0.2 client with its mock cluster", false,
+                        45};
+constexpr const System* kSystems[] = {&kRabbitMq, &kJetStream, &kRedis, &kBeanstalkd, &kSqs, &kKafka};
+
+const System* system_of(std::string_view id) {
+  if (id.starts_with("JS.")) return &kJetStream;
+  if (id.starts_with("RS.")) return &kRedis;
+  if (id.starts_with("BS.")) return &kBeanstalkd;
+  if (id.starts_with("SQ.")) return &kSqs;
+  if (id.starts_with("KA.") || id.starts_with("KG.") || id.starts_with("KP.")) return &kKafka;
+  return &kRabbitMq;
+}
+
+// Recordings that no test compares.
 struct LeftOut {
+  const System* system;
   std::size_t records;
   const char* what;
   const char* why;
 };
 
 constexpr LeftOut kLeftOut[] = {
-    {4,
-     "A quorum queue that takes more than its limit before it refuses, messages with an age of their own, "
-     "and a "
-     "retry queue",
-     "all messages of a board have one time to live, and a limit is kept at once"},
-    {10, "What a broker had on its disk when it was killed a moment later",
-     "a broker of a board keeps what it has confirmed, and without confirms nothing: the two ends of that "
-     "race"},
-    {4, "Clients that recover or acknowledge twice", "a handler of a board does none of that"},
-    {4,
-     "Races between two transactions without a unique key, decided within microseconds, and a lock of "
-     "another row",
-     "a board gives one outcome for one order of events, and has no locks besides the key"},
-    {7, "Sizes of the record in bytes, and milliseconds of each way to write it",
-     "no count depends on them; `takes` states the times"},
-    {1, "A client that gives back in an order of its own",
-     "a handler of a board gives back what it has just had"},
-    {1, "A client that is killed in the middle of writing", "on a board a crash falls between two steps"},
-    {2, "Dead letters that are routed to no queue", "a dead-letter queue of a board takes what it is given"},
+    {&kRabbitMq, 4, "A quorum queue that overshoots its length limit; per-message TTL; a retry queue",
+     "The model enforces limits exactly and has one TTL per broker."},
+    {&kRabbitMq, 10, "What was on disk when the broker was killed just after a publish or acknowledgment",
+     "The model has only the two ends of this race: confirmed messages survive, unconfirmed ones do not."},
+    {&kRabbitMq, 4, "`basic.recover`; acknowledging twice", "Simulated handlers do neither."},
+    {&kRabbitMq, 4,
+     "Transaction races without a unique index, decided in microseconds; a lock on another row",
+     "The model gives one outcome per event order and locks only the key."},
+    {&kRabbitMq, 7, "Size and write time of deduplication rows",
+     "No count depends on them; set times with `takes`."},
+    {&kRabbitMq, 1, "Nacks in a custom order", "A simulated handler nacks only its current delivery."},
+    {&kRabbitMq, 1, "A client killed in the middle of a write", "Simulated crashes fall between steps."},
+    {&kRabbitMq, 2, "Unroutable dead letters", "A simulated dead-letter queue accepts every message."},
+    {&kJetStream, 7,
+     "Recreated, late or successive consumers; in-memory streams; a delayed NAK that is pending",
+     "Simulated consumers exist from the start; the other cases have no comparison."},
+    {&kRedis, 10,
+     "Trimming, deleted consumers, history reads, late groups, explicit IDs, restarts, effects in Redis",
+     "The model has no such commands; the restart has no comparison."},
+    {&kBeanstalkd, 3, "Buried and delayed jobs; `DEADLINE_SOON`", "The model has none of these."},
+    {&kSqs, 2, "FIFO message groups and deduplication IDs",
+     "`message_groups` and `drops_repeats_for` model them, but no test compares these recordings."},
+    {&kKafka, 2, "A clean close; offsets stored in a database",
+     "Simulated processes stop only by crashing, and commit offsets to the broker."},
+    {&kKafka, 9, "Failed or custom commits; offset resets; offsets out of range",
+     "A simulated consumer commits only what it acknowledged; the other cases have no comparison."},
+    {&kKafka, 4, "Producers that crash, reorder messages or use another hash",
+     "Simulated users do not crash, send in order and use murmur2."},
 };
 
-constexpr std::size_t kMeasuredOnOthers = 196;  // the same of lease brokers and a Kafka client
+constexpr const char* kLimits = R"(
+- Nothing was measured on AWS, on a real Kafka broker, or on Service Bus, Pub/Sub, Celery or RabbitMQ 4.x. Those models follow the
+  products' documentation; the [reference](reference.md#products) gives each source. Kafka transactions were not measured.
+- Every payment provider in these recordings is a mock.
+- The model was developed against these recordings. They guard against regressions, but they are not an independent validation.
 
-constexpr LeftOut kLeftOutOfOthers[] = {
-    {7,
-     "JetStream: consumers that are made anew or come late, streams in memory, clients that subscribe one "
-     "after the "
-     "other",
-     "the consumers of a board are there from the start"},
-    {10,
-     "Redis Streams: trimmed entries, deleted consumers, one's own history, groups that begin late, effects "
-     "in Redis",
-     "a message of a board stays until it is settled, and a lease is of whoever read last"},
-    {3, "beanstalkd: buried and delayed jobs, warnings before a lease ends",
-     "no handler of a board buries, and no broker warns"},
-    {2, "The emulator of SQS: queues with groups, and one id for two contents",
-     "no queue of a board keeps the order of a group"},
-    {2, "Kafka consumers that are closed in an orderly way, or keep their position in a database",
-     "a process of a board ends by a crash, and a position is committed to the topic"},
-    {9,
-     "Kafka consumers that seek, commit a position of their own choice, or whose position is no longer there",
-     "a consumer of a board commits what it has acknowledged, and a topic keeps what it has stored"},
-    {4, "Kafka producers that crash with what they had queued, overtake themselves, or hash keys otherwise",
-     "users of a board do not crash, and send one message after the other"},
-};
+## Measured behaviour
 
-constexpr const char* kHead = R"(# What agrees with real systems
-
-This page is written by the tests. Each table compares records of real systems with simulated boards of the same
-setup; a difference fails the build. The real ones are RabbitMQ 3.10.8 and PostgreSQL 15, NATS JetStream 2.9 (`JS`), Redis
-Streams 7.0 (`RS`), beanstalkd 1.12 (`BS`), an emulator of SQS (`SQ`) and the Kafka client librdkafka 2.0 with its mock cluster (`KA`, `KG`, `KP`),
-each tried with small clients that lose, crash and repeat at known moments. `p4*` is a delivery of message 4 that the broker marks as redelivered.
-The incidents are failures that people met in production; each file names its source, and their counts follow
-from the rules of the systems that they happened on.
+Each recording is a small client that loses, crashes or repeats something at a known point. The setups and results are in
+[real-broker.json](../tests/data/real-broker.json) and [real-lease-offset.json](../tests/data/real-lease-offset.json).
+Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
+A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
+`p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
 )";
 
-std::size_t sum_of(std::span<const LeftOut> all) {
-  std::size_t records = 0;
-  for (const LeftOut& each : all) records += each.records;
-  return records;
+// The IDs of all measured recordings that a comparison checked.
+std::set<std::string> measured_ids(const std::vector<Finding>& findings) {
+  std::set<std::string> ids;
+  for (const Finding& finding : findings) {
+    if (finding.is_derived) continue;
+    for (const auto& record : finding.records) ids.insert(record.first);
+  }
+  return ids;
 }
 
-std::string table_of(std::span<const LeftOut> all, std::size_t measured, const std::string& systems) {
-  std::string text = "\nOf " + std::to_string(measured) + " records of " + systems + ' ' +
-                     std::to_string(sum_of(all)) +
-                     " are not compared:\n\n| records | what | why |\n| --- | --- | --- |\n";
-  for (const LeftOut& each : all)
-    text += "| " + std::to_string(each.records) + " | " + each.what + " | " + each.why + " |\n";
+std::size_t count_of(const System* system, const std::set<std::string>& ids) {
+  return static_cast<std::size_t>(std::count_if(
+      ids.begin(), ids.end(), [system](const std::string& id) { return system_of(id) == system; }));
+}
+
+std::string summary(const std::set<std::string>& ids) {
+  std::size_t recorded = 0;
+  std::size_t real = 0;
+  std::string table = "\n| System | Recorded on | Compared | Recorded |\n| --- | --- | --- | --- |\n";
+  for (const System* system : kSystems) {
+    const std::size_t compared = count_of(system, ids);
+    recorded += system->recorded;
+    if (system->is_real) real += compared;
+    table += "| " + std::string(system->name) + " | " + std::string(system->recorded_on) + " | " +
+             std::to_string(compared) + " | " + std::to_string(system->recorded) + " |\n";
+  }
+  return "# Fidelity\n\nThe tests compare the simulator with **" + std::to_string(ids.size()) + " of " +
+         std::to_string(recorded) +
+         " recordings** of brokers and PostgreSQL, and fail on a mismatch.\nOf those compared, " +
+         std::to_string(real) + " come from real servers and " + std::to_string(ids.size() - real) +
+         " from an emulator or a mock broker. The tests generate this page.\n" + table;
+}
+
+// The first three values of a recording.
+std::string example_of(const std::vector<Compared>& values) {
+  std::string text;
+  for (std::size_t at = 0; at < std::min<std::size_t>(values.size(), 3); ++at) {
+    const Compared& each = values[at];
+    text += (text.empty() ? "" : "; ") + each.what + ": `" + each.real + "`";
+    if (!each.is_exact) text += " (" + each.simulated + ")";
+  }
   return text;
+}
+
+// The comparisons whose first recording is of this system.
+std::string rules_table(const std::vector<Finding>& findings, const std::string& title,
+                        const std::set<const System*>& systems) {
+  std::string text =
+      "\n### " + title +
+      "\n\n| Behaviour | Recordings | Example | Recorded values |\n| --- | --- | --- | --- |\n";
+  for (const Finding& finding : findings) {
+    const auto& [id, values] = *finding.records.begin();
+    if (finding.is_derived || !systems.contains(system_of(id))) continue;
+    std::string rule = finding.rule;
+    rule.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(rule.front())));
+    text += "| " + rule + " | " + std::to_string(finding.records.size()) + " | `" + id + "` | " +
+            example_of(values) + " |\n";
+  }
+  return text;
+}
+
+std::string left_out_section() {
+  std::string text =
+      "\n## Recordings that are not compared\n\nThese recordings are not in the repository.\n\n"
+      "| System | Recordings | Subject | Reason |\n| --- | --- | --- | --- |\n";
+  for (const LeftOut& each : kLeftOut)
+    text += "| " + std::string(each.system->name) + " | " + std::to_string(each.records) + " | " + each.what +
+            " | " + each.why + " |\n";
+  return text;
+}
+
+std::string derived_section(const std::vector<Finding>& findings) {
+  std::size_t variants = 0;
+  for (const Finding& finding : findings) variants += finding.is_derived ? finding.records.size() : 0;
+  return "\n## Derived counts, not measured\n\n"
+         "The scenarios in [scenarios/incidents](../scenarios/incidents) model reported production failures; "
+         "each file names its source.\n"
+         "For " +
+         std::to_string(variants) +
+         " of their variants, [a test](../tests/incidents_test.cpp) checks the deliveries, effects, dead "
+         "letters and lost writes.\n"
+         "The expected values are derived from each system's rules. They are not recordings, and the figures "
+         "above exclude them.\n";
 }
 
 std::string page() {
-  std::string text = kHead + fidelity::compared_markdown() + real_workers::markdown();
-  text += "\n## What is left out\n" + table_of(kLeftOut, kMeasured, "RabbitMQ and PostgreSQL");
-  text += table_of(kLeftOutOfOthers, kMeasuredOnOthers, "lease brokers and a Kafka client");
-  return text;
+  const std::vector<Finding> findings = fidelity::findings();
+  return summary(measured_ids(findings)) + kLimits +
+         rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) +
+         rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
+                     {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
+         rules_table(findings, "Kafka client with a mock broker", {&kKafka}) + left_out_section() +
+         real_workers::markdown() + derived_section(findings);
 }
 
 }  // namespace
 
 TEST_CASE("each record of a real broker is compared or left out for a reason") {
-  CHECK(real_broker::ids_of_file().size() + sum_of(kLeftOut) == kMeasured);
-  const std::size_t used = measured::ids_of(real_lease_offset::kFile).size();
-  CHECK(used + sum_of(kLeftOutOfOthers) == kMeasuredOnOthers);
+  const std::set<std::string> compared = measured_ids(fidelity::findings());
+  std::set<std::string> stored;
+  for (const std::string& id : real_broker::ids_of_file()) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_lease_offset::kFile)) stored.insert(id);
+  CHECK(compared == stored);
+  for (const System* system : kSystems) {
+    INFO(system->name);
+    std::size_t left_out = 0;
+    for (const LeftOut& each : kLeftOut) left_out += each.system == system ? each.records : 0;
+    CHECK(count_of(system, compared) + left_out == system->recorded);
+  }
 }
 
 TEST_CASE("the page on fidelity is current") {

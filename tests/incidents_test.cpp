@@ -249,7 +249,7 @@ TEST_CASE(
 
 namespace {
 
-// What the rules of real systems give for each; docs/fidelity.md shows them.
+// Expected counts, derived from each system's rules. They are not measurements.
 struct RightCounts {
   const char* incident;
   const char* variant;
@@ -335,8 +335,7 @@ constexpr RightCounts kRightCounts[] = {
 
 COMPARISON("each incident has the counts that follow from the rules") {
   for (const RightCounts& right : kRightCounts) {
-    const std::string file = std::string(right.incident) + ".json";
-    fidelity::begin_record("[" + file + "](../scenarios/incidents/" + file + "), " + right.variant);
+    fidelity::begin_derived(std::string(right.incident) + ", " + right.variant);
     const Run run = run_incident(right.incident, right.variant);
     fidelity::agree("deliveries", run.count("deliveries"), right.deliveries);
     fidelity::agree("effects", run.count("effects"), right.effects);

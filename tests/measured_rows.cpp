@@ -19,7 +19,7 @@ const nlohmann::json& rows_of(const std::string& file) {
 }  // namespace
 
 Row row(const std::string& file, std::string_view id) {
-  fidelity::begin_record("`" + std::string(id) + "`");
+  fidelity::begin_record(id);
   for (const nlohmann::json& item : rows_of(file)) {
     if (item.at("id") == id) return {item.at("setup"), item.at("observed")};
   }

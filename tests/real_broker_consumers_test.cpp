@@ -40,8 +40,7 @@ std::string crash(const std::string& part, const std::string& at, const std::str
 }  // namespace
 
 COMPARISON(
-    "what two dead consumers held returns to its old places, on a quorum queue in the order in which they "
-    "died") {
+    "messages of two dead consumers return to their old places, or on a quorum queue in order of death") {
   for (const std::string_view id : {"C2.crash_order.classic.AB", "C2.crash_order.classic.BA",
                                     "C2.crash_order.quorum.AB", "C2.crash_order.quorum.BA"}) {
     INFO(id);
@@ -58,7 +57,7 @@ COMPARISON(
   }
 }
 
-COMPARISON("what a dead consumer held goes to the other one before anything that is new") {
+COMPARISON("a dead consumer's messages go to the other consumer before new ones") {
   const auto [setup, observed] = real_broker::row("C2c.two_consumers.classic");
   REQUIRE(setup.at("prefetch") == 3);
   // b comes when a holds its three; a is reset before b has acknowledged its first.
@@ -70,7 +69,7 @@ COMPARISON("what a dead consumer held goes to the other one before anything that
   agree("to B", run.order(What::received, "b"), real_broker::words(observed.at("B_order")));
 }
 
-COMPARISON("a delivery limit of L is reached by L + 1 deliveries that end with a crash") {
+COMPARISON("a delivery limit of L allows L + 1 deliveries that end in a crash") {
   for (const std::string_view id : real_broker::kDeliveryLimitRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);

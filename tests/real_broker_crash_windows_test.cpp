@@ -60,8 +60,7 @@ nlohmann::json histogram(std::uint32_t jobs, Count count) {
 
 }  // namespace
 
-COMPARISON(
-    "a crash at each boundary of a handler has the effects and deliveries that it had on a real broker") {
+COMPARISON("a crash between any two handler steps gives the recorded effects and deliveries") {
   for (const std::string_view id : real_broker::kCrashWindowRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -75,7 +74,7 @@ COMPARISON(
   }
 }
 
-COMPARISON("an effect that was not committed, or whose record came first, is a lost write after a crash") {
+COMPARISON("a crash loses an uncommitted effect whose acknowledgment or key came first") {
   const auto lost_writes = [](std::string_view id) {
     return run_trials(real_broker::row(id).setup).count("lost_writes");
   };

@@ -50,7 +50,7 @@ json in_whole_seconds(const json& seconds) { return static_cast<int>(seconds.get
 
 }  // namespace
 
-COMPARISON("a channel is closed at the first tick at which a delivery was unacknowledged for too long") {
+COMPARISON("the acknowledgment timeout closes a channel at the next 60 s check") {
   for (const std::string_view id : real_broker::kAckTimeoutRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -95,7 +95,7 @@ std::string limit_of(const json& setup) {
 
 }  // namespace
 
-COMPARISON("what no queue takes is confirmed and lost, and comes back to who has asked for that") {
+COMPARISON("an unroutable message is confirmed and lost, or returned if it is mandatory") {
   for (const std::string_view id : real_broker::kUnroutableRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -113,7 +113,7 @@ COMPARISON("what no queue takes is confirmed and lost, and comes back to who has
   }
 }
 
-COMPARISON("a queue of a limited length drops its oldest messages, or refuses new ones") {
+COMPARISON("a full queue drops its oldest messages or rejects new ones") {
   for (const std::string_view id : real_broker::kLengthLimitRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -128,7 +128,7 @@ COMPARISON("a queue of a limited length drops its oldest messages, or refuses ne
   }
 }
 
-COMPARISON("what comes back into a full queue is dropped first, unless the queue refuses new messages") {
+COMPARISON("a full queue drops requeued messages first, unless it rejects publishes") {
   for (const std::string_view id : real_broker::kFullWhenItReturnsRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -144,7 +144,7 @@ COMPARISON("what comes back into a full queue is dropped first, unless the queue
   }
 }
 
-COMPARISON("a message that nobody takes in time is lost, or dead-lettered") {
+COMPARISON("an expired message is dropped or dead-lettered") {
   for (const std::string_view id : real_broker::kExpiredRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -157,7 +157,7 @@ COMPARISON("a message that nobody takes in time is lost, or dead-lettered") {
   }
 }
 
-COMPARISON("with automatic acknowledgments a dead client takes with it what it was sent") {
+COMPARISON("with auto-ack, a crash loses the messages that the client had received") {
   for (const std::string_view id : real_broker::kAutomaticAckRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -168,7 +168,7 @@ COMPARISON("with automatic acknowledgments a dead client takes with it what it w
   }
 }
 
-COMPARISON("a client whose handler keeps it from sending heartbeats is given up") {
+COMPARISON("the broker disconnects a client whose handler blocks its heartbeats") {
   for (const std::string_view id : real_broker::kBlockedHeartbeatRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -184,7 +184,7 @@ COMPARISON("a client whose handler keeps it from sending heartbeats is given up"
   }
 }
 
-COMPARISON("what a broker had confirmed, and was to write to its disk, outlives its death") {
+COMPARISON("durability settings and confirms decide which messages survive a broker restart") {
   for (const std::string_view id : real_broker::kKilledRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -215,7 +215,7 @@ COMPARISON("what a broker had confirmed, and was to write to its disk, outlives 
   }
 }
 
-COMPARISON("what a channel held when it ended comes back in its old order") {
+COMPARISON("a closed channel's messages are redelivered in their original order") {
   for (const std::string_view id : real_broker::kClosedChannelRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);

@@ -61,7 +61,7 @@ std::size_t sent_before(const Run& run, Duration moment) {
 
 }  // namespace
 
-COMPARISON("a lost acknowledgment brings back and doubles what it did on a real broker") {
+COMPARISON("a lost acknowledgment causes the recorded redeliveries and duplicates") {
   for (const std::string_view id : real_broker::kLostAckRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);

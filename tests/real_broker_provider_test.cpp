@@ -26,7 +26,7 @@ nlohmann::json rounded(double seconds) { return std::round(seconds * 100) / 100;
 
 }  // namespace
 
-COMPARISON("a card is charged twice unless the provider is told which payment it is") {
+COMPARISON("a retry charges twice unless the provider gets a stable idempotency key") {
   for (const std::string_view id : real_broker::kProviderRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -51,7 +51,7 @@ COMPARISON("a card is charged twice unless the provider is told which payment it
   }
 }
 
-COMPARISON("the second insert of a key goes on as soon as the client of the first is dead") {
+COMPARISON("a blocked insert of a key proceeds when the first inserter dies") {
   for (const std::string_view id : real_broker::kBlockedRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -75,7 +75,7 @@ COMPARISON("the second insert of a key goes on as soon as the client of the firs
   }
 }
 
-COMPARISON("a row of the record that is deleted before the repeat comes stops nothing") {
+COMPARISON("a deduplication row that is deleted too early stops no duplicate") {
   for (const std::string_view id : real_broker::kPrunedRows) {
     INFO(id);
     const auto [row, observed] = real_broker::row(id);
@@ -92,7 +92,7 @@ COMPARISON("a row of the record that is deleted before the repeat comes stops no
 }
 
 // Measured from the moment at which bytes begin to vanish.
-COMPARISON("a silent link is noticed when two heartbeats were missed") {
+COMPARISON("a silent link is detected after two missed heartbeats") {
   const auto [setup, observed] = real_broker::row("X1.heartbeat_phase.T5");
   for (const nlohmann::json& point : observed.at("noticed_after_s")) {
     INFO(point);
@@ -110,7 +110,7 @@ COMPARISON("a silent link is noticed when two heartbeats were missed") {
   }
 }
 
-COMPARISON("until a silent link is noticed the client works on what it holds, and all of that comes again") {
+COMPARISON("on a silent link the client keeps working, and its messages are redelivered") {
   const auto [setup, observed] = real_broker::row("B.heartbeat5");
   const Run run = run_board(kBoard, R"({"board": {"payments": {"prefetch": 3}},
     "links": [{"from": "users", "to": "broker", "protocol": "amqp"},

@@ -64,7 +64,7 @@ COMPARISON("a lost publish is sent again and is in the queue once") {
 
 // "Confirms lost from p8 on": none of the window that p8 belongs to arrives, because its first takes the
 // connection along.
-COMPARISON("lost confirms put the whole unconfirmed window into the queue a second time") {
+COMPARISON("lost confirms duplicate the whole unconfirmed window") {
   for (std::size_t at = 2; at <= 5; ++at) {
     const std::string_view id = real_broker::kPublishingRows.at(at);
     INFO(id);
@@ -83,7 +83,7 @@ COMPARISON("lost confirms put the whole unconfirmed window into the queue a seco
   }
 }
 
-COMPARISON("confirmed persistent messages survive the death of the broker") {
+COMPARISON("confirmed persistent messages survive a broker crash") {
   for (const std::string_view id : {"E3.restart.kill9.classic.mode2", "E3.restart.kill9.quorum.mode2"}) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -100,7 +100,7 @@ COMPARISON("confirmed persistent messages survive the death of the broker") {
   }
 }
 
-COMPARISON("what was unsettled when the broker died comes back first and in its old order") {
+COMPARISON("after a broker crash, unacknowledged messages are redelivered first and in order") {
   const auto [setup, observed] = real_broker::row("E3.unacked_at_restart.kill9.quorum");
   REQUIRE(setup.at("unacked") == "p1..p3");
   REQUIRE(setup.at("ready") == "p4..p6");

@@ -58,7 +58,7 @@ std::int64_t stopped(const nlohmann::json& outcomes) {
 
 }  // namespace
 
-COMPARISON("two copies of a message at two workers take effect as often as with a real database") {
+COMPARISON("concurrent duplicates apply as many effects as on a real database") {
   for (const std::string_view id : real_broker::kRaceRows) {
     if (id == "G.block.select") continue;
     INFO(id);
@@ -76,7 +76,7 @@ COMPARISON("two copies of a message at two workers take effect as often as with 
   }
 }
 
-COMPARISON("a look-up does not wait for a transaction that has inserted the key, and does not see it") {
+COMPARISON("a SELECT neither waits for an uncommitted key nor sees it") {
   const auto [setup, observed] = real_broker::row("G.block.select");
   REQUIRE(setup.at("T1") == "insert uncommitted");
   const Run run = run_board(kBoard, R"({"board": {

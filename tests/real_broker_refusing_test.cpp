@@ -47,7 +47,7 @@ std::string failures_in_order(const std::string& action) {
 
 }  // namespace
 
-COMPARISON("a message that a handler gives back goes to its old place, or to the end of a quorum queue") {
+COMPARISON("a nacked message returns to its old place, or to the back of a quorum queue") {
   for (const std::string_view id : real_broker::kRequeuedRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -68,7 +68,7 @@ COMPARISON("a message that a handler gives back goes to its old place, or to the
   }
 }
 
-COMPARISON("a message that a handler refuses is set aside at once, or lost without a dead-letter queue") {
+COMPARISON("a rejected message is dead-lettered, or lost without a dead-letter queue") {
   for (const std::string_view id : real_broker::kRefusedRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -82,7 +82,7 @@ COMPARISON("a message that a handler refuses is set aside at once, or lost witho
   }
 }
 
-COMPARISON("a delivery limit of L is reached by L + 1 deliveries that are given back") {
+COMPARISON("a delivery limit of L allows L + 1 deliveries that end in a nack") {
   for (const std::string_view id : real_broker::kRefusedToTheLimitRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -97,7 +97,7 @@ COMPARISON("a delivery limit of L is reached by L + 1 deliveries that are given 
   }
 }
 
-COMPARISON("without a delivery limit a message is given back and delivered for as long as one looks") {
+COMPARISON("without a delivery limit, a nacked message is redelivered indefinitely") {
   for (const std::string_view id : real_broker::kRefusedWithoutEndRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);
@@ -113,7 +113,7 @@ COMPARISON("without a delivery limit a message is given back and delivered for a
   }
 }
 
-COMPARISON("one acknowledgment for five brings back all five, and what was prefetched with them") {
+COMPARISON("a crash before a cumulative acknowledgment redelivers the batch and the prefetch") {
   for (const std::string_view id : real_broker::kBatchRows) {
     INFO(id);
     const auto [setup, observed] = real_broker::row(id);

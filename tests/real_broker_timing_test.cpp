@@ -73,7 +73,7 @@ COMPARISON("a publish is confirmed after one round trip") {
   }
 }
 
-COMPARISON("a request over a kept HTTP connection is answered after one round trip") {
+COMPARISON("a request on an open HTTP connection takes one round trip") {
   const auto [setup, observed] = real_broker::row("F4.http_keepalive");
   REQUIRE(setup.at("rtt_ms") == 100);
   CHECK(publish_to_confirm_ms("http1") == 100);
@@ -81,7 +81,7 @@ COMPARISON("a request over a kept HTTP connection is answered after one round tr
                is_close(publish_to_confirm_ms("http1"), observed.at("ms_median")));
 }
 
-COMPARISON("prefetch, workers and round trip decide the throughput as they do with a real broker") {
+COMPARISON("prefetch, concurrency and round-trip time determine the throughput") {
   for (const std::string_view id : real_broker::kTimingRows) {
     if (!id.starts_with("F2") && !id.starts_with("F3")) continue;
     INFO(id);

@@ -63,7 +63,7 @@ json results(std::string_view id, std::size_t of_step) {
 
 }  // namespace
 
-COMPARISON("a rebalance repeats what was handled and not committed: of all partitions if it is eager") {
+COMPARISON("a rebalance repeats uncommitted work, on all partitions if it is eager") {
   for (const std::string_view id : real_lease_offset::kRebalanceRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);
@@ -80,7 +80,7 @@ COMPARISON("a rebalance repeats what was handled and not committed: of all parti
   }
 }
 
-COMPARISON("there is no negative acknowledgment: a later position settles what failed") {
+COMPARISON("committing a later offset skips a failed message") {
   const json real = results("KG.commit_beyond_failed", 6);  // after the commit and a crash
   const Run run =
       run_board(kTopic, R"({"board": {"users": {"jobs": 6}, "a": {"prefetch": 5, "on_failure": "leave"}},
@@ -91,7 +91,7 @@ COMPARISON("there is no negative acknowledgment: a later position settles what f
   CHECK(run.count("lost_writes") == 1);
 }
 
-COMPARISON("a commit that is cut off with its connection is sent again") {
+COMPARISON("an offset commit that is lost with its connection is retried") {
   const json real = results("KG.commit_fails_transport", 8);
   const Run run = run_board(kTopic, R"({"board": {"users": {"jobs": 4}, "a": {"batch": 2}},
       "faults": [{"kind": "lose", "what": "acknowledgment", "job": 2},
@@ -100,8 +100,7 @@ COMPARISON("a commit that is cut off with its connection is sent again") {
   agree("handled after the commit", json(std::vector<json>(all.begin() + 2, all.end())), real);
 }
 
-COMPARISON(
-    "a handler that works for longer than the poll timeout loses its partition, and its commit is refused") {
+COMPARISON("a handler that exceeds the poll timeout loses its partition, and its commit is rejected") {
   const json real = results("KG.max_poll_interval", 5);
   json patch = with_late_consumer({{"partitions", 1}});
   patch["board"]["users"] = {{"jobs", 4}, {"arrivals", std::vector<std::string>(4, "6 s")}};
@@ -112,14 +111,14 @@ COMPARISON(
   CHECK(run.times(What::settled_nothing) >= 1);
 }
 
-COMPARISON("a slow handler keeps its partition, for another thread sends its heartbeats") {
+COMPARISON("a slow handler keeps its partition, because another thread sends heartbeats") {
   const json real = results("KG.slow_handler_below_interval", 4);
   const Run run = run_board(kTopic, R"({"board": {"users": {"jobs": 3}, "a": {"handling_time": "5 s"}}})");
   const json all = handled(run);
   agree("handled after the first", json(std::vector<json>(all.begin() + 1, all.end())), real);
 }
 
-COMPARISON("a group that has committed no position begins behind what is there, and loses it") {
+COMPARISON("a group without a committed offset starts at the end and skips existing messages") {
   // The first message of the record was there before the group, and is none of the board's.
   const std::string times = R"("arrivals": ["0 s", "2 s", "2 s", "10 s"])";
   const std::string board =

@@ -128,7 +128,7 @@ Seen seen_of(const Run& run, const json& setup) {
 
 }  // namespace
 
-COMPARISON("who is slower than a lease repeats what others do, by the rules of its broker") {
+COMPARISON("lease expiry, renewal, crashes and lost acknowledgments give the recorded duplicates") {
   for (const std::string_view id : real_lease_offset::kLeaseBoardRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);
@@ -144,7 +144,7 @@ COMPARISON("who is slower than a lease repeats what others do, by the rules of i
   }
 }
 
-COMPARISON("a client that keeps a request open is handed what it still holds, one that fetches is not") {
+COMPARISON("client libraries that stream or fetch handle messages in the recorded order") {
   for (const std::string_view id : real_lease_offset::kLibraryRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);

@@ -93,7 +93,7 @@ json reads_of(const json& steps, const json& results) {
 
 }  // namespace
 
-COMPARISON("a lease broker hands out the same messages to clients that read at the same moments") {
+COMPARISON("a scripted sequence of reads and acknowledgments gets the recorded messages") {
   for (const std::string_view id : real_lease_offset::kStepRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);

@@ -109,7 +109,7 @@ void compare(const Run& run, const json& setup, const json& observed) {
 
 }  // namespace
 
-COMPARISON("after a crash the client of a topic reads on from the last committed position") {
+COMPARISON("after a crash, a consumer resumes from the last committed offset") {
   for (const std::string_view id : real_lease_offset::kWorkerRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);
@@ -117,7 +117,7 @@ COMPARISON("after a crash the client of a topic reads on from the last committed
   }
 }
 
-COMPARISON("a key comes to the partition that the hash of Kafka's Java client gives it") {
+COMPARISON("a key goes to the partition that the murmur2 hash selects") {
   for (const std::string_view id : real_lease_offset::kKeyRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);
@@ -132,7 +132,7 @@ COMPARISON("a key comes to the partition that the hash of Kafka's Java client gi
   }
 }
 
-COMPARISON("a topic knows what a producer's library sends once more, if that numbers its messages") {
+COMPARISON("a producer's own retry is stored twice unless the producer is idempotent") {
   for (const std::string_view id : real_lease_offset::kProducerRows) {
     INFO(id);
     const auto [setup, observed] = real_lease_offset::row(id);
