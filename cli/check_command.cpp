@@ -6,6 +6,7 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
+#include "cli/result_text.hpp"
 #include "cli/terminal.hpp"
 #include "levels/text/unit_text.hpp"
 
@@ -19,6 +20,7 @@ struct CheckArguments {
 
 void write_text(const ScenarioFile& file, Console& console) {
   if (!file.scenario) {
+    console.out << "ERROR: " << printable(file.name) << " is not a valid scenario.\n";
     console.out.flush();  // so that on a terminal both streams come in order
     console.error << problems_text(file.name, file.problems, file.text, console.error_style);
     return;
@@ -33,11 +35,11 @@ void write_text(const ScenarioFile& file, Console& console) {
     }
     names.push_back(printable(variant.name));
   }
-  console.out << printable(file.name) << ": ok";
+  console.out << "PASS: " << printable(file.name) << " is valid";
   if (file.scenario->states_variants) {
-    console.out << ", " << counted(variants, "variant") << ": " << listed(names);
+    console.out << ", with " << counted(variants, "variant") << ": " << listed(names);
   }
-  console.out << "\n";
+  console.out << ".\n";
   if (file.scenario->notes.empty()) return;
   console.out.flush();
   console.error << notes_text(file.name, file.scenario->notes, console.error_style);
@@ -59,12 +61,16 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
   std::vector<Json> documents;
   const GivenFiles given = files_of(arguments.files);
   if (!given.empty.empty()) {
-    return report_bad_input("there is no scenario in the folder " + in_quotes(given.empty.front()), "",
+    return report_bad_input("there are no scenario files in the folder " + in_quotes(given.empty.front()), "",
                             arguments.format, console);
   }
+  std::vector<std::string> simplified;
+  std::string simplification;
   for (const std::string& path : given.files) {
     const ScenarioFile file = read_scenario_file(path, {}, console);
     if (!file.scenario) status = ExitStatus::bad_input;
+    simplification = file.scenario ? hosted_provider_line(*file.scenario) : "";
+    if (!simplification.empty()) simplified.push_back(file.name);
     if (arguments.format == Format::json) {
       documents.push_back(file_json(file));
     } else {
@@ -72,8 +78,15 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
       console.out.flush();  // the next file may keep its reader waiting
     }
   }
-  if (arguments.format == Format::json)
+  if (arguments.format == Format::json) {
     write_json_of_files(console.out, documents, given.has_folder ? 0 : given.files.size());
+    return status;
+  }
+  std::vector<std::string> limits;
+  if (status == ExitStatus::all_met)
+    limits.emplace_back("Nothing was simulated. `ackboard run` and `ackboard search` test the goals.");
+  add_once(limits, given.files.size() == 1 ? simplification : hosted_provider_line(simplified));
+  console.out << titled_list("Limits:", limits, console.out_style);
   return status;
 }
 
@@ -82,9 +95,9 @@ CommandAction declare_check(CLI::App& app) {
   add_files(app, arguments->files);
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(
-      "Notes on standard error tell of what is right but hardly meant, such as a value that\n"
-      "makes no difference.\n\n"
-      "Exit status 0: all files are valid; 2: one is not.\n\n"
+      "Notes on standard error point out likely mistakes, such as a setting that has no\n"
+      "effect. They do not change the exit status.\n\n"
+      "Exit status: 0 if every file is valid, 2 if any is not.\n\n"
       "Example:\n"
       "  ackboard check scenarios");
   return [arguments](Console& console) { return check_files(*arguments, console); };
@@ -93,6 +106,6 @@ CommandAction declare_check(CLI::App& app) {
 }  // namespace
 
 extern const Command check_command;
-const Command check_command{"check", "Read and validate scenarios without running them", declare_check};
+const Command check_command{"check", "Validate scenario files without simulating them", declare_check};
 
 }  // namespace ackboard

@@ -45,10 +45,9 @@ void add_format(CLI::App& app, Format& format, const std::vector<Format>& possib
       format = each;
       return;
     }
-    throw CLI::ValidationError("--format", "\"" + text + "\" is none of " + names);
+    throw CLI::ValidationError("--format", "unknown format \"" + text + "\"; expected " + names);
   };
-  app.add_option_function<std::string>("--format", read,
-                                       "How to write it: " + name_of(format) + " if not given")
+  app.add_option_function<std::string>("--format", read, "Output format (default: " + name_of(format) + ")")
       ->type_name(names);
 }
 
@@ -77,7 +76,8 @@ std::uint64_t read_seed(const std::string& text) {
   std::int64_t seed = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), seed);
   if (fault != std::errc{} || end != text.data() + text.size() || seed < 0) {
-    throw CLI::ValidationError("--seed", "\"" + text + "\" is no whole number from 0 to 9223372036854775807");
+    throw CLI::ValidationError("--seed",
+                               "\"" + text + "\" is not a whole number from 0 to 9223372036854775807");
   }
   return static_cast<std::uint64_t>(seed);
 }
@@ -96,14 +96,14 @@ void add_read_options(CLI::App& app, ReadOptions& options, const std::string& va
   add_repeatable(app, "--variant", options.variants, variant_help)->type_name("NAME");
   app.add_option_function<std::string>(
          "--seed", [&options](const std::string& text) { options.seed = read_seed(text); },
-         "Seed of the draws, instead of the scenario's")
+         "Random seed (default: the scenario's)")
       ->type_name("N");
   app.add_option_function<std::vector<std::string>>(
          "--set",
          [&options](const std::vector<std::string>& texts) {
            for (const std::string& text : texts) options.set.push_back(split_setting(text));
          },
-         "Change a value of the file, in every variant, also where one sets its own (repeatable)")
+         "Override a value of the file in every variant (repeatable)")
       ->allow_extra_args(false)
       ->type_name("PATH=VALUE");
 }

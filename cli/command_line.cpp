@@ -65,7 +65,7 @@ std::optional<WrongWords> wrong_subcommand(CLI::App& app, const Words& arguments
     Words names;
     for (CLI::App* each : command->get_subcommands(any)) names.push_back(each->get_name());
     if (names.empty() || std::find(names.begin(), names.end(), arguments[1]) != names.end()) break;
-    return WrongWords{"there is no command " + arguments[0] + " " + arguments[1],
+    return WrongWords{"unknown command " + arguments[0] + " " + arguments[1],
                       nearest_word(arguments[1], names)};
   }
   return std::nullopt;
@@ -96,7 +96,7 @@ std::optional<WrongWords> unknown_option(CLI::App& app) {
       if (word.size() < 2 || !word.starts_with('-') || word == "--") continue;
       const std::string name = word.substr(0, word.find('='));
       const bool too_early = command == &app && chain.size() > 1;
-      return WrongWords{"there is no option " + name + (too_early ? " before the command" : ""),
+      return WrongWords{"unknown option " + name + (too_early ? " before the command" : ""),
                         nearest_word(name, options_of(*command))};
     }
   }
@@ -109,7 +109,7 @@ std::optional<WrongWords> repeated_option(CLI::App& app) {
       const auto most = static_cast<std::size_t>(std::max(option->get_items_expected_max(), 1));
       if (option->count() <= most) continue;
       const std::string times = option->count() == 2 ? "twice" : std::to_string(option->count()) + " times";
-      return WrongWords{option->get_name() + " is given " + times + "; it can be given once", ""};
+      return WrongWords{option->get_name() + " is given " + times + "; it can be given only once", ""};
     }
   }
   return std::nullopt;
@@ -160,26 +160,39 @@ ExitStatus report_usage(const Arguments& arguments, const std::string& message, 
   report_bad_input(message, nearest, is_json ? Format::json : Format::text, console);
   if (is_json) return ExitStatus::bad_input;
   const bool has_command = !arguments.empty() && is_command(arguments.front());
-  console.error << "ackboard " << (has_command ? arguments.front() + " " : "")
-                << "--help says what there is.\n";
+  console.error << "Run 'ackboard " << (has_command ? arguments.front() + " " : "") << "--help' for usage.\n";
   return ExitStatus::bad_input;
 }
 
 ExitStatus report_unknown_command(const Arguments& arguments, Console& console) {
   std::vector<std::string_view> names;
   for (const Command* command : commands()) names.emplace_back(command->name);
-  if (arguments.front().empty())
-    return report_usage(arguments, "the name of the command is empty", "", console);
-  return report_usage(arguments, "there is no command " + arguments.front(),
+  if (arguments.front().empty()) return report_usage(arguments, "the command name is empty", "", console);
+  return report_usage(arguments, "unknown command " + arguments.front(),
                       nearest_name(arguments.front(), names), console);
 }
 
+constexpr const char* kMainFooter =
+    "Terms:\n"
+    "  scenario  a JSON file with a board, faults, goals and variants\n"
+    "  board     a system design: components and the links between them\n"
+    "  fault     an injected failure, such as a crash or a lost message\n"
+    "  goal      a limit on a measured value, such as no duplicates\n"
+    "  variant   a named change to the scenario, to compare with others\n"
+    "  job       one unit of work, such as a payment\n"
+    "  effect    the change that a job must make once, such as a charge\n\n"
+    "Examples:\n"
+    "  ackboard new design.json\n"
+    "  ackboard run design.json\n"
+    "  ackboard search design.json\n\n";
+
 // Parses and does what was asked for.
 ExitStatus dispatch(const Arguments& arguments, Console& console) {
-  CLI::App app{"Ackboard shows what happens when a message is delivered twice.", "ackboard"};
+  CLI::App app{"Ackboard finds duplicate and lost side effects in systems with at-least-once delivery.",
+               "ackboard"};
   app.set_version_flag("--version", kEngine, "Print the version and exit");
   app.set_help_flag("--help,-h", "Print this help and exit");
-  app.footer("Example:\n  ackboard run scenarios/mini-board.json\n\n" + exit_status_help());
+  app.footer(kMainFooter + exit_status_help());
   std::vector<std::pair<CLI::App*, CommandAction>> actions;
   for (const Command* command : commands()) {
     CLI::App* subcommand = app.add_subcommand(command->name, command->summary);
@@ -248,7 +261,7 @@ ExitStatus run_command_line(const std::vector<std::string>& arguments, Console& 
   } catch (const std::exception& fault) {
     console.out.exceptions(std::ios::goodbit);
     const std::string what = fault.what();
-    return report_fault(arguments, "internal fault, which we would like to hear of: " + what, console);
+    return report_fault(arguments, "internal error (please report this bug): " + what, console);
   }
 }
 

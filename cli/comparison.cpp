@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "cli/measure_terms.hpp"
 #include "cli/verdict.hpp"
 #include "levels/values/goal_text.hpp"
 
@@ -108,6 +109,7 @@ Comparison comparison_of(const ScenarioResult& scenario) {
     }
     comparison.rows.push_back(std::move(row));
   }
+  comparison.definitions = measure_definitions(measures_shown(scenario));
   const bool any_own = std::any_of(scenario.variants.begin(), scenario.variants.end(),
                                    [](const VariantResult& variant) { return variant.replaces_faults; });
   if (any_own) comparison.rows.push_back(faults_row(scenario));

@@ -25,6 +25,7 @@ struct ComparisonRow {
 struct Comparison {
   std::vector<std::string> titles;
   std::vector<ComparisonRow> rows;
+  std::vector<std::string> definitions{};  // of the row labels that need one
 };
 
 // The measures that a goal speaks of, those that the scenario names, and what went wrong.

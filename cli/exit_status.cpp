@@ -8,17 +8,19 @@ namespace ackboard {
 namespace {
 
 constexpr std::array kMeanings{
-    ExitMeaning{ExitStatus::interrupted,
-                "interrupted by Ctrl-C, SIGTERM or a closed terminal; what was known by then is printed"},
-    ExitMeaning{ExitStatus::reader_gone, "whoever read the output closed the pipe"},
-    ExitMeaning{ExitStatus::internal_fault,
-                "fault of Ackboard, two runs that differ, too little memory, or output cannot be written"},
-    ExitMeaning{ExitStatus::bad_input, "bad usage, or a scenario that cannot be read or is not valid"},
-    ExitMeaning{ExitStatus::goal_missed, "a goal is missed, or a variant that should miss meets them all"},
-    ExitMeaning{ExitStatus::budget_ended, "a search ended with its budget or limit before it had an answer"},
-    ExitMeaning{ExitStatus::inconclusive,
-                "inconclusive: a variant meets its goals, but was not put to the test"},
-    ExitMeaning{ExitStatus::all_met, "all is as it should be"},
+    ExitMeaning{ExitStatus::interrupted, "INTERRUPTED",
+                "Ctrl-C, SIGTERM or SIGHUP; the results so far are printed"},
+    ExitMeaning{ExitStatus::reader_gone, "INTERRUPTED", "the program that read the output closed the pipe"},
+    ExitMeaning{ExitStatus::internal_fault, "ERROR",
+                "a bug in Ackboard, too little memory, or output that cannot be written"},
+    ExitMeaning{ExitStatus::bad_input, "ERROR",
+                "invalid arguments, or a scenario that is unreadable or invalid"},
+    ExitMeaning{ExitStatus::goal_missed, "FAIL", "a goal is violated, or an expected failure did not occur"},
+    ExitMeaning{ExitStatus::budget_ended, "INCONCLUSIVE",
+                "a search reached --budget or --max-schedules without a result"},
+    ExitMeaning{ExitStatus::inconclusive, "INCONCLUSIVE",
+                "no goal is violated, but the test was too weak to show a pass"},
+    ExitMeaning{ExitStatus::all_met, "PASS", "every variant passes, or fails as expected"},
 };
 
 std::size_t rank(ExitStatus status) {
@@ -35,6 +37,8 @@ std::span<const ExitMeaning> exit_meanings() { return kMeanings; }
 
 ExitStatus worse(ExitStatus left, ExitStatus right) { return rank(left) <= rank(right) ? left : right; }
 
+std::string_view verdict_word(ExitStatus status) { return kMeanings.at(rank(status)).word; }
+
 std::string exit_status_help() {
   std::vector<ExitMeaning> by_number(kMeanings.begin(), kMeanings.end());
   std::sort(by_number.begin(), by_number.end(),
@@ -42,11 +46,12 @@ std::string exit_status_help() {
   std::string text = "Exit status:\n";
   for (const ExitMeaning& row : by_number) {
     const std::string number = numeral(row.status);
-    text += "  " + number + std::string(5 - number.size(), ' ') + std::string(row.meaning) + "\n";
+    text += "  " + number + std::string(5 - number.size(), ' ') + std::string(row.word) + ": " +
+            std::string(row.meaning) + "\n";
   }
-  text += "Over several files the worst counts: ";
+  text += "With several files, the first of these that applies is used: ";
   for (std::size_t i = 0; i < kMeanings.size(); ++i) {
-    text += (i == 0 ? "" : ", then ") + numeral(kMeanings[i].status);
+    text += (i == 0 ? "" : ", ") + numeral(kMeanings[i].status);
   }
   return text + ".";
 }

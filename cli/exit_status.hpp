@@ -20,6 +20,7 @@ enum class ExitStatus : int {
 
 struct ExitMeaning {
   ExitStatus status;
+  std::string_view word;
   std::string_view meaning;
 };
 
@@ -28,6 +29,9 @@ std::span<const ExitMeaning> exit_meanings();
 
 // The one of the two that counts more.
 ExitStatus worse(ExitStatus left, ExitStatus right);
+
+// The word that begins a result: PASS, FAIL, INCONCLUSIVE, ERROR or INTERRUPTED.
+std::string_view verdict_word(ExitStatus status);
 
 // The table of exit statuses for the foot of a help text.
 std::string exit_status_help();

@@ -2,7 +2,6 @@
 #include <charconv>
 #include <memory>
 #include <ostream>
-#include <set>
 #include <string>
 
 #include "cli/command.hpp"
@@ -11,10 +10,13 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
+#include "cli/product_terms.hpp"
 #include "cli/progress.hpp"
+#include "cli/result_text.hpp"
 #include "cli/run_json.hpp"
 #include "cli/terminal.hpp"
 #include "cli/trace/entry_json.hpp"
+#include "cli/verified_fix.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 
@@ -67,9 +69,11 @@ bool goes_on() { return !interrupted(); }
 constexpr std::uint64_t kEventsUnasked = 65'536;  // between two looks for an interrupt
 
 constexpr const char* kExplainFooter =
-    "Of stories that are alike three are told and the others counted. With --format\n"
-    "json all are always told, with the entries of the trace that they speak of.\n\n"
-    "Exit status: 0 the story is told, whatever it says; 2 to 130 see ackboard --help.\n\n"
+    "Runs each variant and explains every duplicate, lost write, dead letter and violated\n"
+    "goal. Of those with the same cause, three are shown and the rest are counted.\n"
+    "--format json always lists all of them, with their trace events.\n\n"
+    "Exit status: 0 even if a goal is violated; use ackboard run as a CI check.\n"
+    "See ackboard --help for the error statuses.\n\n"
     "Examples:\n"
     "  ackboard explain scenarios/mini-board.json\n"
     "  ackboard explain scenarios/mini-board.json --variant every-delivery --job 4";
@@ -94,6 +98,7 @@ std::vector<Problem> problems_of(const ExplainArguments& command, const Scenario
 // Runs the variant and hands its explanation on, while its trace is there; not if it is interrupted first.
 template <class Tell>
 void explain(const Variant& variant, std::uint64_t seed, const ExplainArguments& command, const Tell& tell) {
+  const ProductWording wording(variant.board);
   Simulation simulation(variant.board);
   simulation.reset({.seed = seed, .keep = Keep::trace, .event_limit = traced_event_limit(variant.board)});
   while (simulation.step()) {
@@ -110,9 +115,14 @@ void explain(const Variant& variant, std::uint64_t seed, const ExplainArguments&
   }
   if (interrupted()) return;
   if (!command.job) {
-    explanation.missed =
-        tell_missed_goals(variant.board, explanation.trace, report_of(simulation, variant.goals).goals,
-                          explanation.stories, tally.ending == Ending::event_limit);
+    const std::vector<GoalResult> goals = report_of(simulation, variant.goals).goals;
+    explanation.missed = tell_missed_goals(variant.board, explanation.trace, goals, explanation.stories,
+                                           tally.ending == Ending::event_limit);
+    for (const GoalResult& result : goals) {
+      if (!result.met) explanation.violated.push_back(result);
+    }
+    if (command.format == Format::text && !explanation.violated.empty())
+      explanation.fix = fix_for_run(variant, seed);
   }
   tell(explanation);
 }
@@ -130,30 +140,21 @@ ExitStatus explain_all(const Scenario& scenario, const ExplainArguments& command
   return status;
 }
 
-// What the board leaves out that would change a story, once for each kind.
-std::string simplifications_text(const Scenario& scenario, const Style& style) {
-  std::set<const PartKind*> told;
-  std::string text;
-  for (const Variant& variant : scenario.variants) {
-    for (const Part& part : variant.board.parts) {
-      const bool hosts = part.role == Role::consumer;
-      if (!hosts || part.kind->simplification.empty() || !told.insert(part.kind).second) continue;
-      text += paragraph("", std::string(part.kind->name) + ": " + std::string(part.kind->simplification),
-                        style.columns);
-    }
-  }
-  return text.empty() ? text : "\n" + inked(style, Ink::faint, text);
-}
-
 ExitStatus write_text(const Scenario& scenario, const ExplainArguments& command, Console& console) {
   const Style& style = console.out_style;
-  console.out << inked(style, Ink::bold, printable(scenario.name)) << "\n"
-              << inked(style, Ink::faint, "seed " + std::to_string(scenario.seed)) << "\n";
+  const char* gap = "";
   const ExitStatus status = explain_all(scenario, command, [&](const Explanation& explanation) {
-    console.out << "\n" << explanation_text(explanation, command.all, style, goes_on) << std::flush;
+    console.out << gap << explanation_text(explanation, command.all, style, goes_on) << std::flush;
+    gap = "\n";
   });
-  if (interrupted()) console.out << "\nInterrupted: not everything is told.\n";
-  if (!interrupted()) console.out << simplifications_text(scenario, style);
+  if (interrupted()) {
+    console.out << gap << verdict_paragraph(ExitStatus::interrupted, "the explanation is incomplete.", style);
+    return status;
+  }
+  std::vector<std::string> limits{"This is one run of " + in_quotes(scenario.name) +
+                                  ", with the file's faults and seed " + std::to_string(scenario.seed) + "."};
+  add_once(limits, hosted_provider_line(scenario));
+  console.out << titled_list("Limits:", limits, style);
   return status;
 }
 
@@ -192,7 +193,7 @@ std::uint32_t read_job(const std::string& text) {
   std::uint32_t job = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), job);
   if (fault != std::errc{} || end != text.data() + text.size() || job == 0) {
-    throw CLI::ValidationError("--job", "\"" + text + "\" is no number of a job; they count from 1");
+    throw CLI::ValidationError("--job", "\"" + text + "\" is not a job number; jobs are numbered from 1");
   }
   return job;
 }
@@ -203,9 +204,9 @@ CommandAction declare_explain(CLI::App& app) {
   add_read_options(app, command->read, "Explain only this variant (repeatable)");
   app.add_option_function<std::string>(
          "--job", [command](const std::string& text) { command->job = read_job(text); },
-         "Tell the whole story of this job, line by line")
+         "Show the timeline of this job")
       ->type_name("N");
-  app.add_flag("--all", command->all, "Tell each story, also those that are alike");
+  app.add_flag("--all", command->all, "List every case, including those with the same cause");
   add_format(app, command->format, {Format::text, Format::json});
   app.footer(kExplainFooter);
   return [command](Console& console) { return explain_file(*command, console); };
@@ -214,7 +215,7 @@ CommandAction declare_explain(CLI::App& app) {
 }  // namespace
 
 extern const Command explain_command;
-const Command explain_command{"explain", "Say why there were duplicates, lost writes and dead letters",
+const Command explain_command{"explain", "Explain the duplicates, lost writes and dead letters of a run",
                               declare_explain};
 
 }  // namespace ackboard

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/result_text.hpp"
+#include "cli/verdict.hpp"
 #include "levels/text/decimal_text.hpp"
 #include "levels/text/unit_text.hpp"
 
@@ -20,12 +22,10 @@ std::string counted_kind(const Explanation& explanation, StoryKind kind, const c
   return number_text(static_cast<std::size_t>(count)) + " " + (count == 1 ? one : many);
 }
 
-// "mini (The mini board), job 4: 200 duplicates and 1 lost write".
+// "Variant mini ("The mini board"), job 4: 200 duplicates and 1 lost write."
 std::string title_text(const Explanation& explanation) {
-  std::string text = printable(explanation.variant.name);
-  if (explanation.variant.label != explanation.variant.name) {
-    text += " (" + printable(explanation.variant.label) + ")";
-  }
+  std::string text = explanation.variant.name == "default" ? "The scenario"
+                                                           : "Variant " + variant_title(explanation.variant);
   if (explanation.job) text += ", job " + std::to_string(job_number(*explanation.job));
   std::vector<std::string> counts;
   for (const std::string& count :
@@ -35,7 +35,8 @@ std::string title_text(const Explanation& explanation) {
                      "dead-lettered messages")}) {
     if (!count.empty()) counts.push_back(count);
   }
-  return counts.empty() ? text : text + ": " + listed(counts);
+  if (!explanation.violated.empty()) counts.push_back(counted(explanation.violated.size(), "violated goal"));
+  return text + ": " + (counts.empty() ? "no duplicates, lost writes or dead letters" : listed(counts)) + ".";
 }
 
 using Group = std::vector<const Story*>;
@@ -69,9 +70,9 @@ std::string rest_text(const Group& group) {
   return text + listed(names);
 }
 
-// Without a story: "nothing went wrong" only where every job came to its effect.
+// Without a story: what else kept jobs from their effects. Empty if nothing did.
 std::string nothing_text(const Explanation& explanation) {
-  const std::string nothing = "no duplicate, no lost write, nothing dead-lettered";
+  if (explanation.job) return {};  // the other jobs are not part of its story
   const Tally& tally = explanation.tally;
   std::vector<std::string> left;
   if (tally.told_failed > 0) left.push_back(counted(tally.told_failed, "job") + " failed");
@@ -82,14 +83,15 @@ std::string nothing_text(const Explanation& explanation) {
     const std::uint64_t never = tally.jobs - tally.applied;
     left.push_back(counted(never, "job") + (never == 1 ? " has" : " have") + " no effect");
   }
-  if (left.empty()) return (explanation.missed.empty() ? "nothing went wrong: " : "") + nothing;
-  // What the other jobs came to is not the story of this one.
-  return explanation.job ? nothing : nothing + "; " + listed(left);
+  return left.empty() ? "" : "At the end, " + listed(left) + ".";
 }
 
 std::string stories_text(const Explanation& explanation, bool all, const Style& style,
                          const std::function<bool()>& keep_going) {
-  if (explanation.stories.empty()) return paragraph("  ", nothing_text(explanation), style.columns);
+  if (explanation.stories.empty()) {
+    const std::string left = nothing_text(explanation);
+    return left.empty() ? left : paragraph("  ", left, style.columns);
+  }
   std::string text;
   bool left_out = false;
   const std::vector<Group> groups = groups_of(explanation.stories, all);
@@ -106,10 +108,10 @@ std::string stories_text(const Explanation& explanation, bool all, const Style& 
   if (told_groups < groups.size()) {
     std::size_t others = 0;
     for (const Group& group : std::span(groups).subspan(told_groups)) others += group.size();
-    text += paragraph("  ", "and " + number_text(others) + " more that are told differently.", style.columns);
+    text += paragraph("  ", "and " + number_text(others) + " more with other causes.", style.columns);
     left_out = true;
   }
-  const std::string hint = "--all tells each of them, --job N the whole story of one job.";
+  const std::string hint = "--all lists every one. --job N shows the timeline of one job.";
   return left_out ? text + inked(style, Ink::faint, paragraph("  ", hint, style.columns)) : text;
 }
 
@@ -155,13 +157,17 @@ std::string moments_text(const Explanation& explanation, const Style& style,
     text += inked(style, ink_of(explanation.trace[index(moment.entry) - 1].what),
                   paragraph(first, printable(moment.words), style.columns));
   }
-  return text.empty() ? "  nothing happened to it before the run ended\n\n" : text + "\n";
+  return text.empty() ? "  Nothing happened to this job before the run ended.\n"
+                      : text + (explanation.stories.empty() ? "" : "\n");
 }
 
 std::string missed_text(const Explanation& explanation, const Style& style) {
   std::string text;
-  for (const ExplainedMiss& missed : explanation.missed)
-    text += paragraph("  ", "Missed: " + printable(missed.sentence()), style.columns);
+  for (const GoalResult& result : explanation.violated)
+    text += paragraph("Goal violated: ", violation_text(result.goal, result.value) + ".", style.columns);
+  for (const ExplainedMiss& missed : explanation.missed) {
+    if (!missed.cause.empty()) text += paragraph("Cause: ", printable(missed.cause), style.columns);
+  }
   return text;
 }
 
@@ -171,16 +177,15 @@ std::string ending_text(const Explanation& explanation, const Style& style) {
   std::string text;
   if (tally.ending == Ending::until) {
     const Duration until = explanation.variant.board.until;
-    text =
-        "The run was ended at " +
-        (until == kEndless ? rounded_text(tally.ended_at - kStart) + ", where time can be counted no further"
-                           : exact_text(until)) +
-        ", before it settled.";
+    text = "The run was stopped at " +
+           (until == kEndless ? rounded_text(tally.ended_at - kStart) + ", the end of simulated time"
+                              : exact_text(until)) +
+           ", before it finished.";
   } else if (tally.ending == Ending::event_limit) {
-    text = "The run was ended after " + number_text(tally.counters.events) +
-           " events, before it settled, and this is its beginning; `ackboard run` goes on for longer.";
+    text = "The run was stopped after " + number_text(tally.counters.events) +
+           " events, before it finished. `ackboard run` simulates more events.";
   }
-  if (!tally.fault.empty()) text += " This run shows a fault of Ackboard itself: " + tally.fault;
+  if (!tally.fault.empty()) text += " Internal error (please report this bug): " + tally.fault;
   return text.empty() ? text : paragraph("  ", text, style.columns);
 }
 
@@ -191,7 +196,8 @@ std::string explanation_text(const Explanation& explanation, bool all, const Sty
   std::string text = inked(style, Ink::bold, paragraph("", title_text(explanation), style.columns));
   if (explanation.job) text += moments_text(explanation, style, keep_going);
   return text + stories_text(explanation, all || explanation.job, style, keep_going) +
-         missed_text(explanation, style) + ending_text(explanation, style);
+         missed_text(explanation, style) + ending_text(explanation, style) +
+         fix_paragraphs(explanation.fix, style);
 }
 
 }  // namespace ackboard

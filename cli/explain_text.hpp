@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/terminal.hpp"
+#include "cli/verified_fix.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "levels/story/story.hpp"
 #include "sim/tally.hpp"
@@ -18,10 +19,12 @@ struct Explanation {
   const Variant& variant;
   const Tally& tally;
   std::span<const Entry> trace;
-  std::vector<Story> stories;         // of the job that was asked for, else of all
-  std::optional<JobId> job;           // that was asked for
-  std::vector<Moment> moments;        // of that job
-  std::vector<ExplainedMiss> missed;  // that no story is about; none if a job was asked for
+  std::vector<Story> stories;          // of the job that was asked for, else of all
+  std::optional<JobId> job;            // that was asked for
+  std::vector<Moment> moments;         // of that job
+  std::vector<ExplainedMiss> missed;   // that no story is about; none if a job was asked for
+  std::vector<GoalResult> violated{};  // all violated goals; none if a job was asked for
+  std::optional<VerifiedFix> fix{};
 };
 
 // Stories that are alike are told three times, and the others counted, unless `all`. `keep_going` is asked

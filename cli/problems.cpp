@@ -132,7 +132,7 @@ std::string problems_text(std::string_view file, const std::vector<Problem>& pro
     text += problem_text(file, problems[at], "", style);
     text += source_text(problems[at].place, text_of_file, style);
   }
-  return text + more_text(file, problems.size(), "problem");
+  return text + more_text(file, problems.size(), "error");
 }
 
 std::string notes_text(std::string_view file, const std::vector<Problem>& notes, const Style& style) {

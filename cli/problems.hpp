@@ -42,7 +42,7 @@ ExitStatus report_bad_input(const std::string& message, const std::string& neare
                             Console& console);
 
 inline Problem too_little_memory() {
-  return {{}, "", "There is not enough memory for this; fewer jobs need less.", ""};
+  return {{}, "", "There is not enough memory for this scenario; try fewer jobs.", ""};
 }
 
 }  // namespace ackboard

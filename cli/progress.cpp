@@ -121,7 +121,7 @@ extern "C" void on_interrupt(int signal) {
     std::raise(signal);
     return;
   }
-  say_from_handler("\nackboard: stopping as soon as possible; Ctrl-C again stops at once\n");
+  say_from_handler("\nackboard: stopping as soon as possible; press Ctrl-C again to quit now\n");
 }
 
 extern "C" void on_termination(int) {

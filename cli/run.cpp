@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "cli/progress.hpp"
+#include "cli/result_text.hpp"
+#include "cli/search.hpp"
 #include "cli/verdict.hpp"
 #include "levels/text/unit_text.hpp"
 #include "levels/values/value_text.hpp"
@@ -28,7 +30,7 @@ std::string shown_condition(const std::string& value) {
 // "users.jobs 5, not 100"; of users that only one of both has: "other.jobs 3 besides", "users.jobs missing".
 std::string change_text(const std::string& path, const std::string& mine, const std::string& theirs) {
   if (mine.empty()) return path + " missing";
-  if (theirs.empty()) return path + " " + shown_condition(mine) + " besides";
+  if (theirs.empty()) return path + " " + shown_condition(mine) + " added";
   const bool alike = shown_condition(mine) == shown_condition(theirs);
   return path + " " + (alike ? "another list" : shown_condition(mine) + ", not " + shown_condition(theirs));
 }
@@ -64,12 +66,12 @@ std::string difference_text(const Conditions& conditions, const Conditions& othe
   if (!changes.empty()) {
     std::string all;
     for (const std::string& change : changes) all += (all.empty() ? "" : "; ") + change;
-    differences.push_back("other traffic (" + all + ")");
+    differences.push_back("different traffic (" + all + ")");
   }
   if (conditions.faults != others.faults) {
     const std::string mine = faults_count(conditions.faults.size()),
                       theirs = faults_count(others.faults.size());
-    differences.push_back("other faults" + (mine == theirs ? "" : " (" + mine + ", not " + theirs + ")"));
+    differences.push_back("different faults" + (mine == theirs ? "" : " (" + mine + ", not " + theirs + ")"));
   }
   return listed(differences);
 }
@@ -135,27 +137,43 @@ std::vector<std::string> doubts_of(const Variant& variant, const RunReport& repo
   std::vector<std::string> doubts = variant.doubts;
   for (const std::size_t at : idle_faults(variant.board, report.faults)) {
     doubts.push_back("`faults." + std::to_string(at) + "` (" + fault_text(variant.board.faults[at]) +
-                     ") hit nothing in it; \"optional\": true says that it may");
+                     ") was never triggered; if that is intended, add \"optional\": true to it");
   }
   for (const Part& part : variant.board.parts) {
     if (part.role != Role::broker || !asks_for(variant, "order_kept")) continue;
     const auto& params = *std::any_cast<BrokerParams>(&part.params);
     if (!params.product || promises_order(*params.product) || params.message_groups) continue;
     doubts.push_back(std::string(queue_product_names()[static_cast<std::size_t>(*params.product)]) +
-                     " promises no order, so what came in order here may not do so there");
+                     " does not guarantee order, so the real broker may reorder these messages");
   }
   // Real ones come again as soon as the consumer restarts, or when the broker has waited long enough.
   const bool holds_messages = is_settled(report) && !value_of(report, "drain_time");
   if (holds_messages && !asks_for(variant, "drain_time")) {
     doubts.push_back(
-        "at its end a broker or an outbox still holds messages that nobody has handled; a goal on "
-        "drain_time, or "
-        "\"drain_time\": \"any\", says what is meant");
+        "a broker or an outbox still holds messages at the end of the run; add a goal on drain_time, or "
+        "\"drain_time\": \"any\" if that is intended");
   }
   return doubts;
 }
 
 namespace {
+
+// A trace of more jobs takes too much memory for a run. `ackboard explain` still records it.
+constexpr std::uint32_t kMostExplainedJobs = 5'000;
+
+// Each violated goal is explained on the seed that gave its worst value, and the fix is for the first of
+// them.
+void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry) {
+  if (variant.board.jobs > kMostExplainedJobs) return;
+  std::optional<std::uint64_t> first_seed;
+  for (std::size_t at = 0; at < entry.report.goals.size() && !interrupted(); ++at) {
+    if (entry.report.goals[at].met) continue;
+    const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
+    if (!first_seed) first_seed = worst;
+    add_once(entry.causes, cause_of_violation(variant, entry.report.goals[at].goal, worst));
+  }
+  if (first_seed) entry.fix = fix_for_run(variant, *first_seed);
+}
 
 class ScenarioRun {
  public:
@@ -188,6 +206,9 @@ class ScenarioRun {
     if (is_cut_) return std::nullopt;
     entry.faults = fault_results(variant, entry.report);
     entry.doubts = doubts_of(variant, entry.report);
+    entry.simplification = hosted_provider_line(variant.board);
+    if (options_.explains && verdict_of(entry) == Verdict::misses)
+      explain_failure(variant, scenario_.seed, entry);
     return entry;
   }
 

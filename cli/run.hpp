@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/terminal.hpp"
+#include "cli/verified_fix.hpp"
 #include "levels/document/document.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "sim/board.hpp"
@@ -24,7 +25,7 @@ struct Conditions {
   std::vector<std::string> faults;             // each with its parameters, in the order of the file
 };
 
-// "other traffic (users.jobs 5, not 100) and other faults (none, not 1)"; empty if they are the same.
+// "different traffic (users.jobs 5, not 100) and different faults (none, not 1)"; empty if they are the same.
 std::string difference_text(const Conditions& conditions, const Conditions& others);
 
 // A fault of a variant, and how often it hit in its run.
@@ -54,6 +55,10 @@ struct VariantResult : VariantHead {
   std::uint64_t seeds = 1;
   std::vector<GoalSpread> spreads;
   std::optional<RunReport> repeat;  // of --check-determinism: the same run once more
+  std::string simplification;       // see hosted_provider_line()
+  // Filled in for a failing variant if RunnerOptions::explains is set.
+  std::vector<std::string> causes;
+  std::optional<VerifiedFix> fix;
 
   [[nodiscard]] const std::string& title() const { return label.empty() ? name : label; }
 };
@@ -79,6 +84,7 @@ using Runner =
 struct RunnerOptions {
   bool check_determinism = false;  // run each variant twice
   std::uint64_t seeds = 1;         // run each on so many, from the scenario's own on
+  bool explains = false;           // find the causes of each failure, and a fix
   Runner run = run_and_judge;
 };
 

@@ -10,12 +10,14 @@
 #include "cli/command.hpp"
 #include "cli/commands.hpp"
 #include "cli/exit_status.hpp"
+#include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
 #include "cli/report/baseline.hpp"
 #include "cli/report/formats.hpp"
 #include "cli/report/run_output.hpp"
+#include "cli/result_text.hpp"
 #include "cli/run.hpp"
 #include "cli/run_text.hpp"
 #include "cli/terminal.hpp"
@@ -29,15 +31,15 @@ namespace ackboard {
 namespace {
 
 constexpr const char* kRunFooter =
-    "--quiet prints nothing when all is as it should be, else the verdict and what is\n"
-    "wrong; it silences notes. With --format json all results are always printed.\n\n"
-    "Notes on standard error tell of what is right but hardly meant, such as a fault that\n"
-    "never hit or a value that makes no difference. They change no exit status.\n\n"
-    "A variant that meets its goals is inconclusive (status 3) where that proves nothing:\n"
-    "a fault of the file hit nothing in it, or nobody wrote a goal that it could miss.\n\n"
-    "Exit status: 0 all goals are met, and variants that should miss do; 1 not so;\n"
-    "2 to 130 see ackboard --help.\n\n"
-    "Of a folder each file is a line, and what is wrong is told below it.\n\n"
+    "Simulates each variant with the faults in the file, and checks its goals. A variant\n"
+    "with \"expect\": \"miss\" is expected to fail, and counts as a failure only if it does not.\n\n"
+    "A variant is inconclusive if it violates no goal but was not really tested: for\n"
+    "example, one of its faults was never triggered, or it has no goals.\n\n"
+    "A fix is suggested only if a simulation with that change confirms it.\n\n"
+    "For a folder, each file gets one line, followed by its failures. Notes on standard\n"
+    "error point out likely mistakes, and do not change the exit status. --quiet hides\n"
+    "notes and passes, but does not affect --format json.\n\n"
+    "Exit status: 0 PASS, 1 FAIL, 3 INCONCLUSIVE. See ackboard --help for the others.\n\n"
     "Examples:\n"
     "  ackboard run scenarios/mini-board.json\n"
     "  ackboard run scenarios/mini-board.json --variant id-check --format json\n"
@@ -50,19 +52,22 @@ constexpr const char* kRunFooter =
 using LastingWatch = std::optional<InterruptWatch>;
 
 ExitStatus run_file(const std::string& path, const RunArguments& arguments, LastingWatch& watch,
-                    RunOutput& output, Console& console) {
+                    RunOutput& output, std::vector<std::string>& simplified, Console& console) {
   const ScenarioFile file = read_scenario_file(path, arguments.read, console);
   if (watch && interrupted()) return ExitStatus::interrupted;
   if (!file.scenario) {
     output.add(file, ExitStatus::bad_input);
     return ExitStatus::bad_input;
   }
-  const RunnerOptions options{.check_determinism = arguments.check_determinism, .seeds = arguments.seeds};
+  const RunnerOptions options{.check_determinism = arguments.check_determinism,
+                              .seeds = arguments.seeds,
+                              .explains = arguments.format == Format::text || !arguments.reports.empty()};
   if (!watch) watch.emplace();
   const ScenarioResult result = run_scenario(*file.scenario, options, console);
   ExitStatus status = status_of(result);
   if (interrupted()) status = worse(status, ExitStatus::interrupted);
   output.add(file, result, status);
+  if (!hosted_provider_line(*file.scenario).empty()) simplified.push_back(file.name);
   // The player reads the file as it is.
   const bool as_it_is = arguments.read.set.empty() && !arguments.read.seed;
   if (arguments.format == Format::text && as_it_is && !output.is_in_lines())
@@ -73,9 +78,9 @@ ExitStatus run_file(const std::string& path, const RunArguments& arguments, Last
 
 // A file that is too large for this machine does not stop the others.
 ExitStatus run_file_if_it_fits(const std::string& path, const RunArguments& arguments, LastingWatch& watch,
-                               RunOutput& output, Console& console) {
+                               RunOutput& output, std::vector<std::string>& simplified, Console& console) {
   try {
-    return run_file(path, arguments, watch, output, console);
+    return run_file(path, arguments, watch, output, simplified, console);
   } catch (const std::bad_alloc&) {
     output.add(ScenarioFile{path, path == "-" ? "standard input" : path, {}, {}, {too_little_memory()}},
                ExitStatus::internal_fault);
@@ -87,6 +92,15 @@ ExitStatus run_file_if_it_fits(const std::string& path, const RunArguments& argu
 
 namespace {
 
+// A JSON report may replace the baseline, which has been read by then: that is how a baseline is updated.
+std::string conflict_of_reports(const RunArguments& arguments, const GivenFiles& given) {
+  std::string conflict = report_file_conflict(arguments.reports, given.files);
+  if (!conflict.empty() || !arguments.baseline) return conflict;
+  std::vector<ReportTarget> others = arguments.reports;
+  std::erase_if(others, [](const ReportTarget& target) { return target.format->name == "json"; });
+  return report_file_conflict(others, {*arguments.baseline});
+}
+
 // What makes no sense before anything runs.
 ExitStatus refused(const RunArguments& arguments, const GivenFiles& given, const Baseline* baseline,
                    Console& console) {
@@ -94,10 +108,12 @@ ExitStatus refused(const RunArguments& arguments, const GivenFiles& given, const
     return report_bad_input(why, "", arguments.format, console);
   };
   if (!given.empty.empty())
-    return refuse("there is no scenario in the folder " + in_quotes(given.empty.front()));
+    return refuse("there are no scenario files in the folder " + in_quotes(given.empty.front()));
   if (baseline != nullptr && !baseline->fault.empty()) return refuse(baseline->fault);
   if (arguments.fails_on_regression && baseline == nullptr)
     return refuse("--fail-on regression needs a --baseline to compare with");
+  if (const std::string conflict = conflict_of_reports(arguments, given); !conflict.empty())
+    return refuse(conflict);
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
   refuse(unwritable.front());
@@ -118,11 +134,23 @@ ExitStatus run_files(const RunArguments& arguments, Console& console) {
   RunOutput output(shown, console.out, arguments, given);
   ExitStatus status = ExitStatus::all_met;
   LastingWatch watch;
+  std::vector<std::string> simplified;  // files in which a provider hosts the handler
   for (const std::string& path : given.files) {
-    status = worse(status, run_file_if_it_fits(path, arguments, watch, output, shown));
+    status = worse(status, run_file_if_it_fits(path, arguments, watch, output, simplified, shown));
     if (status == ExitStatus::interrupted) break;
   }
-  return output.finish(status, compared);
+  const bool is_text = arguments.format == Format::text;
+  if (is_text && output.is_in_lines() && !simplified.empty())
+    shown.out << titled_list("Limits:", {hosted_provider_line(simplified)}, shown.out_style);
+  const ExitStatus final_status = output.finish(status, compared);
+  if (is_text && final_status != status && arguments.fails_on_regression) {
+    if (final_status == ExitStatus::all_met)
+      shown.out << verdict_paragraph(final_status, "nothing is worse than in the baseline.", shown.out_style);
+    if (final_status == ExitStatus::goal_missed)
+      shown.out << verdict_paragraph(final_status, "a result is worse than in the baseline.",
+                                     shown.out_style);
+  }
+  return final_status;
 }
 
 namespace {
@@ -140,7 +168,7 @@ ReportTarget read_report_target(const std::string& text) {
     return {&format, text.substr(equals + 1)};
   }
   const std::string nearest = nearest_name(name, names);
-  throw CLI::ValidationError("--report", "there is no format " + in_quotes(name) + "; expected " +
+  throw CLI::ValidationError("--report", "unknown format " + in_quotes(name) + "; expected " +
                                              choice_text(names) +
                                              (nearest.empty() ? "" : " (did you mean \"" + nearest + "\"?)"));
 }
@@ -154,11 +182,10 @@ void add_report_options(CLI::App& app, RunArguments& arguments) {
          [&arguments](const std::vector<std::string>& texts) {
            for (const std::string& text : texts) arguments.reports.push_back(read_report_target(text));
          },
-         "Write the results to a file too, also when goals are missed (repeatable); - is standard output")
+         "Also write a report, pass or fail; - is standard output (repeatable)")
       ->allow_extra_args(false)
       ->type_name(names + "=FILE");
-  app.add_option("--baseline", arguments.baseline,
-                 "Say what moved since this report of before, which --report json=FILE wrote")
+  app.add_option("--baseline", arguments.baseline, "Compare with an earlier report from --report json=FILE")
       ->type_name("FILE");
   app.add_option_function<std::string>(
          "--fail-on",
@@ -166,7 +193,7 @@ void add_report_options(CLI::App& app, RunArguments& arguments) {
            if (text != "regression") throw CLI::ValidationError("--fail-on", "expected regression");
            arguments.fails_on_regression = true;
          },
-         "Miss only where something is worse than in the baseline")
+         "Fail only if a result is worse than in the baseline")
       ->type_name("regression");
 }
 
@@ -176,17 +203,14 @@ CommandAction declare_run(CLI::App& app) {
   add_read_options(app, arguments->read, "Run only this variant (repeatable)");
   add_format(app, arguments->format, {Format::text, Format::json});
   add_report_options(app, *arguments);
-  app.add_flag("--quiet", arguments->quiet, "Print only what is not as it should be");
+  app.add_flag("--quiet", arguments->quiet, "Print nothing for a file that passes");
   app.add_flag("--check-determinism", arguments->check_determinism,
-               "Run everything twice and compare fingerprints");
-  app.add_option("--seeds", arguments->seeds,
-                 "Run each variant on so many seeds, for what depends on chance; a goal must hold on all")
+               "Run each variant twice and check that the events are identical");
+  app.add_option("--seeds", arguments->seeds, "Run each variant with N random seeds; every seed must pass")
       ->check(CLI::Range(1, 1'000'000).description(""))
       ->type_name("N");
-  app.add_flag("--film", arguments->film,
-               "With --format json: add what a page shows of each variant, job by job");
-  app.add_option("--player-url", arguments->player_url,
-                 "The address of a player in a browser: print a link to it for what went wrong")
+  app.add_flag("--film", arguments->film, "With --format json: add the animation data of each variant");
+  app.add_option("--player-url", arguments->player_url, "Link each failure to the web player at this URL")
       ->type_name("URL")
       ->envname("ACKBOARD_PLAYER_URL");
   // What it asked for is the rule now; scripts that say it go on.
@@ -201,6 +225,7 @@ CommandAction declare_run(CLI::App& app) {
 }  // namespace
 
 extern const Command run_command;
-const Command run_command{"run", "Run scenarios and compare their variants", declare_run};
+const Command run_command{"run", "Simulate scenarios with their own faults and compare variants",
+                          declare_run};
 
 }  // namespace ackboard

@@ -6,8 +6,10 @@
 #include <system_error>
 
 #include "cli/comparison.hpp"
+#include "cli/result_text.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
+#include "levels/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -21,80 +23,120 @@ std::string seeds_text(const ScenarioResult& scenario) {
                     : "seeds " + first + " to " + std::to_string(scenario.seed + (seeds - 1));
 }
 
-std::string heading_text(const ScenarioResult& scenario, const Style& style) {
-  std::string text = inked(style, Ink::bold, printable(scenario.name)) + "\n";
-  if (!scenario.summary.empty()) text += paragraph("", printable(scenario.summary), style.columns);
-  return text + inked(style, Ink::faint, seeds_text(scenario)) + "\n";
+std::string quoted_label(const VariantResult& variant) { return "\"" + printable(variant.title()) + "\""; }
+
+// A file without variants has one called "default", a name that its author never wrote.
+std::string subject_of(const VariantResult& variant) {
+  return variant.title() == "default" ? "The scenario" : "Variant " + quoted_label(variant);
 }
 
-bool all_fine(const ScenarioResult& scenario) {
-  return scenario.is_complete() &&
-         std::all_of(scenario.variants.begin(), scenario.variants.end(),
-                     [](const VariantResult& variant) { return is_fine(verdict_of(variant)); });
-}
-
-std::string verdict_text(const std::string& before, const ScenarioResult& scenario, const Style& style) {
-  return inked(style, all_fine(scenario) ? Ink::green : Ink::red,
-               paragraph("", before + verdict_sentence(scenario), style.columns));
-}
-
-// Which columns of the table are not compared on equal terms with the first.
-std::string conditions_text(const ScenarioResult& scenario, const Style& style) {
-  std::string text;
-  for (const VariantResult& variant : scenario.variants) {
-    const VariantResult& first = scenario.variants.front();
-    const std::string difference = difference_text(variant.conditions, first.conditions);
-    if (difference.empty()) continue;
+std::string violations_text(const VariantResult& variant, const Style& style) {
+  std::string text = paragraph("", subject_of(variant) + " fails.", style.columns);
+  for (const GoalResult& result : variant.report.goals) {
+    if (result.met) continue;
     text += paragraph(
-        "", printable(variant.title()) + " met " + difference + " than " + printable(first.title()) + ".",
+        "Goal violated: ", violation_text(result.goal, result.value) + ". " + implied_goal_text(result.goal),
         style.columns);
   }
-  return text.empty() ? text : "\n" + text;
+  for (const std::string& cause : variant.causes)
+    text += paragraph("Cause: ", printable(cause), style.columns);
+  return text + fix_paragraphs(variant.fix, style);
 }
 
-// A run that drew from chance is one of many.
-std::string chance_text(const ScenarioResult& scenario, const Style& style) {
-  std::uint64_t draws = 0;
+// One block for each variant that needs attention, each after a blank line.
+std::string findings_text(const ScenarioResult& scenario, const Style& style) {
+  std::string text;
   for (const VariantResult& variant : scenario.variants) {
-    if (variant.seeds == 1) draws = std::max(draws, variant.report.draws);
+    const Verdict verdict = verdict_of(variant);
+    if (verdict == Verdict::misses) {
+      text += "\n" + violations_text(variant, style);
+    } else if (verdict == Verdict::inconclusive) {
+      text +=
+          titled_list(subject_of(variant) + " violates no goal, but is inconclusive:", variant.doubts, style);
+    } else if (!is_fine(verdict)) {
+      text += "\n" + paragraph("", subject_of(variant) + " " + printable(attention_text(variant)) + ".",
+                               style.columns);
+    }
   }
-  if (draws == 0) return {};
-  return paragraph("",
-                   "Chance decided " + number_text(draws) + (draws == 1 ? " draw" : " draws") +
-                       " of this one seed; --seeds 100 judges more.",
-                   style.columns);
+  return text;
 }
 
 std::string notes_text(const ScenarioResult& scenario, const Style& style) {
-  std::string text;
+  std::vector<std::string> notes;
   for (const VariantResult& variant : scenario.variants) {
-    for (const std::string& note : variant_notes(variant)) text += paragraph("  ", note, style.columns);
+    for (const std::string& note : variant_notes(variant, subject_of(variant))) notes.push_back(note);
   }
-  return text;
+  return titled_list("Details:", notes, style);
+}
+
+std::string faults_tried_text(const ScenarioResult& scenario) {
+  std::vector<std::string> faults;
+  for (const VariantResult& variant : scenario.variants) {
+    for (const std::string& fault : variant.conditions.faults) add_once(faults, fault);
+  }
+  const std::string tried = faults.empty() ? "No fault was injected"
+                            : faults.size() == 1
+                                ? "Only the file's fault was tried"
+                                : "Only the file's " + number_text(faults.size()) + " faults were tried";
+  return tried + ", with " + seeds_text(scenario) + ". `ackboard search` tries faults at every point.";
+}
+
+// Which columns of the table are not compared on equal terms with the first. Those that differ in the same
+// way share a sentence.
+void add_unequal_conditions(const ScenarioResult& scenario, std::vector<std::string>& limits) {
+  const VariantResult& first = scenario.variants.front();
+  std::vector<std::string> differences;
+  for (const VariantResult& variant : scenario.variants)
+    add_once(differences, difference_text(variant.conditions, first.conditions));
+  for (const std::string& difference : differences) {
+    std::vector<std::string> labels;
+    for (const VariantResult& variant : scenario.variants) {
+      if (difference_text(variant.conditions, first.conditions) == difference)
+        labels.push_back(quoted_label(variant));
+    }
+    limits.push_back("Compared with " + quoted_label(first) + ", " + listed(labels) + " ran with " +
+                     difference + ".");
+  }
+}
+
+std::vector<std::string> limits_of_run(const ScenarioResult& scenario) {
+  std::vector<std::string> limits{faults_tried_text(scenario)};
+  add_unequal_conditions(scenario, limits);
+  for (const VariantResult& variant : scenario.variants) {
+    if (variant.seeds == 1 && variant.report.draws > 0)
+      add_once(limits, "The result depends on random numbers. Add --seeds 100 to try more seeds.");
+    add_once(limits, variant.simplification);
+  }
+  return limits;
 }
 
 }  // namespace
 
 std::string scenario_text(const ScenarioResult& scenario, const Style& style) {
-  std::string text = heading_text(scenario, style);
-  if (!scenario.variants.empty()) {
-    text += "\n" + comparison_text(comparison_of(scenario), style) + conditions_text(scenario, style);
-  }
-  return text + "\n" + verdict_text("", scenario, style) + notes_text(scenario, style) +
-         chance_text(scenario, style);
+  std::string text =
+      verdict_paragraph(status_of(scenario), scenario.name + ": " + verdict_sentence(scenario), style);
+  if (!scenario.summary.empty()) text += paragraph("", printable(scenario.summary), style.columns);
+  if (scenario.variants.empty()) return text;
+  const Comparison comparison = comparison_of(scenario);
+  return text + findings_text(scenario, style) + "\n" + comparison_text(comparison, style) +
+         titled_list("Terms:", comparison.definitions, style) + notes_text(scenario, style) +
+         titled_list("Limits:", limits_of_run(scenario), style);
 }
 
 std::string scenario_text_if_wrong(const ScenarioResult& scenario, const Style& style) {
-  if (all_fine(scenario)) return {};
-  const std::string name = printable(scenario.name) + " (" + seeds_text(scenario) + "): ";
-  return verdict_text(name, scenario, style) + notes_text(scenario, style) + chance_text(scenario, style);
+  const ExitStatus status = status_of(scenario);
+  if (status == ExitStatus::all_met) return {};
+  const std::string name = scenario.name + " (" + seeds_text(scenario) + "): ";
+  return verdict_paragraph(status, name + verdict_sentence(scenario), style) +
+         findings_text(scenario, style) + notes_text(scenario, style);
 }
 
 std::string scenario_line(const std::string& name, const ScenarioResult& scenario, const Style& style) {
-  const bool fine = all_fine(scenario);
-  const std::string word = inked(style, fine ? Ink::green : Ink::red, fine ? "pass  " : "FAIL  ");
-  const std::string line = word + printable(name) + ": " + verdict_sentence(scenario) + "\n";
-  return fine ? line : line + notes_text(scenario, style);
+  const ExitStatus status = status_of(scenario);
+  const std::string line = verdict_paragraph(status, name + ": " + verdict_sentence(scenario),
+                                             {.colour = style.colour, .columns = SIZE_MAX});
+  if (status == ExitStatus::all_met) return line;
+  return line + findings_text(scenario, style) + notes_text(scenario, style) + "\n";
 }
 
 namespace {
@@ -137,11 +179,12 @@ std::string player_hint(const std::string& file, const ScenarioResult& result,
   for (const VariantResult& variant : result.variants) {
     // The player shows the scenario's own seed, on which it may be right.
     if (verdict_of(variant) != Verdict::misses || variant.seeds > 1) continue;
-    if (!player_url.empty()) return "Look at it: " + player_link(player_url, file, variant.name) + "\n";
+    if (!player_url.empty())
+      return "Open it in the player: " + player_link(player_url, file, variant.name) + "\n";
     std::string command = "ackboard-player " + file_word(file);
     if (result.asked > 1 || variant.name != "default") command += variant_words(variant.name);
     if (printable(command) != command) return {};  // what would be shown is another name
-    return "Look at it: " + command + " --at break\n";
+    return "Open it in the player: " + command + " --at break\n";
   }
   return {};
 }

@@ -8,13 +8,14 @@
 
 namespace ackboard {
 
-// Heading, table, verdict, and a sentence for whatever needs attention.
+// The verdict, the cause and fix of each failure, the table, and the limits of the result.
 std::string scenario_text(const ScenarioResult& scenario, const Style& style);
 
 // Of --quiet: nothing if all is as it should be, else the verdict and the sentences.
 std::string scenario_text_if_wrong(const ScenarioResult& scenario, const Style& style);
 
-// Of a folder: "pass  scenarios/mini-board.json: 2 variants: ...", and below one that fails what is wrong.
+// Of a folder: "PASS: scenarios/mini-board.json: 1 variant passes, ...", and below one that fails what is
+// wrong.
 std::string scenario_line(const std::string& name, const ScenarioResult& scenario, const Style& style);
 
 // The command that opens a failing variant in the player, at the event that breaks its first goal. One line;

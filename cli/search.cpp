@@ -4,6 +4,7 @@
 #include <map>
 #include <span>
 
+#include "cli/product_terms.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
 #include "cli/search_doubts.hpp"
@@ -102,7 +103,52 @@ Cause cause_of(const Board& board, const SearchOptions& options, const ToldRun& 
 
 }  // namespace
 
+std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed) {
+  const ProductWording wording(variant.board);
+  SearchOptions options;
+  options.seed = seed;
+  BrokenGoal broken;
+  broken.goal = goal;
+  return cause_of(variant.board, options, ToldRun(variant.board, options, {}), broken).sentence;
+}
+
+void find_fixes(ScenarioSearch& search, const SearchLimit& limit) {
+  SearchOptions options = search.options;
+  options.stop = [&limit] { return limit.reached(); };
+  for (VariantSearch& each : search.variants) {
+    if (each.broken.empty()) continue;
+    // Failures under the fewest faults are the ones to fix first.
+    options.most_faults = kMostFaults;
+    for (const BrokenGoal& broken : each.broken)
+      options.most_faults =
+          std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.faults.size()));
+    each.fix = fix_for_search(*each.variant, options);
+  }
+}
+
+ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search) {
+  if (!variant.result.fault.empty() || variant.result.out_of_memory) return ExitStatus::internal_fault;
+  if (!variant.broken.empty()) return ExitStatus::goal_missed;
+  if (!variant.doubts.empty()) return ExitStatus::inconclusive;
+  if (variant.result.exhausted || variant.result.endless) return ExitStatus::all_met;
+  return search.end == SearchEnd::interrupted ? ExitStatus::interrupted : ExitStatus::budget_ended;
+}
+
+ExitStatus status_of(const ScenarioSearch& search) {
+  const bool was_cut = search.end == SearchEnd::budget || search.end == SearchEnd::schedules;
+  ExitStatus status = was_cut                           ? ExitStatus::budget_ended
+                      : search.end == SearchEnd::memory ? ExitStatus::internal_fault
+                                                        : ExitStatus::all_met;
+  for (const VariantSearch& variant : search.variants) {
+    if (!variant.broken.empty()) status = worse(status, ExitStatus::goal_missed);
+    if (!variant.doubts.empty()) status = worse(status, ExitStatus::inconclusive);
+    if (!variant.result.fault.empty()) status = worse(status, ExitStatus::internal_fault);
+  }
+  return interrupted() ? worse(status, ExitStatus::interrupted) : status;
+}
+
 void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken) {
+  const ProductWording wording(variant.board);
   ToldRun run(variant.board, options, broken.found.faults);
   find_value(variant.board, options, run, broken);
   const Cause cause = cause_of(variant.board, options, run, broken);
@@ -154,8 +200,8 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
     all_known = false;
     // Faults can come at every moment of a run, and this one has no last moment.
     if (limit.reached() || limit.budget() || search.most_schedules) continue;
-    console.error << name << " never settles, even without a fault: a search can take very long, and "
-                  << "--budget '10 s' or --max-schedules 100000 ends it.\n";
+    console.error << name << " never finishes, even without a fault, so the search can take very long. "
+                  << "Limit it with --budget 10s or --max-schedules 100000.\n";
   }
   if (search.most_schedules)
     return std::min(all_known ? expected : 1e18, static_cast<double>(*search.most_schedules));

@@ -8,7 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "cli/exit_status.hpp"
 #include "cli/terminal.hpp"
+#include "cli/verified_fix.hpp"
 #include "levels/counterexample/shrink.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "sim/search/search.hpp"
@@ -33,6 +35,7 @@ struct VariantSearch {
   std::vector<BrokenGoal> broken;
   std::vector<std::string> doubts{};  // why it proves nothing that it holds; as of a run without a search
   std::uint64_t draws = 0;            // of the run without a fault of the search: what another seed changes
+  std::optional<VerifiedFix> fix{};
 };
 
 // The counterexample that --out asked for.
@@ -72,6 +75,9 @@ struct ScenarioSearch {
   std::string not_written;  // why --out wrote nothing; empty: it did, or was not asked for
 };
 
+ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search);
+ExitStatus status_of(const ScenarioSearch& search);
+
 // When a search has to end: its budget of time, or an interrupt. The only clock of a search is here; the
 // engine asks. Starts when it is made. May be asked from any thread.
 class SearchLimit {
@@ -91,6 +97,12 @@ class SearchLimit {
 
 // Runs the schedule of `broken` once more, with its trace, and fills in its value and its causes.
 void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken);
+
+// Why the run with this seed violates the goal. Empty if no job explains it.
+std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed);
+
+// Looks for a fix for each variant that has a counterexample, until the limit is reached.
+void find_fixes(ScenarioSearch& search, const SearchLimit& limit);
 
 // Searches each variant of `scenario` into `search`, which has the options, and says on standard error how
 // much there is to try. Stops when so many hundredths of the budget are over or an interrupt has come; what

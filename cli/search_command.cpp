@@ -46,7 +46,7 @@ Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
   if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
   const std::vector<std::string_view> names = names_of(searched_fault_kinds());
   std::string sentence =
-      "\"" + name + "\" is no kind of fault that can be searched; expected " + choice_text(names);
+      "\"" + name + "\" is not a fault kind that can be searched; expected " + choice_text(names);
   const std::string nearest = nearest_name(name, names);
   if (kind == nullptr && !nearest.empty()) sentence += " (did you mean \"" + nearest + "\"?)";
   return {std::nullopt, std::move(sentence)};
@@ -72,7 +72,7 @@ std::uint32_t useful_threads(std::uint32_t wanted) {
 
 // `settings` must outlive the parsing.
 void add_search_options(CLI::App& app, SearchArguments& settings) {
-  app.add_option("--faults", settings.most_faults, "The most faults at a time: 2 if not given")
+  app.add_option("--faults", settings.most_faults, "Maximum number of faults in one run (default: 2)")
       ->check(CLI::Range(1U, kMostFaults).description(""))
       ->type_name("N");
   app.add_option_function<std::string>(
@@ -81,27 +81,27 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
            settings.kinds = read_kinds(text);
            settings.kinds_together.clear();
          },
-         "Kinds of faults to try. If not given: all kinds, and of several at a time " +
-             std::string(kUsualTogether))
+         "Fault kinds to try (default: every kind alone, and combinations of " + std::string(kUsualTogether) +
+             ")")
       ->type_name("KIND,...");
   app.add_option_function<std::string>(
          "--restart-after",
          [&settings](const std::string& text) {
            settings.restart_after = text == "never" ? kEndless : read_duration("--restart-after", text);
          },
-         "How long what crashes is down: 1s if not given; never: it stays down")
+         "How long a crashed component stays down, or never (default: 1s)")
       ->type_name("TIME");
-  app.add_flag("--with-faults", settings.keeps_faults, "Let the faults of the file hit as well");
+  app.add_flag("--with-faults", settings.keeps_faults, "Also inject the file's own faults");
   app.add_option_function<std::string>(
          "--budget",
          [&settings](const std::string& text) { settings.budget = read_duration("--budget", text); },
-         "Stop after this time, for example 30s; a fifth of it is for --out")
+         "Stop after this much real time, such as 30s")
       ->type_name("TIME");
   app.add_option("--max-schedules", settings.most_schedules,
-                 "Stop after so many schedules: the same answer on every machine")
+                 "Stop after N fault schedules; the result is the same on every machine")
       ->check(CLI::Range(std::uint64_t{1}, kMostSchedules).description(""))
       ->type_name("N");
-  app.add_option("--threads", settings.threads, "How many threads work: all processors if not given")
+  app.add_option("--threads", settings.threads, "Number of threads (default: one for each processor)")
       ->check(CLI::Range(1, kMostThreads).description(""))
       ->type_name("N");
 }
@@ -139,14 +139,14 @@ std::vector<std::string> words_of(const Shrunk& shrunk) {
 }
 
 std::string summary_of(const Shrunk& shrunk, const BrokenGoal& broken) {
-  std::string text =
-      std::string(kSignOfCounterexample) + ": " + shrunk.variant.name + " misses " + goal_words(broken);
+  std::string text = std::string(kSignOfCounterexample) + ": " + in_quotes(shrunk.variant.name) +
+                     " fails on " + goal_words(broken);
   const std::vector<std::string> faults = words_of(shrunk);
   if (faults.empty()) {
     return text +
            (shrunk.variant.board.faults.empty() ? " even without a fault." : " under the faults below.");
   }
-  return text + " when these hit: " + listed(faults) + ".";
+  return text + " with these faults: " + listed(faults) + ".";
 }
 
 std::string text_of(const Shrunk& shrunk, const BrokenGoal& broken, const ScenarioSearch& search) {
@@ -166,7 +166,7 @@ void check_counterexample(const std::string& text, const BrokenGoal& broken) {
   const bool misses = std::any_of(report.goals.begin(), report.goals.end(), [&](const GoalResult& result) {
     return result.goal.measure->name == measure && !result.met;
   });
-  if (!misses) throw std::logic_error("the counterexample does not miss its goal:\n" + text);
+  if (!misses) throw std::logic_error("the counterexample does not violate its goal:\n" + text);
 }
 
 std::uint64_t most_work(const VariantSearch& of) {
@@ -177,7 +177,7 @@ Shrunk shrunk_with_progress(const VariantSearch& of, const SearchLimit& limit, S
                             Console& console) {
   options.stop = [&limit] { return limit.reached(); };
   const ProgressLine line(console, [](std::chrono::milliseconds passed) {
-    return "looking for fewer jobs that show it, " + std::to_string(passed.count() / 1000) + " s";
+    return "reducing the counterexample to fewer jobs, " + std::to_string(passed.count() / 1000) + " s";
   });
   return shrink(*of.variant, options, of.broken.front().found, most_work(of));
 }
@@ -185,9 +185,9 @@ Shrunk shrunk_with_progress(const VariantSearch& of, const SearchLimit& limit, S
 // Empty, or why the counterexample must not go there: it would overwrite the scenario, whose text that is, or
 // cannot be written.
 std::string refusal_to_write(const std::string& file, const std::string& scenario) {
-  if (file.empty()) return "needs the name of a file.";
+  if (file.empty()) return "needs a file name.";
   if (file == "-" || file == "/dev/stdout")
-    return "needs the name of a file: standard output has the report.";
+    return "needs a file name, because the result goes to standard output.";
   // By its text it is known whatever way it came: by another name, by a link, through standard input.
   std::error_code none_there;
   if (std::filesystem::file_size(file, none_there) == scenario.size() && read_whole_file(file) == scenario)
@@ -202,7 +202,7 @@ bool write_counterexample(const std::string& file, const SearchLimit& limit, Sce
   const auto of = std::find_if(search.variants.begin(), search.variants.end(),
                                [](const VariantSearch& each) { return !each.broken.empty(); });
   if (of == search.variants.end()) {
-    search.not_written = printable(file) + " was not written: no break was found.";
+    search.not_written = printable(file) + " was not written: no counterexample was found.";
     return true;
   }
   const BrokenGoal& broken = of->broken.front();
@@ -220,18 +220,17 @@ bool write_counterexample(const std::string& file, const SearchLimit& limit, Sce
 }
 
 constexpr const char* kSearchFooter =
-    "A fault hits one message on one link, or one moment of one part. Each alone is\n"
-    "tried, then each pair, and so on. Without --variant all variants are searched but\n"
-    "those that are there to fail (\"expect\": \"miss\"). They share the --budget and the\n"
-    "--max-schedules. How far a --budget gets depends on the machine; in CI --max-schedules\n"
-    "gives the same answer and the same status everywhere.\n\n"
-    "--out writes the first break with the fewest jobs that show the same faults of the\n"
-    "same kinds, without the goals that so few jobs miss anyhow. It looks for them until\n"
-    "the --budget ends, or until it has judged 4 times as many schedules as the search\n"
-    "and 200,000 at least.\n\n"
-    "Exit status: 0 every goal holds; 1 a goal breaks; 3 that they hold proves nothing,\n"
-    "as in ackboard run; 5 --budget or --max-schedules ended it before there was an\n"
-    "answer; 2 to 130 see ackboard --help.\n\n"
+    "Injects each fault at each point where it can occur, then each pair of faults, and\n"
+    "reports the smallest set that violates a goal: the counterexample. The set of faults\n"
+    "in one run is a fault schedule. A fix is suggested only if a simulation confirms it.\n\n"
+    "Without --variant, variants that are expected to fail (\"expect\": \"miss\") are skipped.\n"
+    "The others share --budget and --max-schedules. Use --max-schedules in CI, because\n"
+    "the progress within a --budget depends on the machine.\n\n"
+    "--out reduces the counterexample to the fewest jobs, and drops goals that so few jobs\n"
+    "cannot meet. It uses the last fifth of --budget, and at most 200,000 schedules or\n"
+    "4 times as many as the search, whichever is more.\n\n"
+    "Exit status: 0 PASS, 1 FAIL, 3 INCONCLUSIVE (the output says why), 5 INCONCLUSIVE\n"
+    "(--budget or --max-schedules was reached). See ackboard --help for the others.\n\n"
     "Examples:\n"
     "  ackboard search scenarios/mini-board.json\n"
     "  ackboard search scenarios/mini-board.json --variant every-delivery --out broken.json";
@@ -276,7 +275,7 @@ std::vector<Problem> problems_of(const std::vector<Variant>& variants, const std
   if (variants.empty()) {
     problems.push_back({{},
                         "variants",
-                        "All variants are there to fail (\"expect\": \"miss\"), so there is nothing to "
+                        "Every variant is expected to fail (\"expect\": \"miss\"), so there is nothing to "
                         "search; choose one with --variant.",
                         ""});
   }
@@ -284,24 +283,11 @@ std::vector<Problem> problems_of(const std::vector<Variant>& variants, const std
     if (has_written_goal(variant)) continue;
     problems.push_back({{},
                         "goals",
-                        "There are no goals to break in the variant \"" + variant.name +
+                        "There are no goals to check in the variant \"" + variant.name +
                             "\"; state at least one, such as \"goals\": {\"duplicates\": \"none\"}.",
                         ""});
   }
   return problems;
-}
-
-ExitStatus status_of(const ScenarioSearch& search) {
-  const bool was_cut = search.end == SearchEnd::budget || search.end == SearchEnd::schedules;
-  ExitStatus status = was_cut                           ? ExitStatus::budget_ended
-                      : search.end == SearchEnd::memory ? ExitStatus::internal_fault
-                                                        : ExitStatus::all_met;
-  for (const VariantSearch& variant : search.variants) {
-    if (!variant.broken.empty()) status = worse(status, ExitStatus::goal_missed);
-    if (!variant.doubts.empty()) status = worse(status, ExitStatus::inconclusive);
-    if (!variant.result.fault.empty()) status = worse(status, ExitStatus::internal_fault);
-  }
-  return interrupted() ? worse(status, ExitStatus::interrupted) : status;
 }
 
 void write(const SearchArguments& command, const ScenarioSearch& search, Console& console) {
@@ -342,7 +328,7 @@ ExitStatus search_file(const SearchArguments& command, Console& console) {
                     [](const Problem& problem) { return problem.path.starts_with("faults"); });
     if (only_faults && !command.keeps_faults && command.format == Format::text) {
       console.error
-          << "A search leaves the faults of the file out: --set 'faults=[]' does so from the start.\n";
+          << "A search does not use the file's faults. Add --set 'faults=[]' to ignore these errors.\n";
     }
     return ExitStatus::bad_input;
   }
@@ -358,6 +344,7 @@ ExitStatus search_file(const SearchArguments& command, Console& console) {
   search.parts = command.merged != nullptr ? command.merged : (command.parts > 0 ? &own : nullptr);
   search_variants(variants, limit, command.out ? kShareOfSearch : kShareOfSearchAlone, search, console);
   const bool written = !command.out || write_counterexample(*command.out, limit, search, console);
+  if (command.format == Format::text && command.parts == 0) find_fixes(search, limit);
   if (interrupted()) search.end = SearchEnd::interrupted;
   if (command.parts > 0) return write_part(command, file.text, search, console);
   write(command, search, console);
@@ -375,7 +362,8 @@ void read_part(const std::string& text, SearchArguments& command) {
   const Parsed<std::int64_t> parts =
       parse_amount(Quantity::count, text.substr(std::min(slash + 1, text.size())));
   if (!part || !parts || *part.value < 1 || *part.value > *parts.value || *parts.value > kMostParts)
-    throw CLI::ValidationError("--shard", "\"" + text + "\" is no part; expected one such as 3/16");
+    throw CLI::ValidationError(
+        "--shard", "\"" + text + "\" is not a shard; expected K/N, such as 3/16, with at most 10,000 shards");
   command.part = static_cast<std::uint32_t>(*part.value);
   command.parts = static_cast<std::uint32_t>(*parts.value);
 }
@@ -386,19 +374,18 @@ CommandAction declare_search(CLI::App& app) {
   add_search_options(app, *command);
   add_read_options(app, command->read, "Search only this variant (repeatable)");
   add_format(app, command->format, {Format::text, Format::json});
-  app.add_option("--out", command->out, "Write the first counterexample as a scenario, with the fewest jobs")
-      ->type_name("FILE");
+  app.add_option("--out", command->out, "Save the first counterexample as a scenario")->type_name("FILE");
   app.add_option_function<std::string>(
          "--shard", [command](const std::string& text) { read_part(text, *command); },
-         "Do one part of a search that is divided among machines; see ackboard merge --help")
+         "Run shard K of N of a distributed search; see ackboard merge --help")
       ->type_name("K/N");
   app.footer(kSearchFooter);
   return [command](Console& console) {
     // What a clock ends differs from part to part.
     if (command->parts > 0 && (command->budget || command->out))
       return report_bad_input(
-          "--shard goes with neither --budget nor --out; --max-schedules ends all parts at the same "
-          "place, and ackboard merge takes --out",
+          "--shard cannot be combined with --budget or --out; use --max-schedules, and give --out to "
+          "ackboard merge",
           "", command->format, console);
     return search_file(*command, console);
   };
@@ -407,7 +394,7 @@ CommandAction declare_search(CLI::App& app) {
 }  // namespace
 
 extern const Command search_command;
-const Command search_command{"search", "Try every fault, and every set of a few, against the goals",
+const Command search_command{"search", "Inject faults at every point and look for a goal violation",
                              declare_search};
 
 }  // namespace ackboard

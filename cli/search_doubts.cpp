@@ -48,11 +48,11 @@ std::vector<std::string> untried_of(const Board& board, const SearchOptions& opt
   if (tries(options, "disconnect") && !tries(options, "lose") && shared != board.links.end())
     untried.push_back(
         "over " + std::string(shared->protocol->name) +
-        " what is lost takes its connection along, which is a fault of `lose`; add it to --kinds");
+        " a lost message also closes the connection, which counts as a `lose` fault; add lose to --kinds");
   std::uint64_t schedules = 0;
   for (std::size_t faults = 1; faults < result.depths.size(); ++faults)
     schedules += result.depths[faults].schedules;
-  if (schedules == 0 && untried.empty()) untried.push_back("no fault of these kinds can hit it");
+  if (schedules == 0 && untried.empty()) untried.push_back("no fault of these kinds can occur on this board");
   return untried;
 }
 
@@ -74,11 +74,11 @@ std::optional<std::string> doubt_about_duplicates(const Variant& variant, const 
   const SearchResult result = search(variant.board, {none}, options);
   for (const Break& found : result.breaks) {
     if (found.bit != 1) continue;
-    const std::string fault = found.faults.empty()
-                                  ? "it has some without any fault"
-                                  : "this makes some: " + fault_words(variant.board, found.faults.front());
-    return "no goal is on duplicates, and " + fault +
-           " (\"duplicates\": \"none\" or \"any\" says what is meant)";
+    const std::string fault =
+        found.faults.empty() ? "they occur without any fault"
+                             : "this fault causes one: " + fault_words(variant.board, found.faults.front());
+    return "there is no goal on duplicates, and " + fault +
+           " (add \"duplicates\": \"none\", or \"any\" to allow them)";
   }
   return std::nullopt;
 }
@@ -165,7 +165,9 @@ std::optional<std::string> doubt_about_crashes(const Variant& variant, const Sea
   }
   const auto found = break_between(variant.board, variant, options, run, crashes);
   if (!found) return std::nullopt;
-  return "a crash between the moments that were tried breaks it: " + *found;
+  return "a crash between two of the searched injection points violates a goal; add it to \"faults\" to see "
+         "how: " +
+         *found;
 }
 
 std::optional<std::string> doubt_about_connections(const Variant& variant, const SearchOptions& options,
@@ -178,10 +180,11 @@ std::optional<std::string> doubt_about_connections(const Variant& variant, const
   if (losses.empty()) return std::nullopt;
   const auto found = break_between(board, variant, options, run, losses);
   if (!found) return std::nullopt;
-  return is_assumed ? "most clients let a handler run on when its connection to the broker is lost, and with "
-                      "\"on_connection_loss\": \"finish\" this breaks it: " +
-                          *found
-                    : "a connection that is lost while a handler works breaks it: " + *found;
+  return is_assumed
+             ? "most client libraries keep a handler running when the broker connection is lost, and with "
+               "\"on_connection_loss\": \"finish\" this fault violates a goal: " +
+                   *found
+             : "losing the connection while a handler runs violates a goal: " + *found;
 }
 
 }  // namespace
@@ -196,7 +199,7 @@ std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOp
     if (doubt) doubts.push_back(std::move(*doubt));
   }
   if (doubts.empty() && options.stop && options.stop())
-    doubts.emplace_back("the time was over before it was tried between these moments too");
+    doubts.emplace_back("the search was stopped before it had tried faults between the injection points");
   return doubts;
 }
 

@@ -45,8 +45,8 @@ std::string announced_text(const std::string& name, const SingleFaults& single_f
     const std::uint64_t sets = rough(sets_of(single_faults.together, faults));
     if (sets > 0) more.push_back(schedules_text(sets, faults));
   }
-  const std::string text = name + ": " + schedules_text(single_faults.all, 1) + " to try";
-  return text + (more.empty() ? "." : ", and an estimated " + listed(more) + ".");
+  const std::string text = "Searching " + name + ": " + schedules_text(single_faults.all, 1);
+  return text + (more.empty() ? "." : " and about " + listed(more) + ".");
 }
 
 std::string search_progress_text(const SearchProgress& progress) {
@@ -61,7 +61,7 @@ std::string search_progress_text(const SearchProgress& progress) {
   }
   text += number_text(progress.schedules);
   if (expected > 0) text += " of about " + number_text(expected);
-  text += " schedules, " + number_text(progress.schedules * 1000 / elapsed) + "/s, " +
+  text += " fault schedules, " + number_text(progress.schedules * 1000 / elapsed) + "/s, " +
           std::to_string(elapsed / 1000) + " s";
   if (progress.variants == 1) return text;
   return text + ", variant " + std::to_string(progress.variant) + " of " + std::to_string(progress.variants);

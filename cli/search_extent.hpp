@@ -19,7 +19,7 @@ struct SingleFaults {
 // it, so it is an estimate, and too low where faults make work.
 double expected_schedules(const SingleFaults& single_faults, std::uint32_t most_faults);
 
-// "id-check: 131 single faults to try, and an estimated 8,500 pairs." `name` is printable.
+// "Searching id-check: 131 single faults and about 8,500 pairs." `name` is printable.
 std::string announced_text(const std::string& name, const SingleFaults& single_faults,
                            std::uint32_t most_faults);
 

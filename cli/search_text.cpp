@@ -4,7 +4,13 @@
 #include <utility>
 #include <vector>
 
+#include "cli/measure_terms.hpp"
+#include "cli/product_terms.hpp"
+#include "cli/result_text.hpp"
+#include "cli/search_limits.hpp"
+#include "cli/search_table.hpp"
 #include "cli/shell_words.hpp"
+#include "cli/verdict.hpp"
 #include "levels/text/unit_text.hpp"
 #include "levels/values/goal_text.hpp"
 #include "sim/search/search.hpp"
@@ -25,10 +31,8 @@ std::string schedules_text(std::uint64_t count, std::size_t faults) {
   return number_text(count) + " " + noun_words(count, faults);
 }
 
-namespace {
-
-// "all 131 single faults and all 11,650 pairs".
-std::string tried_words(const SearchResult& result, std::string_view all) {
+std::string tried_schedules_text(const SearchResult& result) {
+  const std::string_view all = result.exhausted ? "all " : "";
   std::vector<std::string> parts;
   for (std::size_t faults = 1; faults < result.depths.size(); ++faults) {
     const std::uint64_t count = result.depths[faults].schedules;
@@ -43,9 +47,11 @@ std::string tried_words(const SearchResult& result, std::string_view all) {
   return listed(parts);
 }
 
+namespace {
+
 // The faults of the file may hit as well.
 std::string no_more_faults(const ScenarioSearch& whole) {
-  return whole.keeps_faults ? "a further fault" : "a fault";
+  return whole.keeps_faults ? "an added fault" : "a fault";
 }
 
 std::size_t fewest_faults(const VariantSearch& search) {
@@ -55,46 +61,43 @@ std::size_t fewest_faults(const VariantSearch& search) {
 }
 
 std::string end_words(const VariantSearch& search, const ScenarioSearch& whole) {
-  if (search.result.endless) return "a run that never settles has no last moment for another fault";
+  if (search.result.endless) return "one run never finishes, so it has endless injection points";
   if (search.result.reached_limit)
-    return "the limit of " + number_text(*whole.most_schedules) + " was reached";
+    return "it reached --max-schedules " + std::to_string(*whole.most_schedules);
   if (whole.end == SearchEnd::interrupted) return "it was interrupted";
-  if (search.result.out_of_memory) return "there was not enough memory for more";
-  return "the budget of " + whole.budget + " ended";
+  if (search.result.out_of_memory) return "it ran out of memory";
+  return "it used up its --budget of " + whole.budget;
 }
 
 }  // namespace
 
 std::string verdict_words(const VariantSearch& search, const ScenarioSearch& whole) {
-  const std::string tried = tried_words(search.result, search.result.exhausted ? "all " : "");
+  const std::string tried = tried_schedules_text(search.result);
   if (search.broken.empty()) {
-    if (!search.result.exhausted) {
-      if (search.result.depths.empty()) {
-        return "is not known: not even the run without a fault came to its end";
-      }
-      return tried.empty() ? "is not known: only the run without a fault was tried"
-                           : "is not known: no break was found in " + tried;
-    }
-    return tried.empty() ? "holds without a fault" : "holds under " + tried;
+    if (search.result.exhausted) return tried.empty() ? "passes without a fault" : "passes " + tried;
+    if (search.result.depths.empty()) return "has no result: not even the run without faults finished";
+    return tried.empty() ? "has no result: only the run without faults was tried"
+                         : "has no result: no violation was found in " + tried;
   }
   const std::size_t fewest = fewest_faults(search);
-  if (fewest == 0) return "misses a goal even without " + no_more_faults(whole);
-  if (fewest == 1) return "breaks under a single fault";
-  return "breaks under " + (fewest == 2 ? "a pair of" : "a set of " + std::to_string(fewest)) + " faults";
+  if (fewest == 0) return "violates a goal even without " + no_more_faults(whole);
+  if (fewest == 1) return "fails under a single fault";
+  return "fails under " + (fewest == 2 ? "a pair of" : "a set of " + std::to_string(fewest)) + " faults";
 }
 
 std::string goal_words(const BrokenGoal& broken) {
-  if (!broken.goal) return "its end (it does not settle)";
+  if (!broken.goal) return "Settled (the run never finishes)";
   return std::string(broken.goal->measure->label) + " (goal: " + goal_phrase(*broken.goal) + ")";
 }
 
 std::string missed_words(const BrokenGoal& broken, const Board& board, const ScenarioSearch& whole) {
   const Duration until = board.until;
-  std::string text = until == kEndless ? "It never settles" : "It had not settled by " + exact_text(until);
+  std::string text =
+      until == kEndless ? "The run never finishes" : "The run had not finished by " + exact_text(until);
   if (broken.goal) {
     const MeasureKind& measure = *broken.goal->measure;
     text = std::string(measure.label) + ": " +
-           (broken.is_counted ? measure_text(*broken.goal, broken.value) : "missed, not counted to the end") +
+           (broken.is_counted ? measure_text(*broken.goal, broken.value) : "violated, final value unknown") +
            " (goal: " + goal_phrase(*broken.goal) + ")";
   }
   const std::size_t faults = broken.found.faults.size();
@@ -104,36 +107,36 @@ std::string missed_words(const BrokenGoal& broken, const Board& board, const Sce
 
 namespace {
 
-// "11,782 schedules: 4,100 were run, 7,682 were found equal to one of them. Every schedule was tried."
-std::string effort_words(const VariantSearch& search, const ScenarioSearch& whole) {
-  std::uint64_t schedules = 0;
-  std::uint64_t run = 0;
-  for (const SearchDepth& depth : search.result.depths) {
-    schedules += depth.schedules;
-    run += depth.states;
+// "70 of 141 single faults violate a goal."
+std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& whole) {
+  const SearchResult& result = search.result;
+  if (!result.fault.empty()) return "internal error (please report this bug): " + result.fault + ".";
+  if (!search.broken.empty()) {
+    const std::size_t fewest = fewest_faults(search);
+    if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
+    const SearchDepth& depth = result.depths.at(fewest);
+    return number_text(depth.broken) + " of " + schedules_text(depth.schedules, fewest) +
+           (depth.broken == 1 ? " violates" : " violate") + " a goal." +
+           (fewest == 1   ? ""
+            : fewest == 2 ? " No single fault does."
+                          : " No smaller set does.");
   }
-  const std::uint64_t equal = schedules > run ? schedules - run : 0;
-  std::string text = number_text(schedules) + (schedules == 1 ? " schedule: " : " schedules: ") +
-                     number_text(run) + (run == 1 ? " was run" : " were run");
-  if (equal > 0)
-    text += ", " + number_text(equal) + (equal == 1 ? " was" : " were") + " found equal to one of them";
-  if (search.result.exhausted) return text + ". Every schedule was tried.";
-  return text + ". Not every schedule was tried: " + end_words(search, whole) + ".";
+  const std::string tried = tried_schedules_text(result);
+  if (result.depths.empty()) return "not even the run without faults finished.";
+  if (tried.empty()) return "only the run without faults was tried.";
+  return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + ".";
 }
 
-// "29 other single faults and 7,000 pairs break it too."
-std::string others_words(const BrokenGoal& broken, const VariantSearch& search) {
+// "It is also violated by 29 other single faults and 7,000 pairs."
+std::string others_words(const BrokenGoal& broken) {
   std::vector<std::string> parts;
-  std::uint64_t sum = 0;
   for (std::size_t faults = 1; faults < broken.found.also_broken.size(); ++faults) {
     const std::uint64_t count = broken.found.also_broken[faults];
     if (count == 0) continue;
-    sum += count;
     const bool is_size_of_found = faults == broken.found.faults.size();
     parts.push_back(number_text(count) + (is_size_of_found ? " other " : " ") + noun_words(count, faults));
   }
-  if (sum > 0) return listed(parts) + (sum == 1 ? " breaks it too." : " break it too.");
-  return search.result.exhausted ? "Nothing else that was tried breaks it." : "";
+  return parts.empty() ? "" : "It is also violated by " + listed(parts) + ".";
 }
 
 // Where a goal is missed without any fault, and the file has faults that it may count on; else empty.
@@ -141,277 +144,137 @@ std::string missing_faults_words(const VariantSearch& search, const ScenarioSear
   const auto& left_out = whole.without_faults;
   const bool has_faults = std::find(left_out.begin(), left_out.end(), search.variant->name) != left_out.end();
   if (!has_faults || search.broken.empty() || fewest_faults(search) > 0) return {};
-  return "Its goals may count on the faults of the file, which were left out; --with-faults keeps them.";
+  return "The goals may depend on the file's own faults, which were disabled. --with-faults keeps them.";
 }
 
-// "mini-board.broken.json: ..." or why nothing was written; empty if that was not asked for.
+// What --out saved, why it saved nothing, or that it could.
 std::string written_words(const ScenarioSearch& search) {
-  if (!search.written) return search.not_written;
+  if (!search.written) {
+    const bool any = std::any_of(search.variants.begin(), search.variants.end(),
+                                 [](const VariantSearch& each) { return !each.broken.empty(); });
+    return any && search.not_written.empty() ? "Save the first counterexample as a scenario with --out FILE."
+                                             : search.not_written;
+  }
   const WrittenFile& written = *search.written;
   const BrokenGoal& broken = written.of->broken.front();
-  std::string text = printable(written.file) + " shows how " + printable(written.of->variant->name) +
-                     " misses " + printable(goal_words(broken));
+  std::string text = "Saved " + printable(written.file) + ", in which " +
+                     in_quotes(written.of->variant->name) + " fails on " + printable(goal_words(broken));
   if (written.jobs < written.jobs_before) {
     text += ", with " + counted(written.jobs, "job") + " instead of " + number_text(written.jobs_before);
   }
   if (!written.faults.empty()) text += ": " + printable(listed(written.faults));
   text += ".";
   if (written.end == ShrinkEnd::finished) return text;
-  return text + " (Fewer jobs might do; looking for them ended " +
-         (written.end == ShrinkEnd::limit ? "after " + number_text(written.most_schedules) + " schedules.)"
-                                          : "with the budget, or when it was interrupted.)");
+  return text + " Fewer jobs may be enough: the reduction stopped " +
+         (written.end == ShrinkEnd::limit ? "after " + number_text(written.most_schedules) + " schedules."
+                                          : "at the end of the budget, or was interrupted.");
 }
 
-// ---- the map: which kinds of faults at which places are safe, and which break a goal ----
-
-constexpr std::string_view kMargin = "  ";
-
-struct Row {
-  std::vector<std::string> kinds, places;  // a line for each fault
-  std::string safe, broken;
-  bool breaks = false;
-};
-
-struct Widths {
-  std::size_t kind = 5, place = 5, safe = 4, broken = 6;  // those of the titles
-  [[nodiscard]] std::size_t sum() const {
-    return kMargin.size() + kind + place + safe + broken + 3 * kColumnGap;
+std::string violated_goal_text(const BrokenGoal& broken, const VariantSearch& search, const Style& style) {
+  const Duration until = search.variant->board.until;
+  std::string text = until == kEndless ? "the run never finishes."
+                                       : "the run had not finished by " + exact_text(until) + ".";
+  if (broken.goal) {
+    text = broken.is_counted ? violation_text(*broken.goal, broken.value) + "."
+                             : goal_words(broken) + "; the search stopped before the final value was known.";
+    text += " " + implied_goal_text(*broken.goal);
   }
-};
-
-using PlaceRow = std::pair<std::vector<FaultPlace>, SafeAndBroken>;
-
-std::vector<PlaceRow> sorted_places(const SearchDepth& depth) {
-  std::vector<PlaceRow> places(depth.places.begin(), depth.places.end());
-  std::stable_sort(places.begin(), places.end(), [](const PlaceRow& left, const PlaceRow& right) {
-    return left.second.broken > right.second.broken;
-  });
-  return places;
+  // With a single goal, the verdict and the table give these counts.
+  if (search.broken.size() > 1) text += " " + others_words(broken);
+  return paragraph("Goal violated: ", text, style.columns);
 }
 
-// Names of what parts handle are written with underscores in files.
-std::string spaced(std::string text) {
-  std::replace(text.begin(), text.end(), '_', ' ');
-  return text;
-}
-
-Row row_of(const PlaceRow& place) {
-  Row row;
-  for (const FaultPlace& fault : place.first) {
-    row.kinds.push_back((row.kinds.empty() ? "" : "+ ") + spaced(fault.kind));
-    row.places.push_back(printable(fault.place));
-  }
-  row.safe = number_text(place.second.safe);
-  row.broken = number_text(place.second.broken);
-  row.breaks = place.second.broken > 0;
-  return row;
-}
-
-Widths widths_of(const std::vector<Row>& rows) {
-  Widths widths;
-  for (const Row& row : rows) {
-    for (const std::string& kind : row.kinds) widths.kind = std::max(widths.kind, display_width(kind));
-    for (const std::string& place : row.places) widths.place = std::max(widths.place, display_width(place));
-    widths.safe = std::max(widths.safe, row.safe.size());
-    widths.broken = std::max(widths.broken, row.broken.size());
-  }
-  return widths;
-}
-
-std::string right_aligned(const std::string& text, std::size_t width) {
-  return std::string(width > text.size() ? width - text.size() : 0, ' ') + text;
-}
-
-std::string line_of(std::string_view kind, std::string_view place, const Widths& widths) {
-  return std::string(kMargin) + padded(kind, widths.kind) + std::string(kColumnGap, ' ') +
-         padded(place, widths.place) + std::string(kColumnGap, ' ');
-}
-
-std::string table_text(const std::vector<Row>& rows, const Widths& widths, const Style& style) {
-  const auto counts = [&](const std::string& safe, const std::string& broken) {
-    return right_aligned(safe, widths.safe) + std::string(kColumnGap, ' ') +
-           right_aligned(broken, widths.broken);
-  };
-  std::string text = line_of("fault", "place", widths) + counts("safe", "broken") + "\n";
-  text += std::string(kMargin) + std::string(widths.sum() - kMargin.size(), '-') + "\n";
-  for (const Row& row : rows) {
-    for (std::size_t at = 0; at < row.kinds.size(); ++at) {
-      std::string line = line_of(row.kinds[at], row.places[at], widths);
-      if (at == 0) line += counts(row.safe, row.broken);
-      text += inked(style, row.breaks ? Ink::red : Ink::plain, without_end_spaces(line)) + "\n";
-    }
-  }
-  return text;
-}
-
-// Where a table does not fit.
-std::string list_text(const std::vector<Row>& rows, const Style& style) {
+// Goals that share a counterexample are listed above it, so that it is explained once.
+std::string counterexamples_text(const VariantSearch& search, const ScenarioSearch& whole,
+                                 const Style& style) {
   std::string text;
-  for (const Row& row : rows) {
-    std::string line;
-    for (std::size_t at = 0; at < row.kinds.size(); ++at) {
-      line += (line.empty() ? "" : " ") + row.kinds[at] + " on " + row.places[at];
+  for (const BrokenGoal& first : search.broken) {
+    const auto is_alike = [&first](const BrokenGoal& each) { return each.faults == first.faults; };
+    if (&*std::find_if(search.broken.begin(), search.broken.end(), is_alike) != &first) continue;
+    text += "\n";
+    std::vector<std::string> causes;
+    for (const BrokenGoal& broken : search.broken) {
+      if (!is_alike(broken)) continue;
+      text += violated_goal_text(broken, search, style);
+      for (const std::string& cause : broken.causes) add_once(causes, cause);
     }
-    text += paragraph(kMargin, line + ": " + row.safe + " safe, " + row.broken + " broken", style.columns);
+    if (first.faults.empty())
+      text += paragraph("Counterexample: ", "the run without " + no_more_faults(whole), style.columns);
+    for (std::size_t at = 0; at < first.faults.size(); ++at)
+      text += paragraph(at == 0 ? "Counterexample: " : "           and: ", printable(first.faults[at]),
+                        style.columns);
+    for (const std::string& cause : causes) text += paragraph("  ", printable(cause), style.columns);
   }
   return text;
 }
 
-// A table of the schedules of `faults` faults, what breaks most first. At most `rows` of it, and how many
-// more there are. Empty if there is nothing to show.
-std::string fault_map_text(const SearchDepth& depth, std::size_t faults, std::size_t rows,
-                           const Style& style) {
-  std::vector<PlaceRow> places = sorted_places(depth);
-  const std::size_t all = places.size();
-  if (all == 0) return {};
-  if (all > rows) places.resize(rows);
-  std::vector<Row> shown;
-  for (const PlaceRow& place : places) shown.push_back(row_of(place));
-  const Widths widths = widths_of(shown);
-  std::string text =
-      widths.sum() <= style.columns ? table_text(shown, widths, style) : list_text(shown, style);
-  if (all > rows) {
-    const std::string more = number_text(all - rows);
-    const char* what = faults == 1   ? " more places"
-                       : faults == 2 ? " more pairs of places"
-                                     : " more sets of places";
-    text += paragraph(kMargin, "and " + more + what + "; --format json lists all", style.columns);
-  }
-  return text;
-}
-
-constexpr std::size_t kRowsOfSingles = 40;
-
-constexpr std::size_t kRowsOfSets = 5;
-
-std::string names_of_kinds(const std::vector<const FaultKind*>& kinds) {
-  std::vector<std::string> names;
-  for (const FaultKind* kind : kinds) names.emplace_back(kind->name);
-  return listed(names);
-}
-
-std::string conditions_words(const ScenarioSearch& search) {
-  const SearchOptions& options = search.options;
-  const std::string most = std::to_string(options.most_faults);
-  std::string text = "seed " + std::to_string(options.seed) + "; every ";
-  if (options.most_faults == 1) {
-    text += "single fault of " + names_of_kinds(options.kinds);
-  } else if (options.kinds_together.empty()) {
-    text += "set of up to " + most + " faults of " + names_of_kinds(options.kinds);
-  } else {
-    text += "single fault of " + names_of_kinds(options.kinds) + ", and every set of up to " + most + " of " +
-            names_of_kinds(options.kinds_together);
-  }
-  const Duration restart = search.options.restart_after;
-  const auto is_crash = [](const FaultKind* kind) { return kind->is_crash; };
-  const bool crashes = std::any_of(search.options.kinds.begin(), search.options.kinds.end(), is_crash);
-  if (crashes)
-    text += restart == kEndless ? "; what crashes stays down"
-                                : "; what crashes is up again after " + exact_text(restart);
-  const auto amount_of = [&](std::string_view name) {
-    const auto kind = std::find_if(options.kinds.begin(), options.kinds.end(),
-                                   [name](const FaultKind* each) { return each->name == name; });
-    // On a board on which nothing is held.
-    return kind == options.kinds.end() ? "" : exact_text((*kind)->searched_amounts(Board()).front());
-  };
-  const bool forgets = std::any_of(
-      search.variants.begin(), search.variants.end(),
-      [](const VariantSearch& each) { return each.variant->board.longest_memory > Duration::zero(); });
-  if (const std::string pause = amount_of("repeat"); !pause.empty())
-    text += "; a user asks again after " + pause +
-            (forgets ? ", and in others when the queue has forgotten the first time" : "");
-  if (const std::string more = amount_of("slow"); !more.empty())
-    text += "; a part that is slow takes " + more + " and the longest lease more";
-  text += search.keeps_faults ? "; the faults of the file hit as well" : "; without the faults of the file";
-  return text;
-}
-
-std::string heading_text(const ScenarioSearch& search, const Style& style) {
-  std::string text = inked(style, Ink::bold, printable(search.name)) + "\n";
-  if (!search.summary.empty()) text += paragraph("", printable(search.summary), style.columns);
-  text += inked(style, Ink::faint, paragraph("", conditions_words(search), style.columns));
-  if (!search.without_goals.empty()) {
-    std::vector<std::string> names;
-    for (const std::string& name : search.without_goals) names.push_back(printable(name));
-    const std::string sentence = "Left out, because " +
-                                 std::string(names.size() == 1 ? "it has" : "they have") +
-                                 " no goals to break: " + listed(names) + ".";
-    text += paragraph("", sentence, style.columns);
-  }
-  if (search.left_out.empty()) return text;
-  std::vector<std::string> names;
-  for (const std::string& name : search.left_out) names.push_back(printable(name));
-  const std::string sentence = "Left out, because " + std::string(names.size() == 1 ? "it is" : "they are") +
-                               " there to fail: " + listed(names) + ". --variant " + names.front() +
-                               " searches " + (names.size() == 1 ? "it." : "the first of them.");
-  return text + paragraph("", sentence, style.columns);
-}
-
-std::string title_of(const Variant& variant) {
-  if (variant.label == variant.name) return printable(variant.name);
-  return printable(variant.name) + " (" + printable(variant.label) + ")";
-}
-
-Ink ink_of(const VariantSearch& search) {
-  if (!search.broken.empty()) return Ink::red;
-  return search.result.exhausted && search.doubts.empty() ? Ink::green : Ink::yellow;
-}
-
-// With the first goal that these faults break.
-bool are_causes_told(const BrokenGoal& broken, const VariantSearch& search) {
-  const auto alike = [&](const BrokenGoal& each) {
-    return each.faults == broken.faults && each.causes == broken.causes;
-  };
-  return &*std::find_if(search.broken.begin(), search.broken.end(), alike) != &broken;
-}
-
-std::string broken_text(const BrokenGoal& broken, const VariantSearch& search, const ScenarioSearch& whole,
-                        const Style& style) {
-  std::string text =
-      "\n" + paragraph("  ", missed_words(broken, search.variant->board, whole), style.columns);
-  for (const std::string& words : broken.faults) text += paragraph("  - ", printable(words), style.columns);
-  if (!are_causes_told(broken, search)) {
-    for (const std::string& cause : broken.causes) text += paragraph("  ", printable(cause), style.columns);
-  }
-  const std::string others = others_words(broken, search);
-  return others.empty() ? text : text + paragraph("  ", others, style.columns);
-}
-
-std::string maps_text(const VariantSearch& search, const Style& style) {
+std::string variant_details(const VariantSearch& search, const ScenarioSearch& whole,
+                            std::vector<std::string>& definitions, const Style& style) {
   std::string text;
-  const std::vector<SearchDepth>& depths = search.result.depths;
-  for (std::size_t faults = 1; faults < depths.size(); ++faults) {
-    if (depths[faults].broken == 0) continue;
-    const std::string title = schedules_text(depths[faults].schedules, faults) + ", " +
-                              number_text(depths[faults].broken) + " broken";
-    const std::size_t rows = faults == 1 ? kRowsOfSingles : kRowsOfSets;
+  if (!search.result.exhausted)
+    text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
+  if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
+    text += paragraph("", hint, style.columns);
+  text += titled_list("This is not a pass, because:", search.doubts, style);
+  text += counterexamples_text(search, whole, style);
+  if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
+  for (const BrokenGoal& broken : search.broken) {
+    if (!broken.goal) continue;
+    for (const std::string& definition : measure_definitions({broken.goal->measure}))
+      add_once(definitions, definition);
+  }
+  // If the run without faults already fails, so does nearly every row of the table.
+  if (search.broken.empty() || fewest_faults(search) == 0) return text;
+  return text + failing_faults_text(search.result, terms_of(search.variant->board), definitions, style);
+}
+
+// "1 variant fails, 2 pass."
+std::string variants_sentence(const ScenarioSearch& search) {
+  std::size_t failed = 0, passed = 0;
+  for (const VariantSearch& each : search.variants) {
+    if (!each.broken.empty()) ++failed;
+    if (status_of(each, search) == ExitStatus::all_met) ++passed;
+  }
+  std::string text;
+  const auto add = [&text](std::size_t count, const char* one, const char* many) {
+    if (count == 0) return;
     text +=
-        "\n  " + inked(style, Ink::bold, title) + "\n" + fault_map_text(depths[faults], faults, rows, style);
-  }
-  return text;
+        (text.empty() ? counted(count, "variant") : ", " + std::to_string(count)) + (count == 1 ? one : many);
+  };
+  add(failed, " fails", " fail");
+  add(search.variants.size() - failed - passed, " is inconclusive", " are inconclusive");
+  add(passed, " passes", " pass");
+  return text + ".";
 }
 
-constexpr std::string_view kOneSeedWords =
-    "Chance decides a part of this board, and one seed was searched; --seed N searches another.";
-
-std::string variant_text(const VariantSearch& search, const ScenarioSearch& whole, const Style& style) {
-  const std::string verdict = title_of(*search.variant) + " " + verdict_words(search, whole) + ".";
-  std::string text = "\n" + inked(style, ink_of(search), paragraph("", verdict, style.columns));
-  text += paragraph("  ", effort_words(search, whole), style.columns);
-  const std::string hint = missing_faults_words(search, whole);
-  if (!hint.empty()) text += paragraph("  ", hint, style.columns);
-  if (!search.doubts.empty())
-    text += paragraph("  ", "That proves nothing: " + listed(search.doubts) + ".", style.columns);
-  if (search.draws > 0) text += paragraph("  ", kOneSeedWords, style.columns);
-  for (const BrokenGoal& broken : search.broken) text += broken_text(broken, search, whole, style);
-  return text + maps_text(search, style);
+std::string goals_checked_text(const VariantSearch& search, const Style& style) {
+  if (!search.broken.empty()) return {};
+  std::vector<std::string> goals;
+  for (const Goal& goal : search.variant->goals) {
+    if (!goal.is_implied) goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
+  }
+  return paragraph("Goals checked: ", listed(goals) + ".", style.columns);
 }
 
 }  // namespace
 
 std::string search_text(const ScenarioSearch& search, const Style& style) {
-  std::string text = heading_text(search, style);
-  for (const VariantSearch& variant : search.variants) text += variant_text(variant, search, style);
+  const bool is_single = search.variants.size() == 1;
+  std::string text, verdict = search.name + ": " + variants_sentence(search);
+  std::vector<std::string> definitions;
+  for (const VariantSearch& each : search.variants) {
+    const std::string outcome = ": " + outcome_sentence(each, search);
+    if (is_single) {
+      verdict =
+          search.name + (each.variant->name == "default" ? "" : ", variant " + each.variant->name) + outcome;
+    } else {
+      text += "\n" + verdict_paragraph(status_of(each, search),
+                                       "variant " + variant_title(*each.variant) + outcome, style);
+    }
+    text += goals_checked_text(each, style) + variant_details(each, search, definitions, style);
+  }
+  text = verdict_paragraph(status_of(search), verdict, style) + text +
+         titled_list("Terms:", definitions, style) + titled_list("Limits:", limits_of_search(search), style);
   const std::string written = written_words(search);
   if (!written.empty()) text += "\n" + paragraph("", written, style.columns);
   // A command is copied, so it has a line of its own, however long.

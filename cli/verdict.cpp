@@ -18,14 +18,14 @@ struct Wording {
 
 // In the order of the sentence.
 constexpr std::array kWordings{
-    Wording{Verdict::meets, "meets", "meets its goals", "meet their goals"},
-    Wording{Verdict::misses_as_expected, "misses_as_expected", "misses as expected", "miss as expected"},
-    Wording{Verdict::misses, "misses", "misses its goals", "miss their goals"},
-    Wording{Verdict::meets_unexpectedly, "meets_unexpectedly", "does not miss what it should",
-            "do not miss what they should"},
+    Wording{Verdict::meets, "meets", "passes", "pass"},
+    Wording{Verdict::misses_as_expected, "misses_as_expected", "fails as expected", "fail as expected"},
+    Wording{Verdict::misses, "misses", "fails", "fail"},
+    Wording{Verdict::meets_unexpectedly, "meets_unexpectedly", "does not fail as expected",
+            "do not fail as expected"},
     Wording{Verdict::inconclusive, "inconclusive", "is inconclusive", "are inconclusive"},
     Wording{Verdict::differs, "not_deterministic", "is not deterministic", "are not deterministic"},
-    Wording{Verdict::faulty, "faulty", "cannot be trusted", "cannot be trusted"},
+    Wording{Verdict::faulty, "faulty", "hit an internal error", "hit an internal error"},
 };
 
 ExitStatus status_of(Verdict verdict) {
@@ -101,16 +101,19 @@ ExitStatus status_of(const ScenarioResult& scenario) {
 }
 
 std::string verdict_sentence(const ScenarioResult& scenario) {
-  std::vector<std::string> clauses;
-  for (const Wording& wording : kWordings) {
-    const std::size_t count = count_of(scenario, wording.verdict);
-    if (count == 0) continue;
-    clauses.push_back(std::to_string(count) + " " + std::string(count == 1 ? wording.one : wording.many));
+  std::string sentence;
+  // What needs attention comes first.
+  for (const bool fine : {false, true}) {
+    for (const Wording& wording : kWordings) {
+      const std::size_t count = count_of(scenario, wording.verdict);
+      if (count == 0 || is_fine(wording.verdict) != fine) continue;
+      sentence += sentence.empty() ? counted(count, "variant") : ", " + std::to_string(count);
+      sentence += " " + std::string(count == 1 ? wording.one : wording.many);
+    }
   }
-  std::string sentence = counted(scenario.asked, "variant");
-  if (!scenario.is_complete()) sentence += ", interrupted after " + std::to_string(scenario.variants.size());
-  for (std::size_t i = 0; i < clauses.size(); ++i) sentence += (i == 0 ? ": " : ", ") + clauses[i];
-  return sentence + ".";
+  if (scenario.is_complete()) return sentence + ".";
+  return "stopped after " + std::to_string(scenario.variants.size()) + " of " +
+         counted(scenario.asked, "variant") + (sentence.empty() ? "" : "; " + sentence) + ".";
 }
 
 std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure) {
@@ -138,51 +141,50 @@ std::string judged_goal_text(const GoalResult& result) {
          " (goal: " + goal_phrase(result.goal) + ")";
 }
 
+std::string violation_text(const Goal& goal, std::optional<std::int64_t> value) {
+  return std::string(goal.measure->label) + " is " + measure_text(goal, value) + ", expected " +
+         goal_phrase(goal);
+}
+
+std::string implied_goal_text(const Goal& goal) {
+  if (!goal.is_implied) return {};
+  const ImpliedGoal& implied = implied_goal_on(*goal.measure);
+  std::string otherwise(implied.otherwise);
+  const std::int64_t fewer = goal.least.value_or(1) - 1;
+  if (const std::size_t at = otherwise.find("at least %"); at != std::string::npos)
+    otherwise.replace(at, 10, fewer == 0 ? "any" : "at least " + std::to_string(fewer));
+  return "This is a default goal: " + std::string(implied.reason) + ", unless the goals say otherwise (" +
+         otherwise + ").";
+}
+
 namespace {
 
 std::string missed_text(const RunReport& report) {
-  std::vector<std::string> misses;
+  std::string text;
   for (const GoalResult& result : report.goals) {
-    if (result.met) continue;
-    misses.push_back(judged_goal_text(result));
+    if (!result.met) text += (text.empty() ? "" : "; ") + violation_text(result.goal, result.value);
   }
-  return listed(misses);
-}
-
-// Why it is judged by goals that nobody wrote, of those that it missed.
-std::vector<std::string> implied_notes(const RunReport& report) {
-  std::vector<std::string> notes;
-  for (const GoalResult& result : report.goals) {
-    if (result.met || !result.goal.is_implied) continue;
-    const ImpliedGoal& implied = implied_goal_on(*result.goal.measure);
-    std::string otherwise(implied.otherwise);
-    const std::int64_t fewer = result.goal.least.value_or(1) - 1;
-    if (const std::size_t at = otherwise.find("at least %"); at != std::string::npos)
-      otherwise.replace(at, 10, fewer == 0 ? "any" : "at least " + std::to_string(fewer));
-    notes.push_back(std::string(result.goal.measure->label) + ": " + std::string(implied.reason) +
-                    ", unless the goals say otherwise (" + otherwise + ").");
-  }
-  return notes;
+  return text;
 }
 
 std::string unexpected_text(const VariantResult& variant) {
   std::vector<std::string> expected;
   for (const MeasureKind* measure : unmissed(variant)) expected.emplace_back(measure->label);
-  if (expected.empty()) return "should miss a goal, but meets them all";
+  if (expected.empty()) return "is expected to fail, but passes every goal";
   const std::string others = missed_text(variant.report);
-  return "should miss its goal on " + listed(expected) + ", but " +
-         (others.empty() ? "meets them all" : "misses only: " + others);
+  return "is expected to fail on " + listed(expected) + ", but " +
+         (others.empty() ? "passes every goal" : "fails only on other goals: " + others);
 }
 
 std::string difference_text(const VariantResult& variant) {
   return "is not deterministic: it gave fingerprint " + hexadecimal(variant.report.fingerprint) +
-         " and unseed " + hexadecimal(variant.report.unseed) + ", then " +
+         " and final random number " + hexadecimal(variant.report.unseed) + ", then " +
          hexadecimal(variant.repeat->fingerprint) + " and " + hexadecimal(variant.repeat->unseed);
 }
 
 std::string fault_text(const VariantResult& variant) {
   const std::string& fault = variant.report.outcome.fault;
-  return "shows a fault of Ackboard itself, which we would like to hear of: " +
+  return "hit an internal error (please report this bug): " +
          (fault.empty() ? variant.repeat->outcome.fault : fault);
 }
 
@@ -191,11 +193,11 @@ std::string fault_text(const VariantResult& variant) {
 std::string attention_text(const VariantResult& variant) {
   switch (verdict_of(variant)) {
     case Verdict::misses:
-      return "missed: " + missed_text(variant.report);
+      return "fails: " + missed_text(variant.report);
     case Verdict::meets_unexpectedly:
       return unexpected_text(variant);
     case Verdict::inconclusive:
-      return "meets its goals, but that proves nothing: " + listed(variant.doubts);
+      return "is inconclusive: " + listed(variant.doubts);
     case Verdict::differs:
       return difference_text(variant);
     case Verdict::faulty:
@@ -220,35 +222,35 @@ std::string ending_text(const VariantResult& variant) {
   switch (outcome.ending) {
     case Ending::until:
       if (variant.until != kEndless) return moment_text(variant.until);
-      return rounded_text(outcome.ended_at.time_since_epoch()) + ", where time can be counted no further";
+      return rounded_text(outcome.ended_at.time_since_epoch()) + ", the end of simulated time";
     case Ending::event_limit:
       return rounded_text(outcome.ended_at.time_since_epoch()) + ", after " + number_text(outcome.events) +
              " events";
     case Ending::drained:
-      return rounded_text(outcome.ended_at.time_since_epoch()) + ", when nothing more can happen";
+      return rounded_text(outcome.ended_at.time_since_epoch()) + ", when no events were left";
   }
   return {};
 }
 
 std::string unsettled_text(const VariantResult& variant) {
-  return "not settled at " + ending_text(variant) + ": " +
+  return "had not finished at " + ending_text(variant) + ": " +
          measured(variant.report, "deliveries", "delivery", "deliveries") + ", " +
          measured(variant.report, "effects", "effect", "effects");
 }
 
 // Of each goal that chance decided: how its value spreads over the seeds, and where it is worst.
-std::vector<std::string> seed_notes(const VariantResult& variant) {
+std::vector<std::string> seed_notes(const VariantResult& variant, const std::string& subject) {
   std::vector<std::string> notes;
   for (std::size_t at = 0; at < variant.spreads.size(); ++at) {
     const GoalSpread& spread = variant.spreads[at];
     const GoalResult& result = variant.report.goals[at];
     if (!result.is_shown() || (spread.least == spread.most && spread.always_exists)) continue;
-    std::string text = printable(variant.title()) + ": " + std::string(result.goal.measure->label) + " ";
+    std::string text = subject + ": " + std::string(result.goal.measure->label) + " is ";
     if (spread.least)
       text += measure_text(result.goal, spread.least) + " to " + measure_text(result.goal, spread.most);
     if (!spread.always_exists)
       text += (spread.least ? ", or " : "") + measure_text(result.goal, std::nullopt);
-    text += " on " + number_text(variant.seeds) + " seeds; missed on " +
+    text += " on " + number_text(variant.seeds) + " seeds; the goal fails on " +
             (spread.missed == 0 ? "none" : number_text(spread.missed)) + ". The worst is seed " +
             std::to_string(spread.worst_seed) + ": run it again with --seed " +
             std::to_string(spread.worst_seed) + ".";
@@ -259,23 +261,16 @@ std::vector<std::string> seed_notes(const VariantResult& variant) {
 
 }  // namespace
 
-std::vector<std::string> variant_notes(const VariantResult& variant) {
-  const std::string title = printable(variant.title());
-  std::vector<std::string> notes;
-  if (const std::string text = attention_text(variant); !text.empty())
-    notes.push_back(title + ": " + text + ".");
-  if (verdict_of(variant) == Verdict::misses) {
-    for (std::string& note : implied_notes(variant.report)) notes.push_back(std::move(note));
-  }
-  for (std::string& note : seed_notes(variant)) notes.push_back(std::move(note));
+std::vector<std::string> variant_notes(const VariantResult& variant, const std::string& subject) {
+  std::vector<std::string> notes = seed_notes(variant, subject);
   if (!is_settled(variant.report)) {
-    notes.push_back(title + ": " + unsettled_text(variant) + ".");
-  } else if (!value_of(variant.report, "drain_time")) {
-    notes.push_back(title + ": nothing more can happen, and a broker or an outbox still holds messages.");
+    notes.push_back(subject + " " + unsettled_text(variant) + ".");
+  } else if (!value_of(variant.report, "drain_time") && verdict_of(variant) != Verdict::inconclusive) {
+    notes.push_back(subject + " ended with messages left in a broker or an outbox.");
   }
   if (variant.repeat && verdict_of(variant) != Verdict::differs) {
-    notes.push_back(title + ": ran twice, both with fingerprint " + hexadecimal(variant.report.fingerprint) +
-                    ".");
+    notes.push_back(subject + " ran twice, both with fingerprint " + hexadecimal(variant.report.fingerprint) +
+                    " (a hash of all events).");
   }
   return notes;
 }

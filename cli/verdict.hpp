@@ -33,7 +33,7 @@ bool is_fine(Verdict verdict);
 
 ExitStatus status_of(const ScenarioResult& scenario);
 
-// "2 variants: 1 meets its goals, 1 misses as expected."
+// "1 variant passes, 1 fails as expected."
 std::string verdict_sentence(const ScenarioResult& scenario);
 
 // The value of a measure in a report; nothing if it does not exist there.
@@ -48,8 +48,14 @@ std::string judged_goal_text(const GoalResult& result);
 // Why a variant needs attention, without its name and a point; empty: it does not.
 std::string attention_text(const VariantResult& variant);
 
-// Sentences about a variant that a table cannot say: why it needs attention, that it did not settle, that two
-// runs agreed. None for a variant that is as it should be.
-std::vector<std::string> variant_notes(const VariantResult& variant);
+// "Duplicates is 200, expected none".
+std::string violation_text(const Goal& goal, std::optional<std::int64_t> value);
+
+// Why a goal that the file does not state applies, and how to relax it. Empty for a stated goal.
+std::string implied_goal_text(const Goal& goal);
+
+// Sentences about a variant that its column cannot show: the spread over seeds, that the run did not finish,
+// that two runs agreed. `subject` is how they begin.
+std::vector<std::string> variant_notes(const VariantResult& variant, const std::string& subject);
 
 }  // namespace ackboard

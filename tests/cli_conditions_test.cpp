@@ -29,19 +29,18 @@ std::string unfair_board() {
 
 TEST_CASE("a variant that changes the traffic or the faults is named below the table") {
   const Answer answer = ackboard_says({"run", "-"}, unfair_board());
-  CHECK(says(
-      answer.out,
-      "ID check met other traffic (users.jobs 5, not 10) and other faults (none, not 1) than As it is."));
-  CHECK(
-      says(answer.out, "In turn met other traffic (users.arrivals every 5 ms, not at once) than As it is."));
-  CHECK(says(answer.out, "Job 9 met other faults than As it is."));
-  CHECK_FALSE(says(answer.out, "Prefetch 1 met"));
+  CHECK(says(answer.out,
+             "Compared with \"As it is\", \"ID check\" ran with different traffic (users.jobs 5, not 10) and "
+             "different faults (none, not 1)."));
+  CHECK(says(answer.out, "\"In turn\" ran with different traffic (users.arrivals every 5 ms, not at once)."));
+  CHECK(says(answer.out, "\"Job 9\" ran with different faults."));
+  CHECK_FALSE(says(answer.out, "\"Prefetch 1\""));
 }
 
 TEST_CASE("users that only one variant has are told as more, or as missing") {
   const Conditions one{{{"shop.jobs", "10"}}, {}}, two{{{"shop.jobs", "10"}, {"other.jobs", "3"}}, {}};
-  CHECK(difference_text(two, one) == "other traffic (other.jobs 3 besides)");
-  CHECK(difference_text(one, two) == "other traffic (other.jobs missing)");
+  CHECK(difference_text(two, one) == "different traffic (other.jobs 3 added)");
+  CHECK(difference_text(one, two) == "different traffic (other.jobs missing)");
   CHECK(difference_text(one, one).empty());
 }
 

@@ -14,19 +14,19 @@ TEST_CASE("explain tells what went wrong in each variant, or that nothing did") 
   const Answer answer = ackboard_says({"explain", mini_board()});
   CHECK(answer.status == 0);
   CHECK(answer.error.empty());
-  CHECK(answer.out == R"(mini-board
-seed 1
-
-every-delivery (Every delivery runs the effect): 1 duplicate
+  CHECK(answer.out.starts_with(
+      R"(Variant every-delivery ("Every delivery runs the effect"): 1 duplicate and 1 violated goal.
   Job 4 was charged at 0.601 s and again at 0.758 s: its acknowledgment was lost with its connection
   at 0.601 s, the broker delivered it again at 0.608 s, and nothing remembered the first charge.
+Goal violated: Duplicates is 1, expected none.
+Fix: )"));
+  CHECK(answer.out.ends_with(R"(
+Variant id-check ("Key checked before the effect"): no duplicates, lost writes or dead letters.
 
-id-check (Key checked before the effect)
-  nothing went wrong: no duplicate, no lost write, nothing dead-lettered
-
-payment_provider: It hosts the handler here, so a rollback takes its charge back; a call to somebody
-else's system is not undone by any rollback of yours.
-)");
+Limits:
+  - This is one run of "mini-board", with the file's faults and seed 1.
+  - Provider "payments" hosts the handler, so a rollback undoes its charge, unlike a real charge.
+)"));
 }
 
 TEST_CASE("explain does not say that nothing went wrong where jobs have no effect") {
@@ -35,8 +35,8 @@ TEST_CASE("explain does not say that nothing went wrong where jobs have no effec
                                        R"("restart_after": "never"}])"});
   INFO(answer.out << answer.error);
   CHECK(answer.status == 0);
-  CHECK(!contains(answer.out, "nothing went wrong"));
-  CHECK(contains(answer.out, "nothing dead-lettered; the broker still holds "));
+  CHECK(contains(answer.out, "Goal violated: "));
+  CHECK(contains(answer.out, "At the end, the broker still holds "));
 }
 
 TEST_CASE("explain tells why a goal was missed that no story is about, goals of one cause together") {
@@ -48,8 +48,10 @@ TEST_CASE("explain tells why a goal was missed that no story is about, goals of 
   const Answer answer = ackboard_says(asked);
   INFO(answer.out);
   CHECK(says(answer.out,
-             "Missed: Applied: 1 (goal: exactly 4); Dead-lettered: 0 (goal: exactly 1); Drain time: "
-             "never (goal: under 5 s); Settled: no (goal: yes). " +
+             "Goal violated: Applied is 1, expected exactly 4. Goal violated: Dead-lettered is 0, expected "
+             "exactly 1. "
+             "Goal violated: Drain time is never, expected under 5 s. Goal violated: Settled is no, expected "
+             "yes. Cause: " +
                  cause));
   std::vector<std::string> as_json = asked;
   as_json.insert(as_json.end(), {"--format", "json"});
@@ -63,11 +65,13 @@ TEST_CASE("stories that are alike are told three times and then counted, unless 
   const std::string board = source_path("scenarios/idempotent-consumer.json");
   const Answer some = ackboard_says({"explain", board, "--variant", "every-delivery"});
   CHECK(some.status == 0);
-  CHECK(contains(some.out, "every-delivery (Every delivery runs the effect): 200 duplicates\n"));
+  CHECK(
+      contains(some.out,
+               "every-delivery (\"Every delivery runs the effect\"): 200 duplicates and 1 violated goal.\n"));
   CHECK(contains(some.out, "\n  Job 30 was charged at 0.296 s and again at 30.296 s: "));
   CHECK(!contains(some.out, "Job 40 "));
   CHECK(contains(some.out, "\n  and 197 more like them: jobs 40, 50, 60, 70, 80, ... and 2,000\n"));
-  CHECK(contains(some.out, "--all tells each of them"));
+  CHECK(contains(some.out, "--all lists every one"));
 
   const Answer all = ackboard_says({"explain", board, "--variant", "every-delivery", "--all"});
   CHECK(contains(all.out, "\n  Job 2000 was charged at 10.146 s and again at "));
@@ -77,8 +81,7 @@ TEST_CASE("stories that are alike are told three times and then counted, unless 
 TEST_CASE("with --job explain tells the whole story of a job, with its connection, and its sentences") {
   const Answer answer = ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--job", "4"});
   CHECK(answer.status == 0);
-  CHECK(contains(answer.out, R"(
-every-delivery (Every delivery runs the effect), job 4: 1 duplicate
+  CHECK(contains(answer.out, R"(every-delivery ("Every delivery runs the effect"), job 4: 1 duplicate.
   0.0000 s  users     published it
   0.0005 s  broker    stored it
 )"));
@@ -97,7 +100,7 @@ TEST_CASE("the options --seed and --set change what is explained, as in a run") 
   const Answer answer =
       ackboard_says({"explain", mini_board(), "--variant", "id-check", "--seed", "7", "--set",
                      "board.payments.handler=every_delivery_runs_the_effect", "--set", "faults.0.job=2"});
-  CHECK(contains(answer.out, "seed 7\n"));
+  CHECK(contains(answer.out, "seed 7.\n"));
   CHECK(contains(answer.out, "Job 2 was charged at 0.301 s and again at 0.458 s: "));
 }
 
@@ -106,7 +109,7 @@ TEST_CASE("an interrupt ends an explanation with what was told, and says so") {
       shell_says("timeout --foreground --signal INT 1 \"$ACKBOARD\" explain '" + mini_board() +
                  "' --set board.users.jobs=2000000 --set faults=[]; echo status $?");
   INFO(answer.out);
-  CHECK(contains(answer.out, "\nInterrupted: not everything is told.\n"));
+  CHECK(contains(answer.out, "INTERRUPTED: the explanation is incomplete.\n"));
   CHECK(contains(answer.out, "status 124\n"));  // timeout's own: it had to interrupt
   const Answer status =
       shell_says("timeout --foreground --preserve-status --signal INT 1 \"$ACKBOARD\" explain '" +
@@ -122,7 +125,7 @@ TEST_CASE("an interrupt ends the whole story of a job, too") {
       shell_says("timeout --foreground --signal INT --kill-after 15 1 \"$ACKBOARD\" explain " + endless +
                  "; echo status $?");
   INFO(answer.out);
-  CHECK(contains(answer.out, "\nInterrupted: not everything is told.\n"));
+  CHECK(contains(answer.out, "INTERRUPTED: the explanation is incomplete.\n"));
   CHECK(contains(answer.out, "status 124\n"));  // 137: it had to be killed
 }
 
@@ -130,7 +133,7 @@ TEST_CASE("a run that is cut short says so") {
   const Answer answer =
       ackboard_says({"explain", source_path("scenarios/poison.json"), "--variant", "no-limit"});
   CHECK(answer.status == 0);
-  CHECK(contains(answer.out, "The run was ended at 1 min, before it settled.\n"));
+  CHECK(contains(answer.out, "The run was stopped at 1 min, before it finished.\n"));
 }
 
 TEST_CASE("JSON tells every story with the entries that it speaks of, and with --job every moment") {
@@ -177,7 +180,7 @@ TEST_CASE("a job that is not there is status 2, and its range is named") {
 
   const Answer zero = ackboard_says({"explain", mini_board(), "--job", "0"});
   CHECK(zero.status == 2);
-  CHECK(contains(zero.error, "--job: \"0\" is no number of a job; they count from 1"));
+  CHECK(contains(zero.error, "--job: \"0\" is not a job number; jobs are numbered from 1"));
 }
 
 TEST_CASE("bad files and variants that are not there are status 2") {

@@ -65,8 +65,8 @@ TEST_CASE("a variant that takes the goals of the file away proves nothing, and s
   for (const Answer& answer :
        {ackboard_says({"run", "-"}, text), ackboard_says({"run", "-", "--require-goals"}, text)}) {
     CHECK(answer.status == 3);
-    CHECK(contains(answer.out, "1 is inconclusive"));
-    CHECK(says(answer.out, "\"duplicates\" and \"completion_time\" were taken away"));
+    CHECK(contains(answer.out, "1 variant is inconclusive"));
+    CHECK(says(answer.out, "\"duplicates\" and \"completion_time\" were "));
   }
 }
 
@@ -74,9 +74,10 @@ TEST_CASE("check names no variant where the file has none") {
   std::string text(kMiniBoard);
   const std::size_t variants = text.find(",\n  \"variants\"");
   text.erase(variants, text.rfind('}') - variants);
-  CHECK(ackboard_says({"check", "-"}, text).out == "standard input: ok\n");
-  CHECK(ackboard_says({"check", "-"}, std::string(kMiniBoard)).out ==
-        "standard input: ok, 2 variants: every-delivery and id-check\n");
+  CHECK(ackboard_says({"check", "-"}, text).out.starts_with("PASS: standard input is valid.\n"));
+  CHECK(
+      ackboard_says({"check", "-"}, std::string(kMiniBoard))
+          .out.starts_with("PASS: standard input is valid, with 2 variants: every-delivery and id-check.\n"));
 }
 
 TEST_CASE("a standard input that is closed is one clear error") {

@@ -42,15 +42,14 @@ TEST_CASE("an option that there is not is told before what follows from it, with
     CHECK(answer.status == 2);
     return answer.error.empty() ? nlohmann::json::parse(answer.out)["errors"][0].dump() : answer.error;
   };
-  CHECK(contains(complaint({"run", "--format", "json", "--bogus"}), "there is no option --bogus"));
+  CHECK(contains(complaint({"run", "--format", "json", "--bogus"}), "unknown option --bogus"));
   CHECK(contains(complaint({"run", mini_board(), "--formt", "json"}),
-                 "there is no option --formt (did you mean \"--format\"?)"));
+                 "unknown option --formt (did you mean \"--format\"?)"));
   CHECK(contains(complaint({"run", mini_board(), "--formt=json"}),
-                 "no option --formt (did you mean \"--format\"?)"));
+                 "unknown option --formt (did you mean \"--format\"?)"));
   CHECK(contains(complaint({"levels", "check", "--levle", "1"}), "did you mean \"--level\"?"));
-  CHECK(contains(complaint({"--versoin"}), "there is no option --versoin (did you mean \"--version\"?)"));
-  CHECK(contains(complaint({"--format", "run", mini_board()}),
-                 "there is no option --format before the command"));
+  CHECK(contains(complaint({"--versoin"}), "unknown option --versoin (did you mean \"--version\"?)"));
+  CHECK(contains(complaint({"--format", "run", mini_board()}), "unknown option --format before the command"));
 }
 
 TEST_CASE("an option that is given twice, or without its value, is told in plain words") {
@@ -60,15 +59,15 @@ TEST_CASE("an option that is given twice, or without its value, is told in plain
     return answer.error;
   };
   CHECK(complaint({"run", mini_board(), "--seed", "1", "--seed", "2"})
-            .starts_with("ackboard: --seed is given twice; it can be given once\n"));
+            .starts_with("ackboard: --seed is given twice; it can be given only once\n"));
   CHECK(complaint({"search", mini_board(), "--faults", "1", "--faults", "1", "--faults", "1"})
-            .starts_with("ackboard: --faults is given 3 times; it can be given once\n"));
+            .starts_with("ackboard: --faults is given 3 times; it can be given only once\n"));
   CHECK(complaint({"run", mini_board(), "--seed"}).starts_with("ackboard: --seed needs a value: --seed N\n"));
 }
 
 TEST_CASE("an empty name is told to be empty") {
   CHECK(contains(ackboard_says({"run", ""}).error, "\"\": The file cannot be read: its name is empty."));
-  CHECK(contains(ackboard_says({""}).error, "the name of the command is empty"));
+  CHECK(contains(ackboard_says({""}).error, "the command name is empty"));
   CHECK(contains(ackboard_says({"levels", "code", ""}).error, "it names no board"));
   CHECK(contains(ackboard_says({"levels", "check", "--board", ""}).error, "it names no board"));
 }
@@ -150,8 +149,8 @@ TEST_CASE("a search whose memory ends tells what it tried, on one thread and on 
         threads);
     INFO(answer.out);
     CHECK(answer.status == 4);
-    CHECK(contains(answer.out, "is not known: no break was found in "));
-    CHECK(contains(answer.out, "there was not enough memory for"));
+    CHECK(contains(answer.out, "no violation so far, in "));
+    CHECK(contains(answer.out, "it ran out of memory"));
   }
 }
 
@@ -186,8 +185,8 @@ TEST_CASE("a file's result is there while the next one is waited for, and SIGTER
   const Answer text = terminated("");
   CHECK(text.status == 130);
   const std::string before = text.out.substr(0, text.out.find("terminated"));
-  CHECK(contains(before, "2 variants: 1 meets its goals, 1 misses as expected."));
-  CHECK(text.out.ends_with("\n2 files: interrupted after 1.\n"));
+  CHECK(contains(before, "1 variant passes, 1 fails as expected."));
+  CHECK(text.out.ends_with("\nINTERRUPTED: stopped after 1 of 2 files.\n"));
   const Answer json = terminated("--format json");
   CHECK(json.status == 130);
   const auto document = nlohmann::json::parse(json.out.substr(json.out.find("terminated") + 11));
@@ -208,8 +207,8 @@ TEST_CASE("a file that is too large for the memory does not stop the others") {
   const Answer answer = shell_says(limited + "run '" + large + "' '" + mini_board() + "'");
   CHECK(answer.status == 4);
   CHECK(contains(answer.out, "large.json: There is not enough memory for this"));
-  CHECK(contains(answer.out, "2 variants: 1 meets its goals, 1 misses as expected."));
-  CHECK(contains(answer.out, "2 files: 1 is as it should be, 1 is not"));
+  CHECK(contains(answer.out, "1 variant passes, 1 fails as expected."));
+  CHECK(contains(answer.out, "ERROR: 1 of 2 files passes."));
 }
 
 TEST_CASE("colour appears on a terminal only, and not against NO_COLOR") {

@@ -96,20 +96,22 @@ TEST_CASE("the verdict sentence counts what meets and what misses") {
   VariantResult expected = bad_variant();
   expected.expect_miss = true;
   CHECK(verdict_sentence(scenario_of({expected, good_variant()})) ==
-        "2 variants: 1 meets its goals, 1 misses as expected.");
-  CHECK(verdict_sentence(scenario_of({good_variant(), good_variant()})) == "2 variants: 2 meet their goals.");
-  CHECK(verdict_sentence(scenario_of({bad_variant()})) == "1 variant: 1 misses its goals.");
+        "1 variant passes, 1 fails as expected.");
+  CHECK(verdict_sentence(scenario_of({good_variant(), good_variant()})) == "2 variants pass.");
+  CHECK(verdict_sentence(scenario_of({bad_variant()})) == "1 variant fails.");
   VariantResult surprise = good_variant();
   surprise.expect_miss = true;
-  CHECK(verdict_sentence(scenario_of({surprise})) == "1 variant: 1 does not miss what it should.");
+  CHECK(verdict_sentence(scenario_of({surprise})) == "1 variant does not fail as expected.");
   VariantResult untested = good_variant();
   untested.doubts = {"a fault hit nothing in it"};
-  CHECK(verdict_sentence(scenario_of({untested})) == "1 variant: 1 is inconclusive.");
+  CHECK(verdict_sentence(scenario_of({untested})) == "1 variant is inconclusive.");
 }
 
 TEST_CASE("a variant that needs attention says why") {
   const std::string text = scenario_text(scenario_of({bad_variant()}), {});
-  CHECK(contains(text, "  Every delivery runs the effect: missed: Duplicates 200 (goal: none).\n"));
+  CHECK(contains(text,
+                 "Variant \"Every delivery runs the effect\" fails.\nGoal violated: Duplicates is 200, "
+                 "expected none.\n"));
 }
 
 TEST_CASE("a run that does not settle says when, and what it had done by then") {
@@ -117,17 +119,17 @@ TEST_CASE("a run that does not settle says when, and what it had done by then") 
   variant.until = 300s;
   variant.report.outcome.ending = Ending::until;
   CHECK(contains(scenario_text(scenario_of({variant}), {}),
-                 "x: not settled at 300 s: 7 deliveries, 1 effect.\n"));
+                 "Variant \"x\" had not finished at 300 s: 7 deliveries, 1 effect.\n"));
   variant.report.outcome = {
       .ending = Ending::event_limit, .ended_at = kStart + 12s, .events = 10'000'000, .fault = ""};
   CHECK(contains(scenario_text(scenario_of({variant}), {}),
-                 "not settled at 12.0 s, after 10,000,000 events: 7 deliveries"));
+                 "had not finished at 12.0 s, after 10,000,000 events: 7 deliveries"));
 }
 
 TEST_CASE("quiet says nothing of what is as it should be") {
   CHECK(scenario_text_if_wrong(scenario_of({good_variant()}), {}).empty());
   CHECK(contains(scenario_text_if_wrong(scenario_of({bad_variant()}), {}),
-                 "a-board (seed 7): 1 variant: 1 misses"));
+                 "FAIL: a-board (seed 7): 1 variant fails."));
 }
 
 TEST_CASE("colour adds nothing but colour") {

@@ -32,7 +32,8 @@ TEST_CASE("the table of the idempotent consumer is the one of the design") {
   const Answer answer = ackboard_says({"run", idempotent_consumer()});
   CHECK(answer.status == 0);
   CHECK(answer.error.empty());
-  CHECK(contains(answer.out, R"(seed 1
+  CHECK(contains(answer.out, R"(PASS: idempotent-consumer: 1 variant passes, 1 fails as expected.
+2,000 payments, every tenth acknowledgment lost.
 
                  goal        Every delivery runs the effect  Key checked before the effect
 ------------------------------------------------------------------------------------------
@@ -42,7 +43,8 @@ Lost writes      none        0          pass                 0          pass
 Monthly cost                 12 USD/mo                       12 USD/mo
 Error rate                   0%                              0%
 
-2 variants: 1 meets its goals, 1 misses as expected.
+Limits:
+  - Only the file's fault was tried, with seed 1. `ackboard search` tries faults at every point.
 )"));
 }
 
@@ -50,10 +52,9 @@ TEST_CASE("several files are all run, and a bad one does not stop the others") {
   const Answer answer = ackboard_says({"run", "no-such-file.json", mini_board()});
   CHECK(answer.status == 2);
   CHECK(contains(answer.error, "no-such-file.json: The file cannot be read: No such file or directory."));
-  CHECK(contains(answer.out, "2 variants: 1 meets its goals"));
-  CHECK(answer.out.ends_with("\n2 files: 1 is as it should be, 1 is not: no-such-file.json.\n"));
-  CHECK(ackboard_says({"run", mini_board(), mini_board()})
-            .out.ends_with("\n2 files: all are as they should be.\n"));
+  CHECK(contains(answer.out, "PASS: mini-board: 1 variant passes"));
+  CHECK(answer.out.ends_with("\nERROR: 1 of 2 files passes. Not passing: no-such-file.json.\n"));
+  CHECK(ackboard_says({"run", mini_board(), mini_board()}).out.ends_with("\nPASS: 2 of 2 files pass.\n"));
 }
 
 TEST_CASE("the JSON of one file and of many has the same shape") {
@@ -142,7 +143,7 @@ TEST_CASE("a value that misses its goal by less than the rounding is told exactl
         .out;
   };
   CHECK(says(at_most("<= 10.1 s"), "10.146 s fail"));
-  CHECK(contains(at_most("<= 10.1 s"), "missed: Completion time 10.146 s (goal: at most 10.1 s)"));
+  CHECK(contains(at_most("<= 10.1 s"), "Completion time is 10.146 s, expected at most 10.1 s."));
   CHECK(says(at_most("<= 10.2 s"), "10.1 s pass"));
 }
 
@@ -167,19 +168,19 @@ TEST_CASE("a missed goal is status 1, and a variant that should miss must") {
   const Answer below =
       ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals.deliveries=< 13"});
   CHECK(below.status == 1);
-  CHECK(contains(below.out, "missed: Deliveries 13 (goal: under 13)"));
+  CHECK(contains(below.out, "Goal violated: Deliveries is 13, expected under 13."));
   const Answer surprise = ackboard_says({"run", mini_board(), "--set", "faults=[]"});
   CHECK(surprise.status == 1);
-  CHECK(says(surprise.out, "should miss its goal on Duplicates, but meets them all"));
+  CHECK(says(surprise.out, "is expected to fail on Duplicates, but passes every goal"));
 }
 
 TEST_CASE("a board that nobody wrote a goal for is inconclusive, whatever it does") {
   const Answer without = ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals={}"});
   CHECK(without.status == 3);
-  CHECK(says(without.out, "nobody wrote a goal for it"));
+  CHECK(says(without.out, R"("duplicates": "none")"));
   const Answer should_miss = ackboard_says({"run", mini_board(), "--set", "goals={}"});
   CHECK(should_miss.status == 1);
-  CHECK(says(should_miss.out, "should miss its goal on Duplicates, but meets them all"));
+  CHECK(says(should_miss.out, "is expected to fail on Duplicates, but passes every goal"));
   const Answer json = ackboard_says({"run", mini_board(), "--set", "goals={}", "--format", "json"});
   const auto document = nlohmann::json::parse(json.out)["files"][0];
   CHECK(document["variants"][1]["verdict"] == "inconclusive");
@@ -190,7 +191,7 @@ TEST_CASE("quiet prints nothing when all is well, and what is wrong when not") {
   CHECK(ackboard_says({"run", "--quiet", mini_board()}).out.empty());
   const Answer wrong = ackboard_says({"run", "--quiet", mini_board(), "--set", "goals.deliveries=1"});
   CHECK(wrong.status == 1);
-  CHECK(contains(wrong.out, "mini-board (seed 1): 2 variants:"));
+  CHECK(contains(wrong.out, "FAIL: mini-board (seed 1): 1 variant fails"));
   CHECK_FALSE(contains(wrong.out, "Monthly cost"));
 }
 
@@ -210,7 +211,7 @@ TEST_CASE("two runs that differ are status 4") {
                       }});
   CHECK(runs == 4);
   CHECK(status_of(result) == ExitStatus::internal_fault);
-  CHECK(verdict_sentence(result) == "2 variants: 2 are not deterministic.");
+  CHECK(verdict_sentence(result) == "2 variants are not deterministic.");
 }
 
 TEST_CASE("an interrupt or a termination ends the runs after the one that is running") {
@@ -227,7 +228,7 @@ TEST_CASE("an interrupt or a termination ends the runs after the one that is run
   }
   CHECK(result.variants.size() == 1);
   CHECK(status_of(result) == ExitStatus::interrupted);
-  CHECK(contains(verdict_sentence(result), "2 variants, interrupted after 1"));
+  CHECK(contains(verdict_sentence(result), "stopped after 1 of 2 variants"));
   const InterruptWatch next;
   CHECK_FALSE(interrupted());
 }
@@ -235,7 +236,7 @@ TEST_CASE("an interrupt or a termination ends the runs after the one that is run
 TEST_CASE("check validates and runs nothing") {
   const Answer good = ackboard_says({"check", mini_board(), idempotent_consumer()});
   CHECK(good.status == 0);
-  CHECK(contains(good.out, "mini-board.json: ok, 2 variants: every-delivery and id-check\n"));
+  CHECK(contains(good.out, "mini-board.json is valid, with 2 variants: every-delivery and id-check.\n"));
   const Answer bad = ackboard_says({"check", "-"}, "{\n  \"version\": 7\n}");
   CHECK(bad.status == 2);
   CHECK(contains(bad.error, "standard input:2:14: version: "));
@@ -249,11 +250,11 @@ TEST_CASE("for a variant that misses, the report prints the command that opens i
   CHECK(player_hint("mine.json", result).empty());  // it is there to fail
   result.variants[0].expect_miss = false;
   CHECK(player_hint("mine.json", result) ==
-        "Look at it: ackboard-player mine.json --variant every-delivery --at break\n");
+        "Open it in the player: ackboard-player mine.json --variant every-delivery --at break\n");
   CHECK(player_hint("my file.json", result) ==
-        "Look at it: ackboard-player 'my file.json' --variant every-delivery --at break\n");
+        "Open it in the player: ackboard-player 'my file.json' --variant every-delivery --at break\n");
   CHECK(player_hint("my file.json", result, "https://example.org/play.html") ==
-        "Look at it: "
+        "Open it in the player: "
         "https://example.org/play.html?scenario=my%20file.json&variant=every-delivery&at=break\n");
   CHECK(player_hint("-", result).empty());
 }

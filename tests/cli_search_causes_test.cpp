@@ -49,10 +49,11 @@ TEST_CASE("a loss that decided only the order of what followed is told after the
   const Answer answer =
       ackboard_says({"search", "-", "--faults", "1", "--kinds", "lose"}, std::string(kTightLeases));
   INFO(answer.out << answer.error);
-  CHECK(says(answer.out, "- lose the acknowledgment of job 3, delivery 1, on broker->payments"));
+  CHECK(
+      says(answer.out, "Counterexample: lose the acknowledgment of job 3, delivery 1, on broker->payments"));
   CHECK(says(
       answer.out,
-      "Job 3 was delivered 3 times: each time its lease ended while its handler was still running (3.001 s "
+      "Job 3 was delivered 3 times: each time its lease expired while its handler was still running (3.001 s "
       "and 4.001 s). Meanwhile, the acknowledgment of job 3 was lost at 4.001 s."));
 }
 

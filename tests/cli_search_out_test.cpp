@@ -134,8 +134,8 @@ TEST_CASE("where --out cannot write is told before the search") {
     CHECK(answer.out.empty());
     return answer.error;
   };
-  CHECK(says(refusal("-"), "--out needs the name of a file: standard output has the report."));
-  CHECK(says(refusal(""), "--out needs the name of a file."));
+  CHECK(says(refusal("-"), "--out needs a file name, because the result goes to standard output."));
+  CHECK(says(refusal(""), "--out needs a file name."));
   CHECK(says(refusal("/no/such/folder/broken.json"), "cannot be written: No such file or directory."));
 }
 
@@ -208,9 +208,10 @@ TEST_CASE("where the file's faults hit too, the story is one that the further fa
   const Answer aside =
       ackboard_says({"search", poison, "--with-faults", "--variant", "set-aside", "--faults", "1"});
   INFO(aside.out);
-  CHECK(says(aside.out, "Dead-lettered: 2 (goal: exactly 1) after one fault:"));
+  CHECK(says(aside.out, "Dead-lettered is 2, expected exactly 1."));
   CHECK(says(aside.out,
-             "Job 2 was dead-lettered at 6.195 s after its third try: the broker crashed at 0.0005 s before "
+             "Job 2 was dead-lettered at 6.195 s after its third delivery attempt: the broker crashed at "
+             "0.0005 s before "
              "its confirm had come, the users published it again at 1.0065 s, and each time payments "
              "crashed after step `record` and before step `effect` (4.1805 s, 5.1875 s and 6.1945 s)."));
   CHECK(says(aside.out, "Job 5 left the broker last, at 7.654 s: "));
@@ -222,7 +223,7 @@ TEST_CASE("a variant without goals is left out and named, where others have some
   const Answer answer = ackboard_says(asked);
   INFO(answer.out);
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "Left out, because it has no goals to break: bare."));
+  CHECK(says(answer.out, "Not searched, because it has no goals: \"bare\"."));
   std::vector<std::string> named = asked;
   named.insert(named.end(), {"--variant", "bare"});
   CHECK(ackboard_says(named).status == 2);
@@ -232,7 +233,7 @@ TEST_CASE("a second copy is what makes more effects than jobs") {
   const Answer first = ackboard_says({"search", source_path("scenarios/crash-windows.json"), "--with-faults",
                                       "--variant", "ack-first", "--faults", "1"});
   INFO(first.out);
-  CHECK(says(first.out, "Effects: 6 (goal: at most 5) after one fault:"));
+  CHECK(says(first.out, "Effects is 6, expected at most 5."));
   CHECK(says(first.out,
              "Job 3 was charged at 2.158 s and again at 2.308 s: the broker crashed at 1.001 s "
              "before its confirm had come, the users published it again at 2.007 s"));
@@ -243,12 +244,12 @@ TEST_CASE("several deliveries that came back for different reasons are told one 
   const Answer answer = ackboard_says({"search", file, "--variant", "key", "--faults", "1"});
   INFO(answer.out);
   CHECK(says(answer.out,
-             "the first time its lease ended at 30 s while its handler was still running, the second time "
-             "the broker crashed at 30 s before it was handled, so its lease ended at 60 s, and the third "
-             "time its lease ended at 90 s while its handler was still running"));
+             "the first time its lease expired at 30 s while its handler was still running, the second time "
+             "the broker crashed at 30 s before it was handled, so its lease expired at 60 s, and the third "
+             "time its lease expired at 90 s while its handler was still running"));
 }
 
-TEST_CASE("a run that never settles is told as one that goes on, and without a budget there is a warning") {
+TEST_CASE("a run that never finishes is told as one that goes on, and without a budget there is a warning") {
   const std::string endless = R"({"version": 1, "name": "endless", "board": {
     "users": {"kind": "users", "jobs": 2, "arrivals": "at once"},
     "broker": {"kind": "broker", "redelivery": "lease", "lease": "100 ms", "tries": "unlimited"},
@@ -259,12 +260,13 @@ TEST_CASE("a run that never settles is told as one that goes on, and without a b
   const Answer bounded = ackboard_says({"search", "-", "--budget", "0 s"}, endless);
   INFO(bounded.out);
   CHECK(bounded.status == 1);
-  CHECK(!contains(bounded.error, "never settles"));
-  CHECK(says(bounded.out, "Settled: no (goal: yes), even without a fault."));
-  CHECK(says(bounded.out, "Deliveries: missed, not counted to the end (goal: at most 9)"));
+  CHECK(!contains(bounded.error, "never finishes"));
+  CHECK(says(bounded.out, "Settled is no, expected yes."));
+  CHECK(says(bounded.out,
+             "Deliveries (goal: at most 9); the search stopped before the final value was known."));
   CHECK(says(bounded.out, "(0.101 s, 0.252 s and so on)"));
   const Answer open = ackboard_says({"search", "-", "--faults", "1", "--kinds", "lose"}, endless);
-  CHECK(contains(open.error, "default never settles, even without a fault"));
+  CHECK(contains(open.error, "default never finishes, even without a fault"));
   CHECK(says(open.out, "Job 1 was delivered again and again: "));
 }
 

@@ -47,22 +47,22 @@ const std::string kNoFaults = "faults=[]";
 TEST_CASE("search says that a board holds, and how much was tried") {
   const Answer answer = search_says({});
   CHECK(answer.status == 0);
-  CHECK(answer.error == "id-check: 201 single faults to try, and an estimated 8,500 pairs.\n");
+  CHECK(answer.error == "Searching id-check: 201 single faults and about 8,500 pairs.\n");
   CHECK(
-      says(answer.out, "id-check (Key checked before the effect) holds under all 201 single faults and all"));
-  CHECK(says(answer.out, "Every schedule was tried."));
-  CHECK(says(answer.out, "Left out, because it is there to fail: every-delivery."));
+      says(answer.out, "PASS: mini-board, variant id-check: no violation in all 201 single faults and all"));
+  CHECK_FALSE(says(answer.out, "incomplete"));
+  CHECK(says(answer.out, "Not searched, because it is expected to fail: \"every-delivery\"."));
 }
 
 TEST_CASE("search names the smallest set of faults, its causes and the map") {
   const Answer answer = search_says({"--variant", "every-delivery", "--kinds", "lose"});
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "every-delivery (Every delivery runs the effect) breaks under a single fault."));
+  CHECK(says(answer.out, "single faults violate a goal."));
   CHECK(
-      says(answer.out, "Duplicates: 1 (goal: none) after one fault:\n  - lose the acknowledgment of job 1"));
+      says(answer.out, "Duplicates is 1, expected none.\nCounterexample: lose the acknowledgment of job 1"));
   CHECK(says(answer.out, "nothing\n  remembered the first charge"));
-  CHECK(says(answer.out, "  lose acknowledgment  broker->payments     0      10\n"));
-  CHECK(says(answer.out, "more pairs of places; --format json lists all"));
+  CHECK(says(answer.out, "  lose acknowledgment  broker->payments  10  10\n"));
+  CHECK(says(answer.out, "caused no violation. --format json lists them."));
 }
 
 TEST_CASE("the bytes of a search depend neither on the threads nor on running it twice") {
@@ -112,19 +112,19 @@ TEST_CASE("a counterexample is written with the fewest jobs and misses the same 
 TEST_CASE("the faults of the file can be kept") {
   const Answer answer = search_says({"--variant", "every-delivery", "--with-faults", "--faults", "1"});
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "the faults of the file hit as well"));
-  CHECK(says(answer.out, "misses a goal even without a further fault"));
+  CHECK(says(answer.out, "The file's own faults were injected too."));
+  CHECK(says(answer.out, "a goal is violated even without an added fault"));
 }
 
 TEST_CASE("a budget that ends before an answer is told from one that ends after a break") {
   const Answer nothing = search_says({"--budget", "0s"});
   CHECK(nothing.status == 5);
-  CHECK(says(nothing.out, "is not known: only the run without a fault was tried"));
-  CHECK(says(nothing.out, "Not every schedule was tried: the budget of 0 s ended."));
-  CHECK(!says(nothing.out, "holds"));
+  CHECK(says(nothing.out, "only the run without faults was tried"));
+  CHECK(says(nothing.out, "The search is incomplete: it used up its --budget of 0 s."));
+  CHECK(!says(nothing.out, "PASS"));
   const Answer broken = search_says({"--variant", "every-delivery", "--with-faults", "--budget", "0s"});
   CHECK(broken.status == 1);
-  CHECK(says(broken.out, "Not every schedule was tried"));
+  CHECK(says(broken.out, "The search is incomplete"));
   const auto document = nlohmann::json::parse(search_says({"--budget", "0s", "--format", "json"}).out);
   CHECK(document["ended"] == "budget");
   CHECK(document["variants"][0]["holds"].is_null());
@@ -142,8 +142,8 @@ TEST_CASE("a limit of schedules ends a search alike on any number of threads") {
     CHECK(one.out == with_threads("5").out);
   }
   const Answer answer = search_says({"--max-schedules", "2000"});
-  CHECK(says(answer.out, "no break was found in 201 single faults and 1,798 of 11,770 pairs."));
-  CHECK(says(answer.out, "Not every schedule was tried: the limit of 2,000 was reached."));
+  CHECK(says(answer.out, "no violation so far, in 201 single faults and 1,798 of 11,770 pairs."));
+  CHECK(says(answer.out, "The search is incomplete: it reached --max-schedules 2000."));
   CHECK(search_says({"--max-schedules", "20000"}).status == 0);
   CHECK(search_says({"--variant", "every-delivery", "--max-schedules", "100"}).status == 1);
   const auto document = nlohmann::json::parse(search_says({"--max-schedules", "9", "--format=json"}).out);
@@ -170,12 +170,12 @@ TEST_CASE("a set of three faults that breaks a goal is called that") {
   const Answer answer = search_says(
       {"--variant", "id-check", "--faults", "3", "--set", "board.users.jobs=1", "--set", "faults=[]"});
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "breaks under a set of 3 faults."));
+  CHECK(says(answer.out, "a goal. No smaller set does."));
 }
 
 TEST_CASE("goals that count on the faults of the file are told to be such") {
   const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/poison.json";
-  const std::string hint = "Its goals may count on the faults of the file, which were left out;";
+  const std::string hint = "The goals may depend on the file's own faults, which were disabled.";
   CHECK(says(search_says({"--faults", "1"}, file).out, hint));
   CHECK(!says(search_says({"--faults", "1", "--with-faults"}, file).out, hint));
   CHECK(!says(search_says({"--variant", "every-delivery"}).out, hint));
@@ -187,13 +187,13 @@ TEST_CASE("the budget holds for the looking for fewer jobs too, and the file is 
   const Answer answer =
       search_says({"--variant", "every-delivery", "--with-faults", "--budget", "0s", "--out", scratch});
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "(Fewer jobs might do; looking for them ended with the budget"));
+  CHECK(says(answer.out, "Fewer jobs may be enough: the reduction stopped at the end of the budget"));
   CHECK(ackboard_says({"run", scratch}).status == 1);
 }
 
 TEST_CASE("what a search cannot do is told as a problem") {
   CHECK(search_says({"--set", "goals={}"}).status == 2);
-  CHECK(says(search_says({"--set", "goals={}"}).error, "There are no goals to break"));
+  CHECK(says(search_says({"--set", "goals={}"}).error, "There are no goals to check"));
   CHECK(search_says({"--out", mini_board()}).status == 2);
   CHECK(says(search_says({"--out", mini_board()}).error, "would overwrite the scenario"));
   CHECK(search_says({"--kinds", "loose"}).status == 2);
@@ -209,7 +209,7 @@ TEST_CASE("a search without the faults that were asked for proves nothing") {
   // Over AMQP a lost message is a lost connection, and known as the former.
   const Answer cut = search_says({"--kinds", "disconnect", "--variant", "every-delivery"});
   CHECK(cut.status == 3);
-  CHECK(says(cut.out, "over amqp what is lost takes its connection along"));
+  CHECK(says(cut.out, "over amqp a lost message also closes the connection"));
   CHECK(search_says({"--kinds", "disconnect,lose", "--variant", "every-delivery"}).status == 1);
 }
 
@@ -218,26 +218,26 @@ TEST_CASE("nothing is written where nothing breaks") {
   const std::string scratch = folder.file("broken.json");
   const Answer answer = search_says({"--out", scratch, "--faults", "1"});
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "was not written: no break was found."));
+  CHECK(says(answer.out, "was not written: no counterexample was found."));
   CHECK(!std::filesystem::exists(scratch));
 }
 
 TEST_CASE("the line of progress has a rate, and a bar of the budget or of what there is to try") {
   using namespace std::chrono_literals;
-  CHECK(search_progress_text(
-            {.schedules = 1'234'567, .passed = 3000ms, .expected = 9'811'222, .variant = 1, .variants = 2}) ==
-        "[##..................] 1,234,567 of about 9,800,000 schedules, 411,522/s, 3 s, variant 1 of 2");
+  CHECK(
+      search_progress_text(
+          {.schedules = 1'234'567, .passed = 3000ms, .expected = 9'811'222, .variant = 1, .variants = 2}) ==
+      "[##..................] 1,234,567 of about 9,800,000 fault schedules, 411,522/s, 3 s, variant 1 of 2");
   CHECK(search_progress_text({.schedules = 10, .passed = 3000ms, .budget = Duration{30s}}) ==
-        "[##..................] 10 schedules, 3/s, 3 s");
+        "[##..................] 10 fault schedules, 3/s, 3 s");
 }
 
 TEST_CASE("how much there is to try is exact for single faults and rough for sets") {
-  CHECK(announced_text("board", {131, 131}, 1) == "board: 131 single faults to try.");
-  CHECK(announced_text("board", {1, 1}, 3) == "board: 1 single fault to try.");
-  CHECK(
-      announced_text("board", {26'000, 26'000}, 3) ==
-      "board: 26,000 single faults to try, and an estimated 340,000,000 pairs and 2,900,000,000,000 sets of "
-      "3 faults.");
+  CHECK(announced_text("board", {131, 131}, 1) == "Searching board: 131 single faults.");
+  CHECK(announced_text("board", {1, 1}, 3) == "Searching board: 1 single fault.");
+  CHECK(announced_text("board", {26'000, 26'000}, 3) ==
+        "Searching board: 26,000 single faults and about 340,000,000 pairs and 2,900,000,000,000 sets of "
+        "3 faults.");
   CHECK(expected_schedules({201, 131}, 2) == 1 + 201 + 131 * 130 / 2);
 }
 

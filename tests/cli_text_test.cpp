@@ -57,7 +57,7 @@ TEST_CASE("problems are found in one walk over the text, and an excerpt has the 
 TEST_CASE("of very many problems twenty are shown, and how many more there are") {
   const std::vector<Problem> problems(1'052, Problem{{1, 1}, "a", "Wrong.", ""});
   const std::string text = problems_text("x", problems, "{}", {});
-  CHECK(text.ends_with("\nx: and 1,032 more problems\n"));
+  CHECK(text.ends_with("\nx: and 1,032 more errors\n"));
   CHECK(std::count(text.begin(), text.end(), '\n') == 3 * 20 + 1);
 }
 

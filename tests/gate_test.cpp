@@ -44,7 +44,7 @@ TEST_CASE("a handler that charges twice for every delivery misses the goal on du
   const Settings twice{R"(board.bank.handler=["begin","record","effect","effect","commit","ack"])",
                        "board.queue.lease=30 s", "board.bank.handling_time=1 s"};
   CHECK(status("mine", twice) == 1);
-  CHECK(says(run("mine", twice).out, "Duplicates 100 (goal: none)"));
+  CHECK(says(run("mine", twice).out, "Duplicates is 100, expected none."));
   CHECK(ackboard_says({"levels", "check", "--level", "2", "--board", gate("level-2-charged-twice")}).status ==
         1);
 }
@@ -53,8 +53,8 @@ TEST_CASE("a board on which nobody is charged misses a goal that nobody wrote") 
   const Settings nobody{"board.queue.tries=1", "board.queue.dead_letter_queue=true",
                         R"(faults=[{"kind":"crash","part":"bank","before":"effect","every":1}])"};
   CHECK(status("mine", nobody) == 1);
-  CHECK(says(run("mine", nobody).out, "Applied 0 (goal: all 100)"));
-  CHECK(says(run("mine", nobody).out, "every job is to be done, unless the goals say otherwise"));
+  CHECK(says(run("mine", nobody).out, "Applied is 0, expected all 100."));
+  CHECK(says(run("mine", nobody).out, "This is a default goal: every job "));
   CHECK(status("mine", with(nobody, {"goals.applied=any"})) == 0);
 }
 
@@ -70,13 +70,14 @@ TEST_CASE("a variant that the fault spares is inconclusive, beside others and al
   CHECK(status("dodged-fault") == 3);
   CHECK(run("dodged-fault", {}, {"--variant", "bad"}).status == 3);
   CHECK(run("dodged-fault", {}, {"--variant", "good"}).status == 0);
-  CHECK(says(run("dodged-fault", {}).out, "`faults.0` (crash: part bank, after commit, job 3) hit nothing"));
+  CHECK(says(run("dodged-fault", {}).out,
+             "`faults.0` (crash: part bank, after commit, job 3) was never triggered"));
   CHECK(status("dodged-fault", {"faults.0.optional=true"}) == 0);
 }
 
 TEST_CASE("a variant that takes a goal of the file away is inconclusive") {
   CHECK(status("removed-goal") == 3);
-  CHECK(says(run("removed-goal", {}).out, "the file's goal on \"duplicates\" was taken away"));
+  CHECK(says(run("removed-goal", {}).out, "goal on \"duplicates\" was"));
   CHECK(status("removed-goal", {"goals.duplicates=any"}) == 0);
 }
 
@@ -89,7 +90,7 @@ TEST_CASE("who is told that a payment failed that was made pays again") {
   const Settings told = with(kSlowLease, {"links.0.protocol=http1", "board.shop.publishes=1",
                                           R"(faults=[{"kind":"lose","what":"confirm","every":1}])"});
   CHECK(status("mine", told) == 1);
-  CHECK(says(run("mine", told).out, "Told wrong 100 (goal: none)"));
+  CHECK(says(run("mine", told).out, "Told wrong is 100, expected none."));
   CHECK(status("mine", with(told, {"goals.told_wrong=any"})) == 0);
 }
 
@@ -120,7 +121,7 @@ TEST_CASE("an expected miss of something else is none") {
   CHECK(mini({}).status == 0);
   const Answer other = mini({"board.payments.handler=id_check", "goals.monthly_cost=< 1 USD"});
   CHECK(other.status == 1);
-  CHECK(says(other.out, "should miss its goal on Duplicates, but misses only: Monthly cost"));
+  CHECK(says(other.out, "is expected to fail on Duplicates, but fails only on other goals: Monthly cost"));
 }
 
 TEST_CASE("without a goal that could be missed nothing is proved") {
@@ -143,7 +144,7 @@ TEST_CASE("one seed is one draw: on a hundred a rare fault shows what it does") 
                         R"(faults=[{"kind":"lose","what":"acknowledgment","probability":"1%"}])"});
   const Answer answer = run("mine", rare, {"--seeds", "100"});
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "on 100 seeds; missed on"));
+  CHECK(says(answer.out, "on 100 seeds; the goal fails on"));
   const std::string out = flat(answer.out);
   const std::size_t seed = out.find("--seed ");
   REQUIRE(seed != std::string::npos);
@@ -250,7 +251,7 @@ TEST_CASE("a search that holds proves nothing where a handler that outlives its 
   const std::string looks_first = R"(["begin", "check", "effect", "record", "commit", "ack"])";
   const Answer open = search_says(looks_first, "");
   CHECK(open.status == 3);
-  CHECK(says(open.out, "most clients let a handler run on when its connection to the broker is lost"));
+  CHECK(says(open.out, "most client libraries keep a handler running when the broker connection is lost"));
   CHECK(search_says(looks_first, R"("on_connection_loss": "finish", )").status == 3);
   CHECK(search_says(looks_first, R"("on_connection_loss": "stop", )").status == 0);
 }
@@ -273,9 +274,7 @@ TEST_CASE("a search that holds proves nothing where a worker that dies during it
   };
   const Answer taken_for_done = search_says("ack");
   CHECK(taken_for_done.status == 3);
-  CHECK(
-      says(taken_for_done.out,
-           R"(a crash between the moments that were tried breaks it: {"kind": "crash", "part": "worker 1")"));
+  CHECK(says(taken_for_done.out, R"(add it to "faults" to see how: {"kind": "crash", "part": "worker 1")"));
   CHECK(search_says("requeue").status == 0);
 }
 
@@ -293,7 +292,7 @@ TEST_CASE("a search that nobody told to mind duplicates proves nothing where one
   };
   const Answer open = search_says(R"("call")", "");
   CHECK(open.status == 3);
-  CHECK(says(open.out, "no goal is on duplicates, and this makes some: lose the answer of job 1"));
+  CHECK(says(open.out, "no goal on duplicates, and this fault causes one: lose the answer of job 1"));
   CHECK(search_says(R"("call")", R"(, "duplicates": "any")").status == 0);
   CHECK(search_says(R"({"step": "call", "key": "business_id"})", "").status == 0);
 }

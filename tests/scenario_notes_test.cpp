@@ -116,20 +116,19 @@ TEST_CASE("a goal that is always met or never is noted") {
     return noted(R"({"duplicates": "none", "completion_time": "< 40 s"})", '{' + goals + '}');
   };
   CHECK(noted_goal("\"duplicates\": \"< 0\"") ==
-        "17:27 goals.duplicates: can never be met: no value of this measure is so\n");
+        "17:27 goals.duplicates: can never be met: no possible value satisfies it\n");
   CHECK(noted_goal("\"error_rate\": \"> 100%\"").find("can never be met") != std::string::npos);
   CHECK(noted_goal("\"error_rate\": \"< 200%\"") ==
-        "17:27 goals.error_rate: is always met: every value of this measure is so\n");
+        "17:27 goals.error_rate: is always met: every possible value satisfies it\n");
   CHECK(noted_goal("\"duplicates\": \">= 0\"").find("is always met") != std::string::npos);
   CHECK(noted_goal("\"completion_time\": \">= 0 s\"").empty());  // it says that there is a completion
   CHECK(noted_goal("\"error_rate\": \"<= 99%\", \"settled\": \"yes\"").empty());
 }
 
 TEST_CASE("labels that two variants share are noted") {
-  CHECK(
-      noted("\"Key checked first\"", "\"Every delivery runs the effect\"") ==
-      "20:27 variants.id-check.label: is the label of variant \"every-delivery\" too, so a table shows both "
-      "alike\n");
+  CHECK(noted("\"Key checked first\"", "\"Every delivery runs the effect\"") ==
+        "20:27 variants.id-check.label: is also the label of variant \"every-delivery\", so their columns "
+        "look the same\n");
   CHECK(noted("\"Key checked first\"", "\"every-delivery\"").empty());
 }
 

@@ -34,8 +34,9 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
   }
   const auto wanted = parts.head["parts"].get<std::uint32_t>();
   if (there.size() < wanted) {
-    console.error << "Of " << wanted << " parts " << there.size() << (there.size() == 1 ? " is" : " are")
-                  << " there. The others are searched here, which takes longer.\n";
+    console.error << "Only " << there.size() << " of " << wanted << " shards "
+                  << (there.size() == 1 ? "was" : "were")
+                  << " given. The rest is searched here, which takes longer.\n";
   }
   SearchArguments search = arguments_of_part(parts.head);
   search.format = arguments.format;
@@ -46,15 +47,14 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
 
 CommandAction declare_merge(CLI::App& app) {
   const auto arguments = std::make_shared<MergeArguments>();
-  app.add_option("PART", arguments->files, "What ackboard search --shard wrote, in any order")
+  app.add_option("PART", arguments->files, "Shard files from ackboard search --shard, in any order")
       ->required()
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json});
-  app.add_option("--out", arguments->out,
-                 "Write the first counterexample as a scenario, as ackboard search does")
-      ->type_name("FILE");
+  app.add_option("--out", arguments->out, "Save the first counterexample as a scenario")->type_name("FILE");
   app.footer(
-      "Output and exit status are those of the same search on one machine, byte for byte.\n\n"
+      "A shard is one machine's share of a search. The output and the exit status are the\n"
+      "same as for the whole search on one machine. Missing shards are searched here.\n\n"
       "Example:\n"
       "  ackboard search scenarios/mini-board.json --shard 1/2 > part-1\n"
       "  ackboard search scenarios/mini-board.json --shard 2/2 > part-2\n"
@@ -65,6 +65,6 @@ CommandAction declare_merge(CLI::App& app) {
 }  // namespace
 
 extern const Command merge_command;
-const Command merge_command{"merge", "Put the parts of a search together", declare_merge};
+const Command merge_command{"merge", "Combine the shards of a distributed search", declare_merge};
 
 }  // namespace ackboard

@@ -78,7 +78,7 @@ std::optional<KnownState> state_of(std::string_view line) {
 ExitStatus write_part(const SearchArguments& command, const std::string& text, const ScenarioSearch& search,
                       Console& console) {
   if (search.end == SearchEnd::interrupted || search.end == SearchEnd::memory) {
-    console.error << "ackboard: this part did not come to its end, so nothing was written\n";
+    console.error << "ackboard: this shard did not finish, so nothing was written\n";
     return search.end == SearchEnd::memory ? ExitStatus::internal_fault : ExitStatus::interrupted;
   }
   Json variants = Json::array();
@@ -101,9 +101,8 @@ ExitStatus write_part(const SearchArguments& command, const std::string& text, c
                      {"variants", std::move(variants)}};
   const std::string all = head.dump(-1, ' ', true, Json::error_handler_t::replace) + "\n" + states;
   console.out << all << kEnd << hash_of_text(all) << "\n";
-  console.error << "Part " << command.part << " of " << command.parts << " is done, with "
-                << number_text(count)
-                << " states. It says nothing of the goals yet: ackboard merge puts the parts together.\n";
+  console.error << "Shard " << command.part << " of " << command.parts << " is done, with "
+                << number_text(count) << " states. Run ackboard merge on all shards to get the result.\n";
   return ExitStatus::all_met;
 }
 
@@ -113,14 +112,14 @@ void read_part_file(std::string_view text, PartFile& parts) {
                         text.substr(end + kEnd.size()) == hash_of_text(text.substr(0, end)) + "\n";
   Json head = Json::parse(text.substr(0, std::min(text.find('\n'), text.size())), nullptr, false);
   if (!head.is_object() || !head.contains("ackboard_search_part")) {
-    parts.fault = "is no part of a search; ackboard search --shard writes one";
+    parts.fault = "is not a shard file; ackboard search --shard writes one";
   } else if (!is_whole) {
-    parts.fault = "is not whole; write it anew";
+    parts.fault = "is truncated or damaged; run that shard again";
   } else if (head["ackboard_search_part"] != kEngine) {
     parts.fault = "was written by another version, " + head["ackboard_search_part"].get<std::string>();
   } else if (!parts.head.is_null() &&
              (head["search"] != parts.head["search"] || head["parts"] != parts.head["parts"])) {
-    parts.fault = "is a part of another search than the first";
+    parts.fault = "belongs to a different search than the first shard";
   }
   if (!parts.fault.empty()) return;
   text = text.substr(0, end);
@@ -129,13 +128,13 @@ void read_part_file(std::string_view text, PartFile& parts) {
     if (parts.states.given.size() <= at) parts.states.given.push_back(std::make_unique<StateTable>());
     const Json& variant = head["variants"][at];
     if (!parts.head.is_null() && variant["fingerprint"] != parts.head["variants"][at]["fingerprint"])
-      parts.fault = "comes from an engine that runs otherwise than that of the first";
+      parts.fault = "comes from a build that simulates differently than that of the first shard";
     if (parts.states.fingerprints.size() <= at)
       parts.states.fingerprints.push_back(number_of(variant["fingerprint"].get<std::string>()).value_or(0));
     for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && parts.fault.empty(); --left) {
       const std::optional<KnownState> state = state_of(take_line(text));
       if (state) parts.states.given[at]->insert(state->hash, state->missed);
-      if (!state) parts.fault = "has a line that is no state";
+      if (!state) parts.fault = "has an invalid line";
     }
   }
   if (parts.head.is_null()) parts.head = std::move(head);

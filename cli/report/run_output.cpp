@@ -163,14 +163,13 @@ void RunOutput::add(const ScenarioFile& file, ExitStatus status) {
 }
 
 std::string RunOutput::summary() const {
-  const std::string start = counted(files_.size(), "file") + ": ";
-  if (added_ < files_.size()) return start + "interrupted after " + std::to_string(added_) + ".";
-  if (wrong_.empty())
-    return start + (files_.size() == 1 ? "it is as it should be." : "all are as they should be.");
+  const std::string start = std::string(verdict_word(report_.status)) + ": ";
+  const std::string files = counted(files_.size(), "file");
+  if (added_ < files_.size()) return start + "stopped after " + std::to_string(added_) + " of " + files + ".";
   const std::size_t right = files_.size() - wrong_.size();
-  return start + std::to_string(right) + (right == 1 ? " is as it should be, " : " are as they should be, ") +
-         std::to_string(wrong_.size()) + (wrong_.size() == 1 ? " is not: " : " are not: ") + listed(wrong_) +
-         ".";
+  const std::string text =
+      start + std::to_string(right) + " of " + files + (right == 1 ? " passes." : " pass.");
+  return wrong_.empty() ? text : text + " Not passing: " + listed(wrong_) + ".";
 }
 
 ExitStatus RunOutput::finish(ExitStatus status, const Baseline* baseline) {

@@ -91,8 +91,8 @@ std::vector<Problem> vain_removals(const Node& target, const Node& patch, const 
 }
 
 std::string why_pointless(const Goal& goal) {
-  if (goal.is_never_met()) return say("can never be met: no value of this measure is so");
-  if (goal.is_always_met()) return say("is always met: every value of this measure is so");
+  if (goal.is_never_met()) return say("can never be met: no possible value satisfies it");
+  if (goal.is_always_met()) return say("is always met: every possible value satisfies it");
   return {};
 }
 
@@ -156,7 +156,7 @@ void NoteCollector::add_labels(const Node* variants, const std::vector<VariantPa
     notes_.push_back(
         {label != nullptr ? label->place : variant->place,
          longer_path("variants", patch.name) + ".label",
-         "is the label of variant " + in_quotes(at->second) + " too, so a table shows both alike",
+         "is also the label of variant " + in_quotes(at->second) + ", so their columns look the same",
          {}});
   }
 }

@@ -63,7 +63,7 @@ TEST_CASE("a part that is missing is searched where the others are put together"
   Words files = parts_of(folder, search, 3);
   files.erase(files.begin() + 1);
   const Answer merged = ackboard_says(joined({"merge"}, files));
-  CHECK(contains(merged.error, "Of 3 parts 2 are there."));
+  CHECK(contains(merged.error, "Only 2 of 3 shards were given."));
   CHECK(merged.out == ackboard_says(joined({"search"}, search)).out);
 }
 
@@ -77,14 +77,14 @@ TEST_CASE("what is no part, not whole or of another search is refused") {
     return answer.error;
   };
   const std::string part = file_text(files[1]);
-  CHECK(contains(refusal("{}"), "is no part of a search"));
-  CHECK(contains(refusal(""), "is no part of a search"));
-  CHECK(contains(refusal(part.substr(0, part.size() - 40)), "is not whole"));
+  CHECK(contains(refusal("{}"), "is not a shard file"));
+  CHECK(contains(refusal(""), "is not a shard file"));
+  CHECK(contains(refusal(part.substr(0, part.size() - 40)), "is truncated or damaged"));
   std::string changed = part;
   changed[changed.size() / 2] = changed[changed.size() / 2] == '0' ? '1' : '0';
-  CHECK(contains(refusal(changed), "is not whole"));
+  CHECK(contains(refusal(changed), "is truncated or damaged"));
   CHECK(contains(refusal(ackboard_says({"search", board("mini-board"), "--seed", "2", "--shard", "2/2"}).out),
-                 "another search"));
+                 "different search"));
   for (const char* wrong : {"0/4", "5/4", "3", "a/b", "1/0", "-1/4"})
     CHECK(ackboard_says({"search", board("mini-board"), "--shard", wrong}).status == 2);
   CHECK(ackboard_says({"search", board("mini-board"), "--shard", "1/2", "--budget", "1s"}).status == 2);

@@ -1,0 +1,51 @@
+#include "cli/file_conflicts.hpp"
+
+#include <cstddef>
+#include <filesystem>
+#include <system_error>
+
+namespace ackboard {
+namespace {
+
+// Also follows a link whose target does not exist yet, as writing does.
+std::filesystem::path resolved_target(const std::string& file) {
+  constexpr int kMostLinksFollowed = 40;
+  std::error_code error;
+  std::filesystem::path path = std::filesystem::absolute(file, error);
+  for (int links = 0; links < kMostLinksFollowed && std::filesystem::is_symlink(path, error); ++links)
+    path = path.parent_path() / std::filesystem::read_symlink(path, error);
+  const std::filesystem::path resolved = std::filesystem::weakly_canonical(path, error);
+  return error ? path.lexically_normal() : resolved;
+}
+
+bool name_one_regular_file(const std::string& one, const std::string& other) {
+  if (one == "-" || other == "-") return false;
+  std::error_code error;
+  if (!std::filesystem::exists(one, error)) return resolved_target(one) == resolved_target(other);
+  return std::filesystem::is_regular_file(one, error) && std::filesystem::equivalent(one, other, error);
+}
+
+std::string report_option_text(const ReportTarget& target) {
+  return "--report " + std::string(target.format->name) + "=" + target.file;
+}
+
+}  // namespace
+
+std::string report_file_conflict(const std::vector<ReportTarget>& targets,
+                                 const std::vector<std::string>& inputs) {
+  for (std::size_t at = 0; at < targets.size(); ++at) {
+    for (std::size_t earlier = 0; earlier < at; ++earlier) {
+      if (!name_one_regular_file(targets[earlier].file, targets[at].file)) continue;
+      return report_option_text(targets[earlier]) + " and " + report_option_text(targets[at]) +
+             " write to the same file; give each report its own";
+    }
+    for (const std::string& input : inputs) {
+      if (name_one_regular_file(targets[at].file, input))
+        return report_option_text(targets[at]) + " would overwrite the input " + input +
+               "; choose another file";
+    }
+  }
+  return {};
+}
+
+}  // namespace ackboard

@@ -1,0 +1,66 @@
+#include "cli/result_text.hpp"
+
+#include <algorithm>
+
+#include "levels/text/quoted_text.hpp"
+#include "levels/text/unit_text.hpp"
+
+namespace ackboard {
+
+std::string verdict_paragraph(ExitStatus status, std::string_view sentence, const Style& style) {
+  const bool is_open = status == ExitStatus::inconclusive || status == ExitStatus::budget_ended ||
+                       status == ExitStatus::interrupted;
+  const Ink ink = status == ExitStatus::all_met ? Ink::green : is_open ? Ink::yellow : Ink::red;
+  const std::string text = std::string(verdict_word(status)) + ": " + printable(sentence);
+  return inked(style, ink, paragraph("", text, style.columns));
+}
+
+std::string titled_list(std::string_view title, const std::vector<std::string>& entries, const Style& style) {
+  if (entries.empty()) return {};
+  std::string text = "\n" + paragraph("", title, style.columns);
+  for (const std::string& entry : entries) text += paragraph("  - ", printable(entry), style.columns);
+  return text;
+}
+
+std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& style) {
+  if (!fix) return {};
+  std::string text;
+  for (const std::string& sentence : fix_sentences(*fix))
+    text += paragraph(text.empty() ? "Fix: " : "     ", printable(sentence), style.columns);
+  return text;
+}
+
+std::string variant_title(const VariantHead& variant) {
+  if (variant.label.empty() || variant.label == variant.name) return printable(variant.name);
+  return printable(variant.name) + " (\"" + printable(variant.label) + "\")";
+}
+
+std::string hosted_provider_line(const Board& board) {
+  for (const Part& part : board.parts) {
+    if (part.role != Role::consumer || part.kind->name != "payment_provider") continue;
+    return "Provider " + in_quotes(part.drafted) +
+           " hosts the handler, so a rollback undoes its charge, unlike a real charge.";
+  }
+  return {};
+}
+
+std::string hosted_provider_line(const Scenario& scenario) {
+  for (const Variant& variant : scenario.variants) {
+    if (std::string line = hosted_provider_line(variant.board); !line.empty()) return line;
+  }
+  return {};
+}
+
+std::string hosted_provider_line(const std::vector<std::string>& files) {
+  if (files.empty()) return {};
+  const std::string others = files.size() > 1 ? " and " + counted(files.size() - 1, "other file") : "";
+  return "In " + printable(files.front()) + others +
+         ", a provider hosts the handler, so a rollback undoes its charge, unlike a real charge.";
+}
+
+void add_once(std::vector<std::string>& entries, const std::string& entry) {
+  if (!entry.empty() && std::find(entries.begin(), entries.end(), entry) == entries.end())
+    entries.push_back(entry);
+}
+
+}  // namespace ackboard

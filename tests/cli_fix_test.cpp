@@ -1,0 +1,88 @@
+// A suggested fix is true for its cause: applying it makes the violated goal pass.
+#include <string>
+#include <vector>
+
+#include "cli/verified_fix.hpp"
+#include "levels/scenario/scenario.hpp"
+#include "tests/catch.hpp"
+#include "tests/cli_session.hpp"
+#include "tests/texts.hpp"
+
+namespace ackboard::testing::cli_fix_test {
+namespace {
+
+std::string worker_board(const std::string& handler, const std::string& fault) {
+  return R"({"version": 1, "name": "shop", "board": {
+      "shop": {"kind": "users", "jobs": 2, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "prefetch": 1, "requeue_after": "2 s", "handler": )" +
+         handler + R"(}, "database": {"kind": "database"}, "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "database", "protocol": "sql"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [)" +
+         fault + R"(], "goals": {"duplicates": "none", "lost_writes": "none"}})";
+}
+
+std::string crash_after(const std::string& step) {
+  return R"({"kind": "crash", "part": "worker", "job": 1, "after": ")" + step + "\"}";
+}
+
+// The advice for a failing board, after checking that its settings make `ackboard run` pass.
+std::string working_advice(const std::string& board) {
+  const ReadResult read = read_scenario(board, {});
+  REQUIRE(read.scenario);
+  CHECK(ackboard_says({"run", "-"}, board).status == 1);
+  const VerifiedFix fix = fix_for_run(read.scenario.value().variants.front(), 1).value_or(VerifiedFix{});
+  std::vector<std::string> words{"run", "-"};
+  for (const FixSetting& setting : fix.settings)
+    words.insert(words.end(), {"--set", setting.path + "=" + setting.value});
+  CHECK(ackboard_says(words, board).status == 0);
+  std::string advice;
+  for (const std::string& sentence : fix.advice) advice += sentence + " ";
+  return advice;
+}
+
+}  // namespace
+
+TEST_CASE("a duplicate charge at a provider gets an idempotency key, not a deduplication table") {
+  const std::string advice = working_advice(
+      worker_board(R"(["begin", "record", "call", "effect", "commit", "ack"])", crash_after("call")));
+  CHECK(contains(advice, "idempotency key"));
+  CHECK_FALSE(contains(advice, "deduplication table"));
+}
+
+TEST_CASE("a duplicate database write gets a deduplication table, not an idempotency key") {
+  const std::string advice = working_advice(
+      worker_board(R"([{"step": "call", "key": "business_id"}, "effect", "ack"])", crash_after("effect")));
+  CHECK(contains(advice, "deduplication table"));
+  CHECK_FALSE(contains(advice, "idempotency key"));
+}
+
+TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment") {
+  const std::string advice = working_advice(
+      worker_board(R"([{"step": "call", "key": "business_id"}, "ack", "effect"])", crash_after("ack")));
+  CHECK(contains(advice, "send the acknowledgment last"));
+  CHECK_FALSE(contains(advice, "deduplication table"));
+}
+
+TEST_CASE("no fix is suggested for a violation that no known change removes") {
+  const Answer answer =
+      ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals.monthly_cost=< 1 USD"});
+  CHECK(answer.status == 1);
+  CHECK_FALSE(contains(answer.out, "Fix:"));
+}
+
+TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") {
+  const std::string out =
+      ackboard_says({"search", mini_board(), "--variant", "every-delivery", "--faults", "1"}).out;
+  CHECK(
+      out.starts_with("FAIL: mini-board, variant every-delivery: 70 of 141 single faults violate a goal.\n"));
+  CHECK(out.find("\nCounterexample: ") < out.find("\nFix: "));
+  CHECK(out.find("\nFix: ") < out.find("\nLimits:\n"));
+  CHECK(says(out, "Checked by simulating all 201 single faults with this change: every goal passes."));
+  CHECK(says(out, "Another 70 single faults, in 7 groups, caused no violation."));
+  CHECK_FALSE(contains(out, "crash before ack"));
+}
+
+}  // namespace ackboard::testing::cli_fix_test
