@@ -12,6 +12,8 @@
 #include <iostream>
 #include <utility>
 
+#include "levels/text/encoding.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -29,14 +31,14 @@ void read_stream(std::istream& stream, Input& input) {
   while (stream.read(block.data(), block.size()) || stream.gcount() > 0) {
     text.append(block.data(), static_cast<std::size_t>(stream.gcount()));
     if (text.size() > kLargestInput) {
-      input.fault = "it is larger than 64 MiB, which no scenario is";
+      input.fault = "it is larger than the limit of 64 MiB";
       return;
     }
   }
   if (stream.bad()) {
     input.fault = "reading failed";
   } else {
-    input.text = std::move(text);
+    input.text = as_utf8(text);
   }
 }
 
@@ -70,6 +72,7 @@ Input read_input(const std::string& file, Console& console) {
 
 ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
   ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
+  result.text = as_utf8(result.text);
   ReadResult read = read_scenario(result.text, options);
   result.problems = std::move(read.problems);
   if (result.problems.empty()) result.scenario = std::move(read.scenario);

@@ -1,6 +1,7 @@
 // ackboard page: a web page made from a scenario.
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <system_error>
@@ -28,11 +29,11 @@ struct PageArguments {
 };
 
 constexpr const char* kPageFooter =
-    "All that the page says comes from the runs: what went wrong first, the numbers, the\n"
-    "pictures. It can be read without a script, and printed. Its file is replaced the next\n"
-    "time; a file that is no page of Ackboard's never is.\n\n"
-    "With the files for browsers beside it (./dev web --build makes them), the demo runs the\n"
-    "engine anew in the page, and \"Play a level\" opens the player.\n\n"
+    "The page shows the results of the runs: the first failure, a table and animations of the\n"
+    "boards. It can be read and printed without JavaScript. The command replaces a page that\n"
+    "Ackboard wrote, but never another file.\n\n"
+    "If the browser files are available (./dev web --build makes them), the demo runs the\n"
+    "simulator in the page, and \"Play a level\" opens the player.\n\n"
     "Examples:\n"
     "  ackboard page scenarios/idempotent-consumer.json --demo scenarios/mini-board.json --out site\n"
     "  ackboard page scenarios/mini-board.json --single mini-board.html";
@@ -55,9 +56,9 @@ bool read_and_run(const std::string& path, const ReadOptions& options, RunFile& 
   return run.result.is_complete();
 }
 
-ExitStatus report_unwritten(const std::string& fault, Console& console) {
-  console.error << "ackboard: " << printable(fault) << "\n";
-  return ExitStatus::bad_input;
+ExitStatus report_unwritten(const PageError& error, Console& console) {
+  console.error << "ackboard: " << printable(error.message) << "\n";
+  return error.status;
 }
 
 // What "Play a level" opens: the level that was asked for, the scenario if it is one, else the scenario
@@ -73,19 +74,18 @@ std::string player_address(const PageArguments& arguments, const Scenario& scena
 }
 
 // Beside the page, and by its whole address: whoever shows a preview knows no other.
-std::string add_picture(const PageArguments& arguments, PageOptions& options) {
+std::optional<PageError> add_picture(const PageArguments& arguments, PageOptions& options) {
   const std::optional<std::string> bytes = read_whole_file(arguments.picture);
-  if (!bytes) return arguments.picture + " cannot be read.";
+  if (!bytes) return PageError{ExitStatus::bad_input, arguments.picture + " cannot be read."};
   const fs::path name = fs::path(arguments.picture).filename();
   options.picture = options.url + (options.url.ends_with('/') ? "" : "/") + name.string();
-  return write_whole_file(fs::path(arguments.out) / name, *bytes, FileKind::picture);
+  return write_page_file(fs::path(arguments.out) / name, *bytes, FileKind::picture);
 }
 
 void note_what_is_missing(const BrowserFiles& files, Console& console) {
   if (!files.folder.empty()) return;
-  console.error
-      << "note: the files for browsers are not there, so the demo does not run anew and there is no\n"
-         "      player; ./dev web --build makes them, and --assets says where they are.\n";
+  console.error << "note: the browser files were not found, so the page has no live demo and no player.\n"
+                   "      Build them with ./dev web --build, or give their folder with --assets.\n";
 }
 
 ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, const RunFile& demo,
@@ -100,30 +100,28 @@ ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, con
   const fs::path folder = arguments.out, index = folder / "index.html";
   std::error_code failed;
   fs::create_directories(folder, failed);
-  if (std::string fault = why_unwritable(index, FileKind::page); !fault.empty())
-    return report_unwritten(fault, console);
+  if (const auto error = check_page_file(index, FileKind::page)) return report_unwritten(*error, console);
   if (!arguments.picture.empty()) {
-    if (std::string fault = add_picture(arguments, options); !fault.empty())
-      return report_unwritten(fault, console);
+    if (const auto error = add_picture(arguments, options)) return report_unwritten(*error, console);
   }
   const std::string html = page_html({*page.file.scenario, page.result, page.file.text},
                                      {*demo.file.scenario, demo.result, demo.file.text}, options);
   const bool is_ours = fs::exists(index, failed);
   const bool has_scenario = options.player.ends_with("scenario.json");
   if (has_scenario) {
-    if (std::string fault = why_not_ours(folder / "scenario.json", is_ours); !fault.empty())
-      return report_unwritten(fault, console);
+    if (const auto error = check_ownership(folder / "scenario.json", is_ours))
+      return report_unwritten(*error, console);
   }
   if (!files.folder.empty()) {
-    if (std::string fault = copy_browser_files(files, folder, is_ours); !fault.empty())
-      return report_unwritten(fault, console);
+    if (const auto error = copy_browser_files(files, folder, is_ours))
+      return report_unwritten(*error, console);
   }
   if (has_scenario) {
-    const std::string fault = write_whole_file(folder / "scenario.json", page.file.text, FileKind::scenario);
-    if (!fault.empty()) return report_unwritten(fault, console);
+    if (const auto error = write_page_file(folder / "scenario.json", page.file.text, FileKind::scenario))
+      return report_unwritten(*error, console);
   }
-  if (std::string fault = write_whole_file(index, html, FileKind::page); !fault.empty())
-    return report_unwritten(fault, console);
+  if (const auto error = write_page_file(index, html, FileKind::page))
+    return report_unwritten(*error, console);
   console.out << printable(index.string()) << "\n";
   note_what_is_missing(files, console);
   return ExitStatus::all_met;
@@ -136,8 +134,8 @@ ExitStatus write_single(const PageArguments& arguments, const RunFile& page, con
   embed_engine(files, options);
   const std::string html = page_html({*page.file.scenario, page.result, page.file.text},
                                      {*demo.file.scenario, demo.result, demo.file.text}, options);
-  if (std::string fault = write_whole_file(arguments.single, html, FileKind::page); !fault.empty())
-    return report_unwritten(fault, console);
+  if (const auto error = write_page_file(arguments.single, html, FileKind::page))
+    return report_unwritten(*error, console);
   console.out << printable(arguments.single) << "\n";
   note_what_is_missing(files, console);
   return ExitStatus::all_met;
@@ -145,12 +143,11 @@ ExitStatus write_single(const PageArguments& arguments, const RunFile& page, con
 
 ExitStatus make_page(const PageArguments& arguments, Console& console) {
   if (arguments.out.empty() == arguments.single.empty()) {
-    return report_bad_input("say where the page goes: --out DIR for a folder, or --single FILE for one file",
-                            "", Format::text, console);
+    return report_bad_input("give either --out DIR to write a folder, or --single FILE to write one file", "",
+                            Format::text, console);
   }
   if (!arguments.picture.empty() && (arguments.page.url.empty() || arguments.out.empty()))
-    return report_bad_input("--picture is for the preview of a link: it takes --url and --out", "",
-                            Format::text, console);
+    return report_bad_input("--picture needs --url and --out", "", Format::text, console);
   if (!arguments.level.empty() && !find_level(arguments.level))
     return report_bad_input("there is no level " + arguments.level, nearest_level(arguments.level),
                             Format::text, console);
@@ -162,10 +159,10 @@ ExitStatus make_page(const PageArguments& arguments, Console& console) {
   const RunFile& demo = arguments.demo.empty() ? page : other;
   if (demo.result.variants.size() < 2 && !arguments.demo.empty())
     console.error << "note: " << printable(arguments.demo)
-                  << " has one variant, so the page has no demo: that turns one into another.\n";
+                  << " has one variant, so the page has no demo; a demo switches between two variants.\n";
   for (const VariantResult& variant : page.result.variants) {
     if (const std::string doubt = doubt_of(variant); !doubt.empty())
-      console.error << "note: " << printable(variant.title()) << " proves nothing. " << printable(doubt)
+      console.error << "note: " << printable(variant.title()) << " is inconclusive. " << printable(doubt)
                     << "\n";
   }
   return arguments.out.empty() ? write_single(arguments, page, demo, console)
@@ -174,20 +171,21 @@ ExitStatus make_page(const PageArguments& arguments, Console& console) {
 
 CommandAction declare_page(CLI::App& app) {
   const auto arguments = std::make_shared<PageArguments>();
-  app.add_option("FILE", arguments->file, "The scenario; - for standard input")->required();
-  app.add_option("--out", arguments->out, "Write index.html, and what it needs, into this folder")
+  app.add_option("FILE", arguments->file, "Scenario file; - is standard input")->required();
+  app.add_option("--out", arguments->out, "Write index.html and its assets into this folder")
       ->type_name("DIR");
-  app.add_option("--single", arguments->single, "Write one file that needs no other")->type_name("FILE");
-  app.add_option("--demo", arguments->demo, "The scenario to try out in the page; else the same")
+  app.add_option("--single", arguments->single, "Write one self-contained file")->type_name("FILE");
+  app.add_option("--demo", arguments->demo, "Scenario for the interactive demo (default: FILE)")
       ->type_name("FILE");
-  app.add_option("--title", arguments->page.title, "The title; else what was found")->type_name("TEXT");
-  app.add_option("--url", arguments->page.url, "Where the page will be, for previews of its link")
+  app.add_option("--title", arguments->page.title, "Page title (default: the main finding)")
+      ->type_name("TEXT");
+  app.add_option("--url", arguments->page.url, "Public address of the page, for link previews")
       ->type_name("URL");
-  app.add_option("--picture", arguments->picture, "A PNG for the preview of its link, with --url")
+  app.add_option("--picture", arguments->picture, "PNG image for link previews; needs --url")
       ->type_name("FILE");
-  app.add_option("--level", arguments->level, "The level that \"Play a level\" opens; else this scenario")
+  app.add_option("--level", arguments->level, "Level that \"Play a level\" opens (default: FILE)")
       ->type_name("NAME");
-  app.add_option("--assets", arguments->assets, "Where the files for browsers are")->type_name("DIR");
+  app.add_option("--assets", arguments->assets, "Folder of the browser files")->type_name("DIR");
   add_read_options(app, arguments->read, "Show only this variant (repeatable)");
   app.footer(kPageFooter);
   return [arguments](Console& console) { return make_page(*arguments, console); };

@@ -2,11 +2,15 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <string>
 #include <string_view>
 #include <system_error>
 
 #include "cli/input.hpp"
+#include "levels/document/yaml.hpp"
 #include "levels/files/whole_file.hpp"
+#include "levels/text/encoding.hpp"
+#include "levels/text/spelling.hpp"
 
 namespace ackboard {
 namespace {
@@ -26,11 +30,20 @@ bool is_surely_no_scenario(const fs::path& file) {
 
 // Whatever editors take for JSON with comments.
 bool has_name_of_scenario(const fs::path& file) {
-  std::string extension = file.extension().string();
-  std::transform(extension.begin(), extension.end(), extension.begin(), [](char letter) {
-    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-  });
+  const std::string extension = lower_case(file.extension().string());
   return extension == ".json" || extension == ".jsonc";
+}
+
+// A scenario in YAML is kept so that reading it reports an error; skipping it would let the folder pass
+// untested. It is skipped if a JSON file of the same name exists, which was probably generated from it.
+bool is_unconverted_yaml_scenario(const fs::path& file) {
+  const std::string extension = lower_case(file.extension().string());
+  if (extension != ".yaml" && extension != ".yml") return false;
+  for (const char* converted : {".json", ".jsonc"}) {
+    if (is_there(fs::path(file).replace_extension(converted))) return false;
+  }
+  const std::string text = as_utf8(read_whole_file(file).value_or(""));
+  return has_yaml_key(text, "board") && (has_yaml_key(text, "links") || has_yaml_key(text, "goals"));
 }
 
 void add_folder(const std::string& folder, GivenFiles& given) {
@@ -40,8 +53,9 @@ void add_folder(const std::string& folder, GivenFiles& given) {
     const bool is_hidden = at->path().filename().string().starts_with('.');
     std::error_code unknown;
     if (is_hidden && at->is_directory(unknown)) at.disable_recursion_pending();
-    if (is_hidden || !has_name_of_scenario(at->path()) || at->is_directory(unknown)) continue;
-    found.push_back(at->path().string());
+    if (is_hidden || at->is_directory(unknown)) continue;
+    if (has_name_of_scenario(at->path()) || is_unconverted_yaml_scenario(at->path()))
+      found.push_back(at->path().string());
   }
   std::sort(found.begin(), found.end());
   const std::size_t before = given.files.size();

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "levels/document/document.hpp"
+#include "levels/document/error_limit.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
@@ -74,23 +75,23 @@ TEST_CASE("every control character is told in a string, and between values unles
     check_reading("{\"a\":"s + code + "1}");
   }
   CHECK(problems_text(parse_document("{\"a\": \"x\a\"}").problems) ==
-        "1:9 a: A control character stands in a string; write it as \"\\u0007\".\n");
+        "1:9 a: The string contains a control character; write it as \"\\u0007\".\n");
   CHECK(parse_document("{\"a\": \"\x7F\"}").root);
 }
 
 TEST_CASE("a NUL byte ends nothing") {
-  const std::string told = ": A NUL byte stands here; save the text as UTF-8.\n";
+  const std::string told = ": The text contains a NUL byte; save it as UTF-8.\n";
   CHECK(problems_text(parse_document("{\"a\":1}\0{]"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("{} // x\0\n}"s).problems) == "1:8 " + told);
   CHECK(problems_text(parse_document("\0"s).problems) == "1:1 " + told);
 }
 
 TEST_CASE("bytes that are not UTF-8 are told, in comments too") {
-  const std::string told = ": The bytes that begin here are not UTF-8; save the text as UTF-8.\n";
+  const std::string told = ": The text is damaged or in an unsupported encoding; save it as UTF-8.\n";
   for (const std::string wrong : {"\xE9", "\x80", "\xC0\xAF", "\xE0\x80\x80", "\xED\xA0\x80",
                                   "\xF4\x90\x80\x80", "\xFF", "\xE2\x98", "\xF0\x9D\x84"}) {
     CHECK(problems_text(parse_document("{\"é\": \"" + wrong + "\"}").problems) == "1:8 " + told);
-    CHECK(problems_text(parse_document("{} // " + wrong).problems) == "1:7 " + told);
+    CHECK(problems_text(parse_document("{} //é" + wrong).problems) == "1:7 " + told);
   }
 }
 
@@ -99,7 +100,7 @@ TEST_CASE("64 levels are read, more are told, however many") {
   CHECK(parse_value(nested(64)).root);
   CHECK(problems_text(parse_value("{\"a\":" + nested(64) + "}").problems).starts_with("1:69 a.0.0.0."));
   CHECK(parse_value(nested(65)).problems.at(0).message ==
-        "The document nests deeper than the 64 levels that are allowed.");
+        "The document is nested deeper than the limit of 64 levels.");
   CHECK(parse_value(nested(100'000)).problems.size() == 1);
   std::string objects;
   for (int depth = 0; depth < 100'000; ++depth) objects += "{\"a\":";
@@ -128,7 +129,7 @@ TEST_CASE("a hundred thousand names, all the same or all different, are quick to
     same += ",\"a\":0";
     different += ",\"a" + std::to_string(count) + "\":0";
   }
-  CHECK(parse_document(same + "}").problems.size() == 99'999);
+  CHECK(parse_document(same + "}").problems.size() == kMostErrors + 1);
   CHECK(parse_document(different + "}").root->members.size() == 100'000);
 }
 

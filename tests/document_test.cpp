@@ -101,11 +101,14 @@ TEST_CASE("a syntax error is told with its place and what to change") {
     std::string_view text, told;
   };
   const std::vector<Row> rows = {
-      {R"({"a":1,})", R"(1:7 : Nothing follows this comma but "}"; remove the comma.)"},
-      {R"({"a":[1,]})", R"(1:8 a: Nothing follows this comma but "]"; remove the comma.)"},
+      {R"({"a":[,]})", R"(1:7 a: A value is missing before ",".)"},
+      {R"({"a":[1,,]})", R"(1:9 a: A value is missing before ",".)"},
+      {R"({"a":[1,})",
+       R"(1:9 a: "}" does not close the array that begins at line 1, column 6; expected "]".)"},
+      {R"({"a":1 # x})", R"(1:8 : A comment begins with "//", not with "#".)"},
       {R"({"a":1 "b":2})", R"(1:8 : A comma is missing before "b".)"},
       {R"({"a":[1 2]})", R"(1:9 a: A comma is missing before "2".)"},
-      {R"({"a" 1})", R"(1:6 a: Expected a colon after the name, found "1".)"},
+      {R"({"a" 1})", R"(1:6 a: Expected a colon after the key, found "1".)"},
       {R"({"a":})", R"(1:6 a: A value is missing before "}".)"},
       {R"({"a":[1,,2]})", R"(1:9 a: A value is missing before ",".)"},
       {"{\"a\":\n",
@@ -114,18 +117,18 @@ TEST_CASE("a syntax error is told with its place and what to change") {
        R"(1:8 a: "}" does not close the array that begins at line 1, column 6; expected "]".)"},
       {R"({"a":1}})", R"(1:8 : The document has ended, but "}" follows it.)"},
       {R"({"a":1} {"b":2})", R"(1:9 : The document has ended, but "{" follows it.)"},
-      {R"({a:1})", R"(1:2 : Expected a name in double quotes, found "a".)"},
-      {R"({'a':1})", R"(1:2 : A name stands in double quotes, not in single ones.)"},
-      {R"({"a":'x'})", R"(1:6 a: Text stands in double quotes, not in single ones.)"},
-      {R"({"a":True})", R"(1:6 a: "True" is written in small letters: true.)"},
-      {R"({"a":yes})", R"(1:6 a: "yes" is no value; text stands in double quotes.)"},
+      {R"({a:1})", R"(1:2 : Expected a key in double quotes, found "a".)"},
+      {R"({'a':1})", R"(1:2 : A key needs double quotes, not single quotes.)"},
+      {R"({"a":'x'})", R"(1:6 a: A string needs double quotes, not single quotes.)"},
+      {R"({"a":True})", R"(1:6 a: "True" must be in lower case: true.)"},
+      {R"({"a":yes})", R"(1:6 a: "yes" is not a JSON value; put text in double quotes.)"},
       {R"({"a":30 s})", R"(1:9 : A comma is missing before "s".)"},
-      {R"({"a":007})", R"(1:7 : A number does not begin with a zero; write 7, not 007.)"},
+      {R"({"a":007})", R"(1:7 : A number cannot have leading zeros; write 7, not 007.)"},
       {R"({"a":["x0"5]})", R"(1:11 a: A comma is missing before "5".)"},
       {R"({"a":.5})", R"(1:6 a: ".5" is not a number; expected digits, such as 150, -3, 0.5 or 2e6.)"},
       {R"({"a":1.})", R"(1:6 a: "1." is not a number; expected digits, such as 150, -3, 0.5 or 2e6.)"},
       {R"({"a":1;})", R"(1:7 : Expected a comma or "}", found ";".)"},
-      {R"({"a":1 / 2})", R"(1:8 : A lone slash stands here; a comment begins with "//" or "/*".)"},
+      {R"({"a":1 / 2})", R"(1:8 : Unexpected slash; a comment begins with "//" or "/*".)"},
       {R"({"a":1 /* x})", R"(1:8 : The comment that begins here is never closed; expected "*/".)"},
   };
   for (const Row& row : rows) {
@@ -143,11 +146,11 @@ TEST_CASE("a wrong string is told at the character that is wrong") {
   CHECK(told("{\"a\":\"x\\") == "1:6 a: " + open);
   CHECK(told("{\"a") == "1:2 : " + open);
   CHECK(told(R"({"a":"C:\dir"})") ==
-        "1:9 a: A backslash in a string is written twice (\"\\\\\"), or begins one of "
+        "1:9 a: A backslash in a string must be doubled (\"\\\\\") or begin one of "
         "\\\" \\\\ \\/ \\b \\f \\n \\r \\t \\u0041.\n");
   CHECK(told(R"({"a":"\u12g4"})") == "1:7 a: Expected four hexadecimal digits after \\u, as in \\u0041.\n");
   const std::string half =
-      "1:7 a: Half of a surrogate pair stands here alone; expected both halves, as in "
+      "1:7 a: This is only half of a surrogate pair; expected both halves, as in "
       "\\ud83d\\ude00, or the character itself.\n";
   CHECK(told(R"({"a":"\ud83d"})") == half);
   CHECK(told(R"({"a":"\ud83d\u0041"})") == half);
@@ -156,8 +159,7 @@ TEST_CASE("a wrong string is told at the character that is wrong") {
 
 TEST_CASE("a name that stands twice is told with both places") {
   CHECK(told("{\"seed\": 1,\n \"seed\": 2}") ==
-        "2:2 seed: The name \"seed\" stands twice in this object, first at line 1, column 2; expected it "
-        "once.\n");
+        "2:2 seed: The key \"seed\" appears twice in this object, first at line 1, column 2; remove one.\n");
   const ParsedDocument document = parse_document(R"({"a":[{"b":1,"c":2,"b":3,"b":4}],"\u0061":5})");
   CHECK(document.problems.size() == 3);
   CHECK(document.problems[0].path == "a.0.b");
@@ -167,14 +169,14 @@ TEST_CASE("a name that stands twice is told with both places") {
 
 TEST_CASE("a number that does not fit is told and not changed in silence") {
   CHECK(told(R"({"seed": 9223372036854775808})") ==
-        "1:10 seed: The number \"9223372036854775808\" is too large; a whole number lies between "
+        "1:10 seed: The number \"9223372036854775808\" is too large; a whole number must be between "
         "-9223372036854775808 and 9223372036854775807.\n");
   CHECK(parse_document(R"({"a": 18446744073709551615})").problems.size() == 1);
   CHECK(parse_document(R"({"a": 18446744073709551616})").problems.size() == 1);
   CHECK(parse_document(R"({"a": -9223372036854775809})").problems.size() == 1);
-  CHECK(
-      told(R"({"a": [0, -1e999]})") ==
-      "1:11 a.1: The number \"-1e999\" is too large; a decimal number lies between -1.7e308 and 1.7e308.\n");
+  CHECK(told(R"({"a": [0, -1e999]})") ==
+        "1:11 a.1: The number \"-1e999\" is too large; a decimal number must be between -1.7e308 and "
+        "1.7e308.\n");
   CHECK(parse_document("{\"a\": 1" + std::string(400, '0') + ".0}").problems.size() == 1);
 }
 

@@ -77,7 +77,7 @@ TEST_CASE("a goal keeps its author's words") {
 }
 
 TEST_CASE("a goal that does not fit its measure is told, with the unit that does") {
-  CHECK(goal("completion_time", R"("< 40")").starts_with("\"40\" has no unit; write \"40 ms\""));
+  CHECK(goal("completion_time", R"("< 40")").starts_with("\"40\" has no unit; write \"40 s\""));
   CHECK(goal("completion_time", "40").starts_with("\"40\" has no unit"));
   CHECK(goal("monthly_cost", R"("< 40 s")") == "\"40 s\" has the unknown unit \"s\"; expected USD.");
   CHECK(goal("duplicates", R"("few")") ==
@@ -86,7 +86,7 @@ TEST_CASE("a goal that does not fit its measure is told, with the unit that does
   CHECK(goal("duplicates", R"("")").starts_with("Expected a goal such as"));
   CHECK(goal("duplicates", "true").starts_with("Expected a goal such as"));
   CHECK(goal("error_rate", R"("< 1")") ==
-        "\"1\" has no percent sign; write \"1%\", or \"100%\" if that is meant.");
+        "\"1\" has no percent sign; write \"1%\", or \"100%\" if you mean a fraction.");
   CHECK(goal("settled", R"("none")") ==
         "Expected true or false, or \"yes\", \"no\" or \"any\", found \"none\".");
   CHECK(goal("settled", R"("yes")") == goal("settled", "true"));

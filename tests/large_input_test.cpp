@@ -3,6 +3,7 @@
 #include <string>
 
 #include "cli/problems.hpp"
+#include "levels/document/error_limit.hpp"
 #include "levels/document/patch.hpp"
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
@@ -23,13 +24,14 @@ std::string with_faults(const std::string& fault) {
 
 }  // namespace
 
-TEST_CASE("very many wrong faults on one line are told in one walk") {
+TEST_CASE("very many wrong faults on one line stop the reader after the first hundred") {
   const std::string text = with_faults(R"({"kind": "lose", "wat": "confirm", "job": -1})");
   const ReadResult result = read_scenario(text, {});
-  CHECK(result.problems.size() == 3 * kMany + 1);  // and that they are too many
+  CHECK(result.problems.size() == kMostErrors + 1);
+  CHECK(result.problems.front().message == "The file has more than 100 errors; Ackboard stopped after 100.");
   const std::string told = problems_text("x.json", result.problems, text, {});
   CHECK(told.size() < 20'000);
-  CHECK(told.ends_with("x.json: and 179,981 more problems\n"));
+  CHECK(told.find("x.json: and 81 more ") != std::string::npos);
 }
 
 TEST_CASE("very many faults are too many, and nothing else is said of them") {
@@ -60,7 +62,7 @@ TEST_CASE("a name of a megabyte is not repeated by everything below it") {
   for (std::size_t at = 0; at < kMany; ++at) text += "1e999, ";
   text += "0]}";
   const ReadResult result = read_scenario(text, {});
-  CHECK(result.problems.size() > kMany);
+  CHECK(result.problems.size() == kMostErrors + 1);
   CHECK(result.problems.back().path.size() < 300);
   CHECK(told("\"users\": {\"kind\"", '"' + std::string(1'000'000, 'x') + "\": {\"kind\"")
             .find("The name of this part is too long") != std::string::npos);
@@ -81,13 +83,13 @@ TEST_CASE("variants of a large board are too many, and where much is wrong the f
   };
   const std::string right = R"({"kind": "lose", "what": "publish", "job": 1})";
   CHECK(told(file(2000, 1000, right)) ==
-        "5:13 variants: All variants together have more than 1,000,000 parts, links and faults; expected "
-        "fewer.\n");
+        "5:13 variants: All variants together have more than the limit of 1,000,000 parts, links and "
+        "faults.\n");
   CHECK(told(file(200, 1000, right)).empty());
   const ReadResult wrong =
       read_scenario(file(990, 1000, R"({"kind": "lose", "what": "publish", "job": 0})"), {});
-  CHECK(wrong.problems.size() == 1000);
-  CHECK(wrong.problems.front().message.find("variant") == std::string::npos);  // it is wrong in all of them
+  CHECK(wrong.problems.size() == kMostErrors + 1);
+  CHECK(wrong.problems.back().message.find("variant") == std::string::npos);  // it is wrong in all of them
 }
 
 TEST_CASE("a patch of very many members is merged member by member") {

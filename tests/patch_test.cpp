@@ -86,18 +86,18 @@ TEST_CASE("a path sets members, elements of arrays, and new names for the reader
 }
 
 TEST_CASE("a path that leads nowhere is told and changes nothing") {
-  CHECK(after_set("faults.2.every", "1") == R"("2" is no index of "faults": it has the elements 0 to 1.)");
+  CHECK(after_set("faults.2.every", "1") == R"("2" is not an index of "faults": its indices are 0 to 1.)");
   CHECK(after_set("faults.99999999999999999999", "1") ==
-        R"("99999999999999999999" is no index of "faults": it has the elements 0 to 1.)");
-  CHECK(after_set("faults.first", "1") == R"("first" is no index of "faults": it has the elements 0 to 1.)");
-  CHECK(after_set("faults.-1", "1") == R"("-1" is no index of "faults": it has the elements 0 to 1.)");
-  CHECK(after_set("board.payments.workers.most", "1") ==
-        R"(There is no way to "most": "workers" is a whole number; expected an object or an array.)");
+        R"("99999999999999999999" is not an index of "faults": its indices are 0 to 1.)");
+  CHECK(after_set("faults.first", "1") == R"("first" is not an index of "faults": its indices are 0 to 1.)");
+  CHECK(after_set("faults.-1", "1") == R"("-1" is not an index of "faults": its indices are 0 to 1.)");
+  CHECK(
+      after_set("board.payments.workers.most", "1") ==
+      R"(The path cannot continue with "most": "workers" is a whole number; expected an object or an array.)");
   CHECK(after_set("fualts.0.every", "1") ==
         R"(There is no "fualts" in the document; expected an array there.)");
   const std::string steps =
-      "The path has an empty step or more than 64 of them; expected names and indices with dots between "
-      "them.";
+      "The path has an empty segment or more than 64 segments; expected keys and indices separated by dots.";
   for (const std::string path : {"", ".", "board.", ".board", "board..payments"}) {
     CHECK(after_set(path, "1") == steps);
   }

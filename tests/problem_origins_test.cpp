@@ -74,7 +74,7 @@ TEST_CASE("a part that a --set names wrongly is told with the right one") {
 
 TEST_CASE("an index has one way to be written") {
   CHECK(told_with("faults.00.job", "5") ==
-        "0:0 faults.00.job: \"00\" is no index of \"faults\": it has only the element 0 (with --set "
+        "0:0 faults.00.job: \"00\" is not an index of \"faults\": its only index is 0 (with --set "
         "faults.00.job=5). -> 0\n");
   CHECK(told_with("faults.0.job", "5").empty());
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "levels/document/document.hpp"
+#include "levels/document/strict_json.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
@@ -71,8 +72,9 @@ inline ParsedDocument check_told(std::string_view text) {
   ParsedDocument document = parse_value(text);
   const bool plain = valid_utf8(text) == text && text.find('\0') == std::string_view::npos;
   const bool library_accepts = nlohmann::json::accept(text, true);
+  const bool accepts_relaxed = nlohmann::json::accept(strict_json(text), true);
   bool good = document.root || !document.problems.empty();
-  if (document.root && document.problems.empty()) good = good && library_accepts && plain;
+  if (document.root && document.problems.empty()) good = good && accepts_relaxed && plain;
   if (library_accepts && plain) good = good && document.root;
   if (!document.problems.empty()) good = good && well_told(text, document.problems.front());
   if (!good) FAIL(in_quotes(text) << '\n' << problems_text(document.problems).substr(0, 1000));

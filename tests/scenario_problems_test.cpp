@@ -23,7 +23,7 @@ TEST_CASE("a wrong --set is told with its path") {
   CHECK(told_of_set("board.payments.workers", "0") ==
         "0:0 board.payments.workers: Expected 1 to 50000, found 0 (with --set board.payments.workers=0).\n");
   CHECK(told_of_set("faults.1.every", "5") ==
-        "0:0 faults.1.every: \"1\" is no index of \"faults\": it has only the element 0 (with --set "
+        "0:0 faults.1.every: \"1\" is not an index of \"faults\": its only index is 0 (with --set "
         "faults.1.every=5).\n");
   CHECK(told_of_set("version", "2").starts_with("0:0 version: Expected version 1"));
   CHECK_FALSE(told_of_set("", "5").empty());
@@ -52,7 +52,8 @@ TEST_CASE("wrong names are told where they stand, with the nearest right one") {
   CHECK(told("\"duplicates\"", "\"duplicate\"").starts_with("17:13 goals.duplicate: "));
   CHECK(told("\"duplicates\"", "\"duplicate\"").ends_with(" -> duplicates\n"));
   CHECK(told("\"expect\": \"miss\"", "\"expect\": \"mis\"") ==
-        "19:77 variants.every-delivery.expect: Expected \"meet\" or \"miss\", or what is missed: {\"miss\": "
+        "19:77 variants.every-delivery.expect: Expected \"meet\" or \"miss\", or the goal that must fail: "
+        "{\"miss\": "
         "\"duplicates\"}, found \"mis\". -> miss\n");
   CHECK(told("\"expect\"", "\"expects\"").ends_with(" -> expect\n"));
 }
@@ -132,14 +133,14 @@ TEST_CASE("values of the wrong kind are told where they stand") {
 
 TEST_CASE("a part needs a name that paths and links can hold") {
   for (const std::string name : {"a.b", "", "a->b"}) {
-    CHECK(told("\"users\": {", '"' + name + "\": {").find("A part needs a name without dots and arrows.") !=
+    CHECK(told("\"users\": {", '"' + name + "\": {").find("The name of a part cannot be empty or contain") !=
           std::string::npos);
   }
 }
 
 TEST_CASE("a variant can change the board, but not what holds for the file") {
   CHECK(told("\"label\": \"Key", "\"seed\": 2, \"label\": \"Key") ==
-        "20:18 variants.id-check.seed: A variant cannot change \"seed\"; it is one for the file.\n");
+        "20:18 variants.id-check.seed: A variant cannot change \"seed\"; set it at the top of the file.\n");
   CHECK(told("\"board\": {\"payments\"", "\"bord\": {\"payments\"")
             .starts_with("20:48 variants.id-check.bord: "));
   CHECK(told(R"({"label": "Every delivery runs the effect", "expect": "miss"})", "3") ==

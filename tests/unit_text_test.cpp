@@ -59,17 +59,15 @@ TEST_CASE("a duration is read exactly, with and without a space") {
 
 TEST_CASE("a duration that is none is refused with what was expected") {
   CHECK(sentence(Q::duration, "150") ==
-        R"("150" has no unit; write "150 ms", or another of d, h, min, s, ms, us or ns.)");
-  CHECK(sentence(Q::duration, "5 m") ==
-        R"("5 m" has the unknown unit "m"; expected d, h, min, s, ms, us or ns.)");
+        R"("150" has no unit; write "150 ms", or use one of d, h, min, s, ms, us or ns.)");
+  CHECK(sentence(Q::duration, "5 x") ==
+        R"("5 x" has the unknown unit "x"; expected d, h, min, s, ms, us or ns.)");
   CHECK(sentence(Q::duration, "-5 ms") == R"("-5 ms" is negative; expected at least 0 s.)");
   CHECK(sentence(Q::duration, "1.5 ns") == R"("1.5 ns" is finer than 1 ns; expected a multiple of that.)");
   CHECK(sentence(Q::duration, "106752 d") == R"("106752 d" is too large; expected at most 106751 d.)");
   CHECK(sentence(Q::duration, "soon") ==
         R"("soon" is not a duration; expected a number and a unit, such as "150 ms".)");
-  CHECK(sentence(Q::duration, "1,5 s") ==
-        R"("1,5 s" has a comma, which means thousands to some and a fraction to others; write digits, )"
-        "and a point before a fraction.");
+  CHECK(sentence(Q::duration, "1,5 s") == R"("1,5 s" has a decimal comma; write "1.5 s".)");
 }
 
 TEST_CASE("amounts at the edge of 64 bits are refused, not wrapped") {
@@ -88,7 +86,7 @@ TEST_CASE("texts that are no amount of anything are refused") {
   for (const Quantity quantity : kQuantities) {
     for (const std::string_view text :
          {"",      " ",     "-",   ".",   ".5",     "5.",       "+5",  "1e3", "0x10", "1.2.3", "1 2",
-          "1_000", "2,000", "NaN", "inf", "5 \xFF", "\xD9\xA3", "1\t", "- 5", "1 %%", "1//s"}) {
+          "1_000", "2,000", "NaN", "inf", "5 \xFF", "\xD9\xA3", "1\n", "- 5", "1 %%", "1//s"}) {
       CAPTURE(noun_text(quantity), text);
       CHECK_FALSE(sentence(quantity, text).empty());
     }
@@ -106,7 +104,7 @@ TEST_CASE("memory is read in decimal and binary units") {
   CHECK(amount(Q::memory, "1.5 MiB") == 1'572'864);
   CHECK(amount(Q::memory, "0.0009765625 KiB") == 1);
   CHECK(sentence(Q::memory, "1") ==
-        R"("1" has no unit; write "1 GB", or another of GiB, GB, MiB, MB, KiB, KB or B.)");
+        R"("1" has no unit; write "1 GB", or use one of GiB, GB, MiB, MB, KiB, KB or B.)");
   CHECK(sentence(Q::memory, "0.3 KiB") == R"("0.3 KiB" is finer than 1 B; expected a multiple of that.)");
 }
 
@@ -123,7 +121,7 @@ TEST_CASE("money, ratios, counts, processors and rates are read") {
 
   CHECK(amount(Q::count, "2000") == 2'000);
   CHECK(amount(Q::count, "2000.0") == 2'000);
-  CHECK(sentence(Q::count, "2,000").find("has a comma") != std::string::npos);
+  CHECK(sentence(Q::count, "2,000").find("has a thousands separator") != std::string::npos);
   CHECK(sentence(Q::count, "1.5") ==
         R"("1.5" has a fraction; expected a whole number in digits, such as 2000.)");
   CHECK(sentence(Q::count, "10 jobs") ==
@@ -139,7 +137,7 @@ TEST_CASE("money, ratios, counts, processors and rates are read") {
   CHECK(amount(Q::rate, "60/min") == 1'000'000);
   CHECK(amount(Q::rate, "100/h") == 27'778);
   CHECK(sentence(Q::rate, "200") ==
-        R"("200" has no unit; write "200/s", or another of /ms, /s, /min or /h.)");
+        R"("200" has no unit; write "200/s", or use one of /ms, /s, /min or /h.)");
   CHECK(sentence(Q::rate, "0.001/h") ==
         R"("0.001/h" is finer than 0.000001/s; expected a multiple of that.)");
 }

@@ -105,13 +105,13 @@ TEST_CASE("a value of the wrong kind is told with what was expected and an examp
   CHECK(read(kTries, "[5]") ==
         "Expected a whole number in digits, such as 2000, or \"unlimited\", found an array.");
   CHECK(read(kTimeout, "150") ==
-        "\"150\" has no unit; write \"150 ms\", or another of d, h, min, s, ms, us or ns.");
+        "\"150\" has no unit; write \"150 ms\", or use one of d, h, min, s, ms, us or ns.");
   CHECK(read(spec_of(ParamType::memory), R"("1 GHz")").starts_with("\"1 GHz\" has the unknown unit \"GHz\""));
   CHECK(read(spec_of(ParamType::money), "12") == "\"12\" has no unit; write \"12 USD\".");
   CHECK(read(spec_of(ParamType::part), "7") == "Expected the name of a part of the board, found 7.");
   CHECK(read({.name = "colour", .type = ParamType::choice, .choices = kColours}, R"("gren")") ==
         "Expected \"red\" or \"green\", found \"gren\".");
-  CHECK(read(kTries, "null").find("found null, which is for a variant") != std::string::npos);
+  CHECK(read(kTries, "null").find("found null, which only a variant") != std::string::npos);
 }
 
 TEST_CASE("jobs arrive at once, every so often, at random or at listed moments") {
@@ -127,15 +127,15 @@ TEST_CASE("wrong arrivals are told, each moment of a list by itself") {
   const ParamSpec arrivals = spec_of(ParamType::arrivals);
   CHECK(read(arrivals, R"("often")")
             .starts_with("Expected \"at once\", \"every 5 ms\", \"poisson 200/s\" or a list"));
-  CHECK(read(arrivals, R"("every 0 s")") == "Nothing lies between these arrivals; write \"at once\".");
+  CHECK(read(arrivals, R"("every 0 s")") == "The interval between arrivals is zero; write \"at once\".");
   CHECK(read(arrivals, R"("every 5")").starts_with("\"5\" has no unit; write \"5 ms\""));
   CHECK(read(arrivals, R"("poisson 0/s")") ==
         "Expected a rate above 0/s and up to 1000000000/s, found \"poisson 0/s\".");
   CHECK(read(arrivals, R"("poisson 200")").starts_with("\"200\" has no unit; write \"200/s\""));
-  CHECK(nearest(arrivals, R"("at_once")") == "at once");
+  CHECK(nearest(arrivals, R"("at onse")") == "at once");
   CHECK(faults(arrivals, R"(["2 s", "1 s", 3])") ==
-        "1:9 handler.1: Expected moments in order, so at least 2 s, found \"1 s\".\n"
-        "1:16 handler.2: \"3\" has no unit; write \"3 ms\", or another of d, h, min, s, ms, us or ns.\n");
+        "1:9 handler.1: Expected times in ascending order, so at least 2 s, found \"1 s\".\n"
+        "1:16 handler.2: \"3\" has no unit; write \"3 s\", or use one of d, h, min, s, ms, us or ns.\n");
 }
 
 TEST_CASE("a handler is a preset or a list of steps, of which some state their time") {
@@ -152,7 +152,7 @@ TEST_CASE("everything wrong with the steps of a handler is told where it stands"
         "1:28 handler.1.take: The name \"take\" is unknown here.\n"
         "1:45 handler.2: \"step\" is missing; expected a step, such as \"check\", {\"step\": \"check\", "
         "\"takes\": \"1 ms\"} or {\"step\": \"effect\", \"name\": \"ledger\"}.\n"
-        "1:55 handler.2.takes: \"1\" has no unit; write \"1 ms\", or another of d, h, min, s, ms, us or ns.\n"
+        "1:55 handler.2.takes: \"1\" has no unit; write \"1 s\", or use one of d, h, min, s, ms, us or ns.\n"
         "1:61 handler.3: Expected a step, such as \"check\", {\"step\": \"check\", \"takes\": \"1 ms\"} or "
         "{\"step\": \"effect\", \"name\": \"ledger\"}, found 4.\n");
   CHECK(faults(handler, R"(["begin", "efect"])")

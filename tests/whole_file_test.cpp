@@ -110,7 +110,7 @@ TEST_CASE("a search overwrites counterexamples and empty files only") {
     put(folder.file("notes"), text);
     const Answer answer = search_in(folder, "notes");
     CHECK(answer.status == 2);
-    CHECK(says(answer.out, "--out notes is there and no search wrote it; choose another name."));
+    CHECK(says(answer.out, "--out notes exists and was not written by a search; choose another name."));
     CHECK(file_text(folder.file("notes")) == text);
   }
   for (const std::string& text : {std::string(), kOld, "// with a comment\n" + kOld}) {
@@ -124,7 +124,7 @@ TEST_CASE("a pipe is refused at once, and a device ends as it should") {
   const TemporaryFolder folder;
   const Answer pipe = search_in(folder, "f", "mkfifo f; timeout 20");
   CHECK(pipe.status == 2);
-  CHECK(says(pipe.out, "--out f is a folder, a pipe or the like; choose the name of a file."));
+  CHECK(says(pipe.out, "--out f is not a regular file; choose another name."));
   CHECK(search_in(folder, "/dev/fd/3 3>&1").status == 2);
   CHECK(search_in(folder, "/dev/stdout").status == 2);
   CHECK(search_in(folder, "/dev/null").status == 1);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <system_error>
+#include <utility>
 
 #include "levels/files/whole_file.hpp"
 
@@ -45,12 +46,28 @@ void embed_engine(const BrowserFiles& files, PageOptions& options) {
   options.engine_binary = packed ? *packed : read_whole_file(binary).value_or("");
 }
 
-std::string why_not_ours(const fs::path& file, bool is_ours) {
-  if (is_ours || !is_there(file)) return {};
-  return file.string() + " is there and is not from a page of Ackboard; choose another folder.";
+std::optional<PageError> check_page_file(const fs::path& file, FileKind kind) {
+  if (std::string message = why_unwritable(file, FileKind::own); !message.empty())
+    return PageError{ExitStatus::internal_fault, std::move(message)};
+  if (std::string message = why_unwritable(file, kind); !message.empty())
+    return PageError{ExitStatus::bad_input, std::move(message)};
+  return std::nullopt;
 }
 
-std::string copy_browser_files(const BrowserFiles& files, const fs::path& to, bool is_ours) {
+std::optional<PageError> write_page_file(const fs::path& file, std::string_view bytes, FileKind kind) {
+  if (auto error = check_page_file(file, kind)) return error;
+  std::string message = write_whole_file(file, bytes, kind);
+  if (message.empty()) return std::nullopt;
+  return PageError{ExitStatus::internal_fault, std::move(message)};
+}
+
+std::optional<PageError> check_ownership(const fs::path& file, bool is_ours) {
+  if (is_ours || !is_there(file)) return std::nullopt;
+  return PageError{ExitStatus::bad_input,
+                   file.string() + " exists and is not from a page of Ackboard; choose another folder."};
+}
+
+std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs::path& to, bool is_ours) {
   std::vector<fs::path> names;
   std::error_code failed;
   for (const fs::directory_entry& entry : fs::directory_iterator(files.folder, failed)) {
@@ -61,15 +78,15 @@ std::string copy_browser_files(const BrowserFiles& files, const fs::path& to, bo
   std::vector<std::pair<fs::path, std::string>> changed;
   for (const fs::path& name : names) {
     std::optional<std::string> bytes = read_whole_file(files.folder / name);
-    if (!bytes) return (files.folder / name).string() + " cannot be read.";
+    if (!bytes) return PageError{ExitStatus::bad_input, (files.folder / name).string() + " cannot be read."};
     if (read_whole_file(to / name) == bytes) continue;
-    if (std::string fault = why_not_ours(to / name, is_ours); !fault.empty()) return fault;
+    if (auto error = check_ownership(to / name, is_ours)) return error;
     changed.emplace_back(to / name, std::move(*bytes));
   }
   for (const auto& [target, bytes] : changed) {
-    if (std::string fault = write_whole_file(target, bytes, FileKind::own); !fault.empty()) return fault;
+    if (auto error = write_page_file(target, bytes, FileKind::own)) return error;
   }
-  return {};
+  return std::nullopt;
 }
 
 }  // namespace ackboard

@@ -2,10 +2,14 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "cli/exit_status.hpp"
 #include "cli/page/page.hpp"
+#include "levels/files/whole_file.hpp"
 
 namespace ackboard {
 
@@ -23,12 +27,24 @@ BrowserFiles find_browser_files(const std::filesystem::path& given);
 // Puts the engine into a page that is one file, where it is there.
 void embed_engine(const BrowserFiles& files, PageOptions& options);
 
-// Why that file in the folder of a page is not replaced; empty: it may be. `is_ours`: the page in it is one
-// of ours.
-std::string why_not_ours(const std::filesystem::path& file, bool is_ours);
+// Why a page was not written. Refusing to replace somebody else's file is bad usage (status 2); any other
+// failure to write is status 4.
+struct PageError {
+  ExitStatus status;
+  std::string message;
+};
 
-// Copies them into the folder of a page, without other pages. `is_ours`: the folder has a page of Ackboard,
-// whose files may be replaced. Returns a sentence that says what went wrong; empty if nothing did.
-std::string copy_browser_files(const BrowserFiles& files, const std::filesystem::path& to, bool is_ours);
+// Checks that the file can be written and is not of another kind. Changes nothing.
+std::optional<PageError> check_page_file(const std::filesystem::path& file, FileKind kind);
+
+std::optional<PageError> write_page_file(const std::filesystem::path& file, std::string_view bytes,
+                                         FileKind kind);
+
+// Refuses to replace a file unless `is_ours` says that its folder has a page of Ackboard.
+std::optional<PageError> check_ownership(const std::filesystem::path& file, bool is_ours);
+
+// Copies the browser files, except other pages, into the folder of a page.
+std::optional<PageError> copy_browser_files(const BrowserFiles& files, const std::filesystem::path& to,
+                                            bool is_ours);
 
 }  // namespace ackboard

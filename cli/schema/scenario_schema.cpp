@@ -34,6 +34,7 @@ Json step_schema() {
   Json names = Json::array();
   for (const StepKind* kind : step_kinds())
     names.push_back({{"const", kind->name}, {"description", kind->meaning}});
+  names.push_back(spellings_schema(names_of(step_kinds())));
   return {{"anyOf",
            {{{"anyOf", std::move(names)}},
             chosen_kind_schema("step", "step", names_and_meanings(step_kinds()))}}};
@@ -41,8 +42,12 @@ Json step_schema() {
 
 Json handler_schema() {
   Json names = Json::array();
-  for (const HandlerPreset& preset : handler_presets())
+  std::vector<std::string_view> words;
+  for (const HandlerPreset& preset : handler_presets()) {
     names.push_back({{"const", preset.name}, {"description", preset.meaning}});
+    words.push_back(preset.name);
+  }
+  names.push_back(spellings_schema(words));
   return {{"anyOf", {{{"anyOf", std::move(names)}}, {{"type", "array"}, {"items", reference_to("step")}}}}};
 }
 
@@ -57,7 +62,7 @@ Json goals_schema() {
       with_effect += (with_effect.empty() ? "" : "|") + std::string(measure->name);
   }
   const Json any = {{"description", "The goal of one effect alone, such as \"duplicates of charge\"."}};
-  return {{"description", "What each variant is judged by: a measure, and what it must be."},
+  return {{"description", "The goals of each variant: a measure and its required value."},
           {"type", "object"},
           {"properties", std::move(properties)},
           {"patternProperties", {{"^(" + with_effect + ") of [a-z0-9_]+$", any}}},
@@ -65,7 +70,7 @@ Json goals_schema() {
 }
 
 Json search_schema(const Json& goals) {
-  return {{"description", "Goals that `ackboard search` judges by instead."},
+  return {{"description", "Goals that `ackboard search` uses instead."},
           {"type", "object"},
           {"properties", {{"goals", goals}}},
           {"additionalProperties", false}};
@@ -85,9 +90,7 @@ Json changed_part_schema() {
       forms[spec.name].push_back(param_schema(spec));
     }
   }
-  Json kinds = Json::array();
-  for (const PartKind* kind : part_kinds()) kinds.push_back(kind->name);
-  Json properties = {{"kind", {{"enum", std::move(kinds)}}}};
+  Json properties = {{"kind", choice_schema(names_of(part_kinds()))}};
   for (const std::string_view name : order) {
     forms[name].push_back({{"type", "null"}});
     properties[std::string(name)] = any_of(std::move(forms[name]));
@@ -109,6 +112,7 @@ Json measure_name_schema() {
 }
 
 Json expect_schema() {
+  constexpr std::string_view kExpectWords[] = {"meet", "miss"};
   const Json measure = measure_name_schema();
   const Json miss = {{"anyOf", {measure, {{"type", "array"}, {"items", measure}, {"minItems", 1}}}}};
   const Json what = {{"type", "object"},
@@ -116,9 +120,9 @@ Json expect_schema() {
                      {"required", Json::array({"miss"})},
                      {"additionalProperties", false}};
   return {{"description",
-           "\"miss\" for a variant that is there to fail, or what it is there to show: {\"miss\": "
+           "\"miss\" for a variant that is expected to fail, or the goal that it must fail: {\"miss\": "
            "\"duplicates\"}."},
-          {"anyOf", {{{"enum", {"meet", "miss"}}}, what}}};
+          {"anyOf", Json::array({choice_schema(kExpectWords), what})}};
 }
 
 Json faults_schema(std::string_view description) {
@@ -135,7 +139,7 @@ Json until_schema() {
 }
 
 Json variant_schema() {
-  const Json board = {{"description", "What it changes of the parts; null takes a part or a parameter away."},
+  const Json board = {{"description", "Changes to the parts; null removes a part or a parameter."},
                       {"type", {"object", "null"}},
                       {"additionalProperties", reference_to("changed_part")}};
   const Json links = {{"description", "Its links, instead of those of the file."},
@@ -143,7 +147,7 @@ Json variant_schema() {
                       {"items", reference_to("link")}};
   return {{"type", "object"},
           {"properties",
-           {{"label", words_schema("What people call it; its name if it is not given.")},
+           {{"label", words_schema("The label in reports. The default is the name of the variant.")},
             {"expect", expect_schema()},
             {"board", board},
             {"links", links},
@@ -158,7 +162,7 @@ Json variant_schema() {
 // ---- the file
 
 Json links_schema() {
-  return {{"description", "Who talks to whom; a link is named \"from->to\"."},
+  return {{"description", "The connections between parts. A link is named \"from->to\"."},
           {"type", "array"},
           {"items", reference_to("link")}};
 }
@@ -172,17 +176,20 @@ Json board_schema() {
 
 Json file_properties() {
   return {{"$schema", words_schema("Where your editor finds this schema; Ackboard does not read it.")},
-          {"version", {{"description", "Of the form of the file."}, {"const", 1}}},
+          {"version", {{"description", "The version of the file format."}, {"const", 1}}},
           {"name", {{"description", "A short name."}, {"type", "string"}, {"minLength", 1}}},
           {"summary", words_schema("One sentence, shown above the table.")},
           {"seed",
-           {{"description", "Of the draws of chance."}, {"type", "integer"}, {"minimum", 0}, {"default", 1}}},
+           {{"description", "The seed for random numbers."},
+            {"type", "integer"},
+            {"minimum", 0},
+            {"default", 1}}},
           {"board", board_schema()},
           {"links", links_schema()},
-          {"faults", faults_schema("What goes wrong, and exactly where.")},
+          {"faults", faults_schema("The faults to inject, and where.")},
           {"goals", reference_to("goals")},
           {"show",
-           {{"description", "Measures that the table is to have, besides those with a goal."},
+           {{"description", "Measures to show in the table, besides those with a goal."},
             {"type", "array"},
             {"items", measure_name_schema()}}},
           {"until", until_schema()},
@@ -212,7 +219,7 @@ Json link_schema() {
 }
 
 Json definitions_of_schema() {
-  Json definitions = Json::object();
+  Json definitions = value_definitions();
   define_kinds(definitions, "part", part_kinds());
   define_kinds(definitions, "fault", fault_kinds());
   definitions["link"] = link_schema();
@@ -233,10 +240,10 @@ Json definitions_of_schema() {
 
 Json scenario_schema() {
   return {{"$schema", "http://json-schema.org/draft-07/schema#"},
-          {"title", "A scenario of Ackboard"},
+          {"title", "Ackboard scenario"},
           {"description",
            "Written by `ackboard catalog --schema` from the declarations of the engine; do not edit it. "
-           "`ackboard check FILE` says more, such as what does not fit together."},
+           "`ackboard check FILE` checks more, such as whether the parts fit together."},
           {"type", "object"},
           {"properties", file_properties()},
           {"required", {"version", "name", "board"}},

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/catalog.hpp"
+#include "cli/schema/spelling_patterns.hpp"
 #include "levels/text/unit_table.hpp"
 #include "levels/values/goal_text.hpp"
 #include "levels/values/value_parts.hpp"
@@ -13,36 +14,45 @@
 namespace ackboard {
 namespace {
 
-constexpr std::string_view kNumberPattern = "[0-9]+(\\.[0-9]+)?";
-
-std::string without_signs_of_patterns(std::string_view text) {
-  std::string pattern;
-  for (const char letter : text) {
-    if (std::string_view(".+*?^$()[]{}|\\").find(letter) != std::string_view::npos) pattern += '\\';
-    pattern += letter;
-  }
-  return pattern;
-}
-
 const UnitRow* bare_unit(const QuantityRow& row) {
   const auto found =
       std::find_if(row.units.begin(), row.units.end(), [](const UnitRow& unit) { return unit.name.empty(); });
   return found == row.units.end() ? nullptr : &*found;
 }
 
-// A number and one of the units of its quantity.
-std::string amount_pattern(Quantity quantity) {
-  const QuantityRow& row = quantity_row(quantity);
-  std::string units;
-  for (const UnitRow& unit : row.units) {
-    if (!unit.name.empty()) units += (units.empty() ? "" : "|") + without_signs_of_patterns(unit.name);
-  }
-  if (units.empty()) return std::string(kNumberPattern);
-  return std::string(kNumberPattern) + " *(" + units + ")" + (bare_unit(row) != nullptr ? "?" : "");
+Json text_like(const std::string& pattern) {
+  const std::string spaces = std::string(kSpacePattern) + '*';
+  return {{"type", "string"}, {"pattern", "^" + spaces + pattern + spaces + "$"}};
 }
 
-Json text_like(const std::string& pattern) {
-  return {{"type", "string"}, {"pattern", "^ *" + pattern + " *$"}};
+// The patterns of amounts are long, so the schema defines each one once, under this name.
+std::string definition_name(Quantity quantity) {
+  switch (quantity) {
+    case Quantity::duration:
+      return "duration";
+    case Quantity::memory:
+      return "memory";
+    case Quantity::processors:
+      return "processors";
+    case Quantity::money:
+      return "money";
+    case Quantity::ratio:
+      return "ratio";
+    case Quantity::rate:
+      return "rate";
+    case Quantity::count:
+      break;
+  }
+  return "count";
+}
+
+// Draft 7 ignores the siblings of "$ref", so a reference that gets a description must be wrapped.
+Json wrapped_reference(std::string_view name) { return {{"allOf", Json::array({reference_to(name)})}}; }
+
+// Matches a word, a space and an amount: "every 5 ms".
+Json amount_after(std::string_view word, Quantity quantity) {
+  return text_like(any_case_pattern({&word, 1}) + std::string(kSpacePattern) + '+' +
+                   amount_pattern(quantity));
 }
 
 std::optional<std::int64_t> bound_of(const Value& value) {
@@ -66,18 +76,18 @@ Json amount_schema(const ParamSpec& spec, Quantity quantity) {
   std::vector<Json> forms;
   const UnitRow* bare = bare_unit(quantity_row(quantity));
   if (bare != nullptr) forms.push_back(bare_number(spec, *bare));
-  const std::string before = spec.type == ParamType::delay ? "(exponential )?" : "";
-  if (quantity != Quantity::count) forms.push_back(text_like(before + amount_pattern(quantity)));
-  if (!spec.endless.empty()) forms.push_back({{"const", spec.endless}});
+  if (quantity != Quantity::count) forms.push_back(wrapped_reference(definition_name(quantity)));
+  if (spec.type == ParamType::delay) forms.push_back(wrapped_reference("exponential"));
+  if (!spec.endless.empty()) forms.push_back(choice_schema({&spec.endless, 1}));
   return any_of(std::move(forms));
 }
 
 Json arrivals_schema() {
-  const std::string duration = amount_pattern(Quantity::duration);
-  return any_of({{{"const", "at once"}},
-                 text_like("every +" + duration),
-                 text_like("poisson +" + amount_pattern(Quantity::rate)),
-                 {{"type", "array"}, {"items", text_like(duration)}}});
+  constexpr std::string_view kAllAtOnce[] = {"at once"};
+  return any_of({choice_schema(kAllAtOnce),
+                 amount_after("every", Quantity::duration),
+                 amount_after("poisson", Quantity::rate),
+                 {{"type", "array"}, {"items", reference_to("duration")}}});
 }
 
 Json form_schema(const ParamSpec& spec) {
@@ -85,13 +95,13 @@ Json form_schema(const ParamSpec& spec) {
     case ParamType::boolean:
       return {{"type", "boolean"}};
     case ParamType::choice:
-      return {{"enum", spec.choices}};
+      return choice_schema(spec.choices);
     case ParamType::durations:
-      return {{"type", "array"}, {"items", text_like(amount_pattern(Quantity::duration))}, {"minItems", 1}};
+      return {{"type", "array"}, {"items", reference_to("duration")}, {"minItems", 1}};
     case ParamType::arrivals:
-      return arrivals_schema();
+      return wrapped_reference("arrivals");
     case ParamType::handler:
-      return {{"allOf", Json::array({reference_to("handler")})}};
+      return wrapped_reference("handler");
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:
@@ -124,6 +134,13 @@ Json reference_to(std::string_view name) { return {{"$ref", "#/definitions/" + s
 
 Json words_schema(std::string_view description) { return {{"type", "string"}, {"description", description}}; }
 
+Json spellings_schema(std::span<const std::string_view> words) { return text_like(words_pattern(words)); }
+
+Json choice_schema(std::span<const std::string_view> words) {
+  const Json standard = {{"enum", words}};
+  return {{"anyOf", Json::array({standard, spellings_schema(words)})}};
+}
+
 Json any_of(std::vector<Json> schemas) {
   std::vector<Json> different;
   for (Json& schema : schemas) {
@@ -142,7 +159,9 @@ Json param_schema(const ParamSpec& spec) {
 
 Json kind_schema(std::string_view member, std::string_view kind, std::string_view meaning,
                  std::span<const ParamSpec> specs) {
-  Json properties = {{std::string(member), {{"const", kind}, {"description", meaning}}}};
+  Json properties = Json::object();
+  properties[std::string(member)] = {{"description", meaning}};
+  properties[std::string(member)].update(choice_schema({&kind, 1}));
   Json required = Json::array({member});
   for (const ParamSpec& spec : specs) {
     properties[std::string(spec.name)] = param_schema(spec);
@@ -159,12 +178,15 @@ Json chosen_kind_schema(
     std::string_view member, std::string_view prefix,
     const std::vector<std::pair<std::string_view, std::string_view>>& names_and_meanings) {
   Json names = Json::array(), rules = Json::array();
+  std::vector<std::string_view> words;
   for (const auto& [name, meaning] : names_and_meanings) {
     names.push_back({{"const", name}, {"description", meaning}});
-    const Json is_this = {{"properties", {{std::string(member), {{"const", name}}}}},
+    words.push_back(name);
+    const Json is_this = {{"properties", {{std::string(member), spellings_schema({&words.back(), 1})}}},
                           {"required", Json::array({member})}};
     rules.push_back({{"if", is_this}, {"then", reference_to(std::string(prefix) + "_" + std::string(name))}});
   }
+  names.push_back(spellings_schema(words));
   return {{"type", "object"},
           {"properties", {{std::string(member), {{"anyOf", std::move(names)}}}}},
           {"required", Json::array({member})},
@@ -191,31 +213,42 @@ std::optional<Quantity> quantity_of_goal(Unit unit) {
   return std::nullopt;
 }
 
-std::string comparison_pattern() {
-  std::string operators;
-  for (const std::string_view each : goal_operators())
-    operators += (operators.empty() ? "" : "|") + without_signs_of_patterns(each);
-  return "(" + operators + ")?";
+Json amount_goal_schema(Quantity quantity) {
+  constexpr std::string_view kGoalWords[] = {"none", "any"};
+  const std::string amount = amount_pattern(quantity), spaces = std::string(kSpacePattern) + '*';
+  const std::string comparison = any_case_pattern(goal_operators()) + spaces;
+  const std::string range_start = amount + spaces + "\\.\\." + spaces;
+  std::vector<Json> forms = {choice_schema(kGoalWords),
+                             text_like("(" + comparison + "|" + range_start + ")?" + amount)};
+  if (quantity == Quantity::count) forms.push_back({{"type", "integer"}, {"minimum", 0}});
+  // 1 would be all of them, where most people mean one in a hundred.
+  if (quantity == Quantity::ratio) forms.push_back({{"const", 0}});
+  return any_of(std::move(forms));
 }
 
 }  // namespace
 
 Json goal_schema(const MeasureKind& measure) {
+  constexpr std::string_view kTruthWords[] = {"yes", "no", "true", "false", "any"};
   const std::optional<Quantity> quantity = quantity_of_goal(measure.unit);
+  const Json boolean = {{"type", "boolean"}};
   Json schema = {{"description", std::string(measure.meaning)}};
-  if (!quantity) {
-    schema["enum"] = {true, false, "yes", "no", "true", "false", "any"};
-    return schema;
-  }
-  const std::string amount = amount_pattern(*quantity);
-  std::vector<Json> forms = {{{"enum", {"none", "any"}}},
-                             text_like(comparison_pattern() + " *" + amount),
-                             text_like(amount + " *\\.\\. *" + amount)};
-  if (*quantity == Quantity::count) forms.push_back({{"type", "integer"}, {"minimum", 0}});
-  // 1 would be all of them, where most people mean one in a hundred.
-  if (*quantity == Quantity::ratio) forms.push_back({{"const", 0}});
-  schema.update(any_of(std::move(forms)));
+  schema.update(quantity ? wrapped_reference("goal_" + definition_name(*quantity))
+                         : any_of({boolean, choice_schema(kTruthWords)}));
   return schema;
+}
+
+Json value_definitions() {
+  Json definitions = Json::object();
+  for (const Quantity quantity :
+       {Quantity::duration, Quantity::memory, Quantity::processors, Quantity::money, Quantity::ratio})
+    definitions[definition_name(quantity)] = text_like(amount_pattern(quantity));
+  definitions["exponential"] = amount_after("exponential", Quantity::duration);
+  definitions["arrivals"] = arrivals_schema();
+  for (const Quantity quantity :
+       {Quantity::count, Quantity::duration, Quantity::money, Quantity::ratio, Quantity::rate})
+    definitions["goal_" + definition_name(quantity)] = amount_goal_schema(quantity);
+  return definitions;
 }
 
 }  // namespace ackboard

@@ -29,6 +29,15 @@ Json chosen_kind_schema(std::string_view member, std::string_view prefix,
 // What a goal of that measure may be.
 Json goal_schema(const MeasureKind& measure);
 
+// The definitions that param_schema() and goal_schema() refer to.
+Json value_definitions();
+
+// Accepts every spelling of the words.
+Json spellings_schema(std::span<const std::string_view> words);
+
+// Accepts every spelling of the words, and lists the standard ones so that editors can complete them.
+Json choice_schema(std::span<const std::string_view> words);
+
 // {"type": "string", "description": ...}.
 Json words_schema(std::string_view description);
 

@@ -2,13 +2,16 @@
 #include <algorithm>
 #include <memory>
 #include <ostream>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/command.hpp"
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
-#include "levels/playback/playback.hpp"
+#include "cli/trace/trace_limit.hpp"
+#include "levels/playback/recording.hpp"
 #include "levels/story/moments.hpp"
 #include "levels/story/story.hpp"
 #include "levels/text/unit_text.hpp"
@@ -21,10 +24,17 @@ struct CompareArguments {
   ReadOptions read;
 };
 
-bool happened_alike(const Playback& left, const Playback& right, std::size_t at) {
+// A variant and its run.
+struct ComparedRun : Recording {
+  ComparedRun(const Variant& variant, std::uint64_t seed)
+      : Recording(variant, seed), name(printable(variant.name)) {}
+  std::string name;
+};
+
+bool happened_alike(const ComparedRun& left, const ComparedRun& right, std::size_t at) {
   const Entry &one = left.trace()[at], &other = right.trace()[at];
-  const auto part_name = [](const Playback& playback, const Entry& entry) -> const std::string& {
-    return playback.board().parts[index(entry.part)].name;
+  const auto part_name = [](const Recording& recording, const Entry& entry) -> const std::string& {
+    return recording.board().parts[index(entry.part)].name;
   };
   return one.at == other.at && one.what == other.what && one.job == other.job &&
          one.message == other.message && one.delivery == other.delivery &&
@@ -32,27 +42,27 @@ bool happened_alike(const Playback& left, const Playback& right, std::size_t at)
 }
 
 // "0.451 s  bank: charged it, job 4".
-std::string entry_words(const Playback& playback, std::size_t at) {
-  if (at >= playback.trace().size()) return "nothing more happens";
+std::string entry_words(const Recording& recording, std::size_t at) {
+  if (at >= recording.trace().size()) return "no more events";
   const EntryId id{static_cast<std::uint32_t>(at + 1)};
-  const Entry& entry = playback.entry(id);
-  const Chronicle chronicle(playback.board(), playback.trace());
+  const Entry& entry = recording.entry(id);
+  const Chronicle chronicle(recording.board(), recording.trace());
   std::string text = exact_text(entry.at.time_since_epoch()) + ", " +
-                     printable(playback.board().parts[index(entry.part)].name) + ": " +
+                     printable(recording.board().parts[index(entry.part)].name) + ": " +
                      MomentWords(chronicle, entry.job == kNoJob ? JobId{0} : entry.job).of(id);
   return entry.job == kNoJob ? text : text + ", job " + std::to_string(job_number(entry.job));
 }
 
 std::string short_text(const Node* node) {
   constexpr std::size_t kLongest = 70;
-  if (node == nullptr) return "not there";
+  if (node == nullptr) return "not set";
   std::string text;
   for (const char letter : document_text(*node)) {
     const bool is_blank = letter == ' ' || letter == '\n';
     if (!is_blank || !text.ends_with(' ')) text += is_blank ? ' ' : letter;
   }
   text = printable(trimmed(text));
-  return text.size() <= kLongest ? text : "another " + std::string(kind_text(node->kind));
+  return text.size() <= kLongest ? text : std::string(kind_text(node->kind)) + " (too long to show)";
 }
 
 // What differs in the file, one line for each value.
@@ -62,7 +72,7 @@ void add_differences(const Node* left, const Node* right, const std::string& pat
   const bool both = left != nullptr && right != nullptr;
   if (both && document_text(*left) == document_text(*right)) return;
   if (!both || left->kind != Node::Kind::object || right->kind != Node::Kind::object) {
-    lines.push_back(printable(path) + ": " + short_text(left) + ", and " + short_text(right));
+    lines.push_back(printable(path) + ": " + short_text(left) + " -> " + short_text(right));
     return;
   }
   std::vector<std::string> names;
@@ -76,27 +86,25 @@ void add_differences(const Node* left, const Node* right, const std::string& pat
                     lines);
 }
 
-std::string parting_text(const Playback& left, const Playback& right) {
+std::string parting_text(const ComparedRun& left, const ComparedRun& right) {
   const std::size_t most = std::min(left.trace().size(), right.trace().size());
   std::size_t at = 0;
   while (at < most && happened_alike(left, right, at)) ++at;
   if (at == left.trace().size() && at == right.trace().size())
-    return "All " + number_text(at) + " things that happen are the same in both.\n";
-  const std::string since = at == 0 ? "They differ from the start"
-                                    : "The first " + number_text(at) + " things that happen are the same";
-  return since + ". Then:\n  " + printable(left.variant().name) + ": " + entry_words(left, at) + "\n  " +
-         printable(right.variant().name) + ": " + entry_words(right, at) + "\n";
+    return "All " + number_text(at) + " events are the same in both variants.\n";
+  const std::string since = at == 0 ? "The runs differ from the first event"
+                                    : "The first " + number_text(at) + " events are the same";
+  return since + ". Then:\n  " + left.name + ": " + entry_words(left, at) + "\n  " + right.name + ": " +
+         entry_words(right, at) + "\n";
 }
 
 // The first that went wrong in one of them only: most of what parts them before is harmless.
-std::string consequence_text(const Playback& in, const Playback& other, std::size_t columns) {
-  const std::vector<Story> others = tell_stories(other.board(), other.trace());
+std::string consequence_text(const ComparedRun& in, const ComparedRun& other, std::size_t columns) {
+  std::set<std::pair<StoryKind, JobId>> others;
+  for (const Story& story : tell_stories(other.board(), other.trace())) others.emplace(story.kind, story.job);
   for (const Story& story : tell_stories(in.board(), in.trace())) {
-    const bool in_both = std::any_of(others.begin(), others.end(), [&](const Story& each) {
-      return each.kind == story.kind && each.job == story.job;
-    });
-    if (!in_both)
-      return paragraph("  ", "Only in " + printable(in.variant().name) + ": " + story.sentence, columns);
+    const bool in_both = others.count({story.kind, story.job}) != 0;
+    if (!in_both) return paragraph("  ", "Only in " + in.name + ": " + story.sentence, columns);
   }
   return {};
 }
@@ -108,11 +116,13 @@ ExitStatus compare_variants(const CompareArguments& arguments, Console& console)
   const std::vector<Variant>& variants = file.scenario->variants;
   const bool chosen = variants.size() == 2 || (arguments.read.variants.empty() && variants.size() > 2);
   if (!chosen)
-    return report_bad_input("two variants are compared; name them with --variant twice", "", Format::text,
+    return report_bad_input("compare needs exactly two variants; give --variant twice", "", Format::text,
                             console);
-  if (variants[0].board.jobs > kMostShownJobs || variants[1].board.jobs > kMostShownJobs)
-    return report_bad_input("this board has too many jobs for a trace", "", Format::text, console);
-  const Playback left(variants[0], file.scenario->seed), right(variants[1], file.scenario->seed);
+  for (std::size_t at = 0; at < 2; ++at) {
+    if (const std::string error = trace_limit_error(variants[at].board); !error.empty())
+      return report_bad_input(error, "", Format::text, console);
+  }
+  const ComparedRun left(variants[0], file.scenario->seed), right(variants[1], file.scenario->seed);
   const std::size_t columns = console.out_style.columns;
   console.out << inked(console.out_style, Ink::bold,
                        printable(variants[0].name) + " and " + printable(variants[1].name))
@@ -122,20 +132,21 @@ ExitStatus compare_variants(const CompareArguments& arguments, Console& console)
   for (const char* member : {"board", "links", "faults", "until"})
     add_differences(variants[0].document.find(member), variants[1].document.find(member), member,
                     differences);
-  console.out << (differences.empty() ? "\nNothing differs in the file but their goals.\n"
-                                      : "\nWhat differs in the file:\n");
+  console.out << (differences.empty() ? "\nThe variants have the same board, links and faults.\n"
+                                      : "\nDifferences in the scenario:\n");
   for (const std::string& line : differences) console.out << paragraph("  ", line, columns);
   const std::string consequences =
       consequence_text(left, right, columns) + consequence_text(right, left, columns);
-  console.out << (consequences.empty() ? "\nNothing goes wrong in one of them that does not in the other.\n"
-                                       : "\nWhat it leads to:\n" + consequences);
+  console.out << (consequences.empty()
+                      ? "\nNeither variant has a duplicate, lost write or dead letter that the other lacks.\n"
+                      : "\nConsequences:\n" + consequences);
   return ExitStatus::all_met;
 }
 
 CommandAction declare_compare(CLI::App& app) {
   const auto arguments = std::make_shared<CompareArguments>();
   app.add_option("FILE", arguments->file, "Scenario file; - is standard input")->required()->type_name("");
-  add_read_options(app, arguments->read, "Compare this variant; give two. The first two if not given");
+  add_read_options(app, arguments->read, "Compare this variant; give it twice (default: the first two)");
   app.footer("Example:\n  ackboard compare scenarios/mini-board.json");
   return [arguments](Console& console) { return compare_variants(*arguments, console); };
 }
@@ -143,6 +154,7 @@ CommandAction declare_compare(CLI::App& app) {
 }  // namespace
 
 extern const Command compare_command;
-const Command compare_command{"compare", "Show where two variants part, and why", declare_compare};
+const Command compare_command{"compare", "Show where the runs of two variants first differ, and why",
+                              declare_compare};
 
 }  // namespace ackboard

@@ -60,18 +60,18 @@ bool is_crossing(What what) {
 
 }  // namespace
 
-void write_mermaid(const Playback& playback, JobId job, std::ostream& out) {
-  const Board& board = playback.board();
+void write_mermaid(const Recording& recording, JobId job, std::ostream& out) {
+  const Board& board = recording.board();
   std::vector<DiagramLine> lines;
-  const Flights flights(playback);
+  const Flights flights(recording);
   for (const Lane& lane : flights.lanes()) {
     for (const Flight& flight : lane.flights) {
       if (flight.job == job)
         lines.push_back({flight.start, index(flight.sent), crossing_text(lane, flight, board)});
     }
   }
-  for (const Moment& moment : tell_job(board, playback.trace(), job)) {
-    if (is_crossing(playback.entry(moment.entry).what)) continue;
+  for (const Moment& moment : tell_job(board, recording.trace(), job)) {
+    if (is_crossing(recording.entry(moment.entry).what)) continue;
     lines.push_back({moment.at, index(moment.entry),
                      "Note over " + participant(moment.part) + ": " + diagram_text(moment.words)});
   }

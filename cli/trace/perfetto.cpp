@@ -77,16 +77,16 @@ bool ends_attempt(What what) { return what == What::attempt_ended || what == Wha
 
 }  // namespace
 
-void write_perfetto(const Playback& playback, JobId job, std::ostream& out) {
+void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
   EventWriter events(out);
-  const Board& board = playback.board();
+  const Board& board = recording.board();
   for (std::size_t part = 0; part < board.parts.size(); ++part)
     events.add_process(part + 1, board.parts[part].name);
   for (std::size_t link = 0; link < board.links.size(); ++link)
     events.add_process(board.parts.size() + link + 1, board.links[link].name);
 
   std::unordered_map<std::uint64_t, std::uint32_t> begun;  // attempts, by message and delivery
-  const std::span<const Entry> trace = playback.trace();
+  const std::span<const Entry> trace = recording.trace();
   const auto add_attempt = [&](const Entry& start, Time end) {
     events.add_stretch(index(start.part) + 1, with_job("attempt at job", start.job), "attempt", start.at, end,
                        {{"job", job_json(start.job)}, {"delivery", start.delivery}});
@@ -109,9 +109,9 @@ void write_perfetto(const Playback& playback, JobId job, std::ostream& out) {
   for (std::uint32_t at = 0; at < trace.size() && !begun.empty(); ++at) {
     const std::uint64_t key = (std::uint64_t{index(trace[at].message)} << 32U) | trace[at].delivery;
     const auto start = begun.find(key);
-    if (start != begun.end() && start->second == at) add_attempt(trace[at], playback.end());
+    if (start != begun.end() && start->second == at) add_attempt(trace[at], recording.end());
   }
-  const Flights flights(playback);
+  const Flights flights(recording);
   for (const Lane& lane : flights.lanes()) {
     for (const Flight& flight : lane.flights) {
       if (job != kNoJob && flight.job != job) continue;

@@ -8,9 +8,11 @@
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
 #include "cli/trace/trace_formats.hpp"
+#include "cli/trace/trace_limit.hpp"
 #include "levels/document/spot.hpp"
 #include "levels/story/story.hpp"
 #include "levels/text/nearest.hpp"
+#include "levels/text/spelling.hpp"
 
 namespace ackboard {
 namespace {
@@ -23,8 +25,8 @@ struct TraceArguments {
 };
 
 // The first that something went wrong with, else the first of all.
-JobId most_telling_job(const Playback& playback) {
-  const std::vector<Story> stories = tell_stories(playback.board(), playback.trace());
+JobId most_telling_job(const Recording& recording) {
+  const std::vector<Story> stories = tell_stories(recording.board(), recording.trace());
   return stories.empty() ? JobId{0} : stories.front().job;
 }
 
@@ -36,37 +38,36 @@ ExitStatus write_trace(const TraceArguments& arguments, Console& console) {
   if (!file.scenario)
     return report_problems(file.file, file.name, file.text, file.problems, Format::text, console);
   const Variant& variant = file.scenario->variants.front();
-  if (variant.board.jobs > kMostShownJobs)
-    return refuse("this board has too many jobs for a trace; --set with fewer of them makes one");
+  if (const std::string error = trace_limit_error(variant.board); !error.empty()) return refuse(error);
   if (arguments.job > variant.board.jobs)
     return refuse("there is no job " + std::to_string(arguments.job) + "; this board has jobs 1 to " +
                   std::to_string(variant.board.jobs));
   if (file.scenario->variants.size() > 1)
-    console.error << "Of the variant " << in_quotes(variant.name) << "; --variant takes another.\n";
-  const Playback playback(variant, file.scenario->seed);
+    console.error << "Tracing variant " << in_quotes(variant.name) << "; select another with --variant.\n";
+  const Recording recording(variant, file.scenario->seed);
   JobId job = arguments.job == 0 ? kNoJob : JobId{arguments.job - 1};
   if (job == kNoJob && arguments.format->is_of_one_job) {
-    job = most_telling_job(playback);
-    console.error << "Of job " << job_number(job) << "; --job takes another.\n";
+    job = most_telling_job(recording);
+    console.error << "Showing job " << job_number(job) << "; select another with --job.\n";
   }
-  arguments.format->write(playback, job, console.out);
+  arguments.format->write(recording, job, console.out);
   return ExitStatus::all_met;
 }
 
 const TraceFormat* read_trace_format(const std::string& name) {
   std::vector<std::string_view> names;
   for (const TraceFormat& format : trace_formats()) {
-    if (format.name == name) return &format;
+    if (is_spelling_of(name, format.name)) return &format;
     names.push_back(format.name);
   }
-  throw CLI::ValidationError("--format", in_quotes(name) + " is none of " + choice_text(names));
+  throw CLI::ValidationError("--format", in_quotes(name) + " is not one of " + choice_text(names));
 }
 
 CommandAction declare_trace(CLI::App& app) {
   const auto arguments = std::make_shared<TraceArguments>();
   app.add_option("FILE", arguments->file, "Scenario file; - is standard input")->required()->type_name("");
-  add_read_options(app, arguments->read, "Of this variant; the first if not given");
-  app.add_option("--job", arguments->job, "Only what happened to this job")
+  add_read_options(app, arguments->read, "Trace this variant (default: the first)");
+  app.add_option("--job", arguments->job, "Trace only this job")
       ->check(CLI::Range(1U, UINT32_MAX).description(""))
       ->type_name("N");
   std::string names, meanings = "Formats:\n";
@@ -76,7 +77,7 @@ CommandAction declare_trace(CLI::App& app) {
   }
   app.add_option_function<std::string>(
          "--format", [arguments](const std::string& name) { arguments->format = read_trace_format(name); },
-         "How to write it: jsonl if not given")
+         "Output format (default: jsonl)")
       ->type_name(names);
   app.footer(meanings +
              "\nExamples:\n"
@@ -89,6 +90,7 @@ CommandAction declare_trace(CLI::App& app) {
 }  // namespace
 
 extern const Command trace_command;
-const Command trace_command{"trace", "Write down all that happened, for other programs", declare_trace};
+const Command trace_command{"trace", "Export the events of a run as JSON lines, Perfetto or Mermaid",
+                            declare_trace};
 
 }  // namespace ackboard

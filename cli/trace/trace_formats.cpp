@@ -37,19 +37,19 @@ Json entry_json(const Board& board, const Entry& entry, EntryId id) {
 
 const std::vector<TraceFormat>& trace_formats() {
   static const std::vector<TraceFormat> formats = {
-      {"jsonl", "a line of JSON for each thing that happened", false, write_jsonl},
-      {"perfetto", "for ui.perfetto.dev: all parts on one clock", false, write_perfetto},
-      {"mermaid", "a sequence diagram of one job, for markdown", true, write_mermaid},
+      {"jsonl", "one line of JSON for each event", false, write_jsonl},
+      {"perfetto", "a timeline of all parts, for ui.perfetto.dev", false, write_perfetto},
+      {"mermaid", "a sequence diagram of one job, for Markdown", true, write_mermaid},
   };
   return formats;
 }
 
-void write_jsonl(const Playback& playback, JobId job, std::ostream& out) {
-  const std::span<const Entry> trace = playback.trace();
+void write_jsonl(const Recording& recording, JobId job, std::ostream& out) {
+  const std::span<const Entry> trace = recording.trace();
   for (std::uint32_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
     if (job != kNoJob && entry.job != job) continue;
-    Json json = entry_json(playback.board(), entry, EntryId{at + 1});
+    Json json = entry_json(recording.board(), entry, EntryId{at + 1});
     json["cause"] = entry.cause == kNoEntry ? Json() : Json(static_cast<std::uint32_t>(entry.cause));
     out << escaped_json(json.dump(-1, ' ', false, Json::error_handler_t::replace)) << "\n";
   }

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/playback/playback.hpp"
+#include "levels/playback/recording.hpp"
 
 namespace ackboard {
 
@@ -13,18 +13,18 @@ struct TraceFormat {
   std::string_view name, meaning;
   bool is_of_one_job;
   // `job`: kNoJob for all.
-  void (*write)(const Playback& playback, JobId job, std::ostream& out);
+  void (*write)(const Recording& recording, JobId job, std::ostream& out);
 };
 
 const std::vector<TraceFormat>& trace_formats();
 
 // A line of JSON for each entry.
-void write_jsonl(const Playback& playback, JobId job, std::ostream& out);
+void write_jsonl(const Recording& recording, JobId job, std::ostream& out);
 // The trace events of Chrome, which ui.perfetto.dev opens.
-void write_perfetto(const Playback& playback, JobId job, std::ostream& out);
+void write_perfetto(const Recording& recording, JobId job, std::ostream& out);
 // A text within a line of a diagram.
 std::string diagram_text(std::string_view text);
 // A sequence diagram of one job.
-void write_mermaid(const Playback& playback, JobId job, std::ostream& out);
+void write_mermaid(const Recording& recording, JobId job, std::ostream& out);
 
 }  // namespace ackboard

@@ -5,7 +5,11 @@
 #include <numeric>
 #include <utility>
 
+#include "levels/document/error_limit.hpp"
+#include "levels/document/strict_json.hpp"
 #include "levels/document/syntax.hpp"
+#include "levels/document/yaml.hpp"
+#include "levels/text/encoding.hpp"
 #include "levels/text/quoted_text.hpp"
 
 namespace ackboard {
@@ -139,6 +143,7 @@ class DocumentBuilder {
   std::string last_path() const { return path(open_.size()); }
 
   TextCursor cursor_;
+  std::optional<TextCursor> last_string_;  // at the opening quote of the string or key that was read last
   LastRead last_ = LastRead::nothing;
   bool whole_ = true;
   ParsedDocument document_;
@@ -174,14 +179,15 @@ bool DocumentBuilder::add_word(Node::Kind kind, std::size_t bytes, bool value) {
 
 bool DocumentBuilder::add_number() {
   Node& node = add(Node::Kind::integer);
-  if (auto message = read_number(cursor_.pass_token(), node)) {
+  std::optional<std::string> message = read_number(cursor_.pass_token(), node);
+  if (message && !has_too_many_errors(document_.problems))
     report(node.place, last_path(), std::move(*message));
-  }
   return true;
 }
 
 bool DocumentBuilder::string(std::string& value) {
   add(Node::Kind::string).text = std::move(value);
+  last_string_ = cursor_;
   cursor_.pass_token();
   return true;
 }
@@ -189,6 +195,7 @@ bool DocumentBuilder::string(std::string& value) {
 bool DocumentBuilder::key(std::string& name) {
   cursor_.skip_separators();
   open_.back()->members.push_back({std::move(name), cursor_.place(), {}});
+  last_string_ = cursor_;
   cursor_.pass_token();
   last_ = LastRead::name;
   return true;
@@ -197,7 +204,7 @@ bool DocumentBuilder::key(std::string& name) {
 bool DocumentBuilder::open(Node::Kind kind) {
   Node& node = add(kind);
   if (open_.size() == kDeepestNesting) {
-    report(node.place, last_path(), "The document nests deeper than the 64 levels that are allowed.");
+    report(node.place, last_path(), "The document is nested deeper than the limit of 64 levels.");
     whole_ = false;
     return false;
   }
@@ -218,6 +225,8 @@ bool DocumentBuilder::close() {
 
 bool DocumentBuilder::parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) {
   SyntaxFault fault = explain_syntax(cursor_, last_, open_.empty() ? nullptr : open_.back());
+  if (last_string_ && cursor_.behind() == '"' && fault.place == cursor_.place())
+    fault = curly_closing_quote(*last_string_).value_or(fault);
   report(fault.place, last_ == LastRead::name ? last_path() : container_path(), std::move(fault.message));
   whole_ = false;
   return false;
@@ -225,9 +234,10 @@ bool DocumentBuilder::parse_error(std::size_t, const std::string&, const nlohman
 
 void DocumentBuilder::drop_repeated_names(std::size_t depth) {
   for (const RepeatedName& repeated : take_repeated_names(open_[depth]->members.own())) {
+    if (has_too_many_errors(document_.problems)) break;
     report(repeated.place, longer_path(path(depth), repeated.name),
-           "The name " + in_quotes(repeated.name) + " stands twice in this object, first at " +
-               place_text(repeated.first) + "; expected it once.");
+           "The key " + in_quotes(repeated.name) + " appears twice in this object, first at " +
+               place_text(repeated.first) + "; remove one.");
   }
 }
 
@@ -255,7 +265,7 @@ ParsedDocument DocumentBuilder::take() {
 // Expects valid UTF-8 without NUL bytes. The problems are in no order.
 ParsedDocument build_document(std::string_view text) {
   DocumentBuilder builder(text);
-  const std::string small = with_small_numbers(text);
+  const std::string small = with_small_numbers(strict_json(text));
   constexpr bool strict = true;
   constexpr bool ignore_comments = true;
   nlohmann::json::sax_parse(small, &builder, nlohmann::json::input_format_t::json, strict, ignore_comments);
@@ -274,9 +284,10 @@ std::optional<Problem> wrong_byte(std::string_view text) {
   TextCursor cursor(text.substr(0, offset));
   cursor.pass(offset);
   if (text[offset] == '\0') {
-    return Problem{cursor.place(), "", "A NUL byte stands here; save the text as UTF-8.", ""};
+    return Problem{cursor.place(), "", "The text contains a NUL byte; save it as UTF-8.", ""};
   }
-  return Problem{cursor.place(), "", "The bytes that begin here are not UTF-8; save the text as UTF-8.", ""};
+  return Problem{cursor.place(), "", "The text is damaged or in an unsupported encoding; save it as UTF-8.",
+                 ""};
 }
 
 bool before(const Problem& left, const Problem& right) { return left.place < right.place; }
@@ -291,7 +302,12 @@ ParsedDocument parse_value(std::string_view text) {
 }
 
 ParsedDocument parse_document(std::string_view text) {
-  ParsedDocument document = parse_value(text);
+  const std::string decoded = as_utf8(text);
+  if (looks_like_yaml(decoded)) {
+    return {std::nullopt,
+            {{{1, 1}, "", "This looks like YAML, but scenarios are JSON; convert the file to JSON.", ""}}};
+  }
+  ParsedDocument document = parse_value(decoded);
   if (!document.root || document.root->kind == Node::Kind::object) return document;
   const std::string kind(kind_text(document.root->kind));
   Problem problem{document.root->place, "",
@@ -303,6 +319,8 @@ ParsedDocument parse_document(std::string_view text) {
 
 // Between tokens a slash stands only in a comment.
 bool has_comments(std::string_view text) {
+  const std::string decoded = as_utf8(text);
+  text = decoded;
   TextCursor cursor(text);
   while (!cursor.at_end()) {
     const std::size_t from = cursor.offset();

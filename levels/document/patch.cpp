@@ -76,8 +76,8 @@ bool is_index(std::string_view step) {
 
 std::string elements_text(std::size_t count) {
   if (count == 0) return "it is empty";
-  if (count == 1) return "it has only the element 0";
-  return "it has the elements 0 to " + std::to_string(count - 1);
+  if (count == 1) return "its only index is 0";
+  return "its indices are 0 to " + std::to_string(count - 1);
 }
 
 // A node on the way along a path, and how a sentence calls it.
@@ -89,7 +89,7 @@ struct Stop {
 using StepPath = std::span<const std::string_view>;
 
 std::string no_way(const Stop& stop, std::string_view step) {
-  return "There is no way to " + in_quotes(step) + ": " + stop.called + " is " +
+  return "The path cannot continue with " + in_quotes(step) + ": " + stop.called + " is " +
          std::string(kind_text(stop.node->kind)) + "; expected an object or an array.";
 }
 
@@ -136,11 +136,11 @@ std::optional<Problem> walk(Stop& stop, StepPath steps) {
     if (!array && node.kind != Kind::object) return Problem{{}, "", no_way(stop, step), ""};
     Node* next = array ? element(node, step) : node.find(step);
     if (next == nullptr && array) {
-      return Problem{
-          {},
-          "",
-          in_quotes(step) + " is no index of " + stop.called + ": " + elements_text(node.items.size()) + ".",
-          nearest_index(node, step)};
+      return Problem{{},
+                     "",
+                     in_quotes(step) + " is not an index of " + stop.called + ": " +
+                         elements_text(node.items.size()) + ".",
+                     nearest_index(node, step)};
     }
     if (next == nullptr) {
       if (auto problem = make_members(stop, steps.subspan(index))) return problem;
@@ -188,8 +188,8 @@ std::optional<Problem> set_path(Node& root, std::string_view dotted_path, Node v
   if (!steps) {
     return Problem{{},
                    std::string(dotted_path),
-                   "The path has an empty step or more than 64 of them; expected "
-                   "names and indices with dots between them.",
+                   "The path has an empty segment or more than 64 segments; expected "
+                   "keys and indices separated by dots.",
                    ""};
   }
   Stop stop{&root, "the document"};
@@ -205,7 +205,7 @@ Node value_from_text(std::string_view text) { return value_of(parse_value(text),
 
 std::optional<Problem> set_text(Node& root, std::string_view dotted_path, std::string_view text) {
   if (valid_utf8(text) != text) {
-    return Problem{{}, valid_utf8(dotted_path), "The value is not UTF-8; expected a text in UTF-8.", ""};
+    return Problem{{}, valid_utf8(dotted_path), "The value is not valid UTF-8.", ""};
   }
   const std::size_t first = text.find_first_not_of(" \t\n");
   const bool begins_as_json =

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
@@ -26,7 +27,7 @@ std::string found_text(const Node& node) {
     case Node::Kind::boolean:
       return node.boolean ? "true" : "false";
     case Node::Kind::null:
-      return "null, which is for a variant that takes a member away";
+      return "null, which only a variant can use, to remove a key";
     case Node::Kind::array:
     case Node::Kind::object:
       break;
@@ -114,6 +115,7 @@ void Spot::complain_unknown(const Member& member, std::span<const std::string_vi
 
 void Spot::refuse_others(std::span<const std::string_view> right) const {
   for (const Member& member : node.members) {
+    if (has_too_many_errors(problems)) break;
     if (std::find(right.begin(), right.end(), member.name) == right.end()) complain_unknown(member, right);
   }
 }

@@ -10,6 +10,7 @@
 
 #include "levels/text/decimal_text.hpp"
 #include "levels/text/quoted_text.hpp"
+#include "levels/text/spelling.hpp"
 
 namespace ackboard {
 namespace {
@@ -34,6 +35,16 @@ std::size_t string_length(std::string_view text) {
 }
 
 }  // namespace
+
+std::size_t blank_length(std::string_view text) {
+  if (text.empty()) return 0;
+  const char first = text.front();
+  if (first == ' ' || first == '\t' || first == '\n' || first == '\r') return 1;
+  if (first == '/') return comment_length(text);
+  if (static_cast<std::uint8_t>(first) < 0x80U) return 0;
+  const Character character = first_character(text);
+  return is_invisible_space(character.code) ? character.bytes : 0;
+}
 
 TextCursor::TextCursor(std::string_view text) : text_(text) {
   if (text_.starts_with(kByteOrderMark)) offset_ = kByteOrderMark.size();
@@ -67,8 +78,7 @@ std::string_view TextCursor::pass_token() {
 
 void TextCursor::skip_blank() {
   while (!at_end()) {
-    const bool white = peek() == ' ' || peek() == '\t' || peek() == '\n' || peek() == '\r';
-    const std::size_t length = white ? 1 : comment_length(rest());
+    const std::size_t length = blank_length(rest());
     if (length == 0) return;
     pass(length);
   }
@@ -112,7 +122,7 @@ std::optional<std::string> read_whole(std::string_view number, Node& node) {
   node.decimal = static_cast<double>(node.integer);
   if (fits) return std::nullopt;
   return "The number " + in_quotes(number) +
-         " is too large; a whole number lies between -9223372036854775808 and 9223372036854775807.";
+         " is too large; a whole number must be between -9223372036854775808 and 9223372036854775807.";
 }
 
 }  // namespace
@@ -146,7 +156,7 @@ std::optional<std::string> read_number(std::string_view number, Node& node) {
   node.decimal = std::clamp(value, -largest, largest);
   if (std::abs(value) < largest) return std::nullopt;
   return "The number " + in_quotes(number) +
-         " is too large; a decimal number lies between -1.7e308 and 1.7e308.";
+         " is too large; a decimal number must be between -1.7e308 and 1.7e308.";
 }
 
 std::string with_small_numbers(std::string_view text) {
@@ -192,7 +202,7 @@ std::optional<SyntaxFault> pass_escape(TextCursor& cursor) {
   if (cursor.peek(1) != 'u') {
     if (simple.find(cursor.peek(1)) == std::string_view::npos) {
       return SyntaxFault{start.place(),
-                         "A backslash in a string is written twice (\"\\\\\"), or begins one of "
+                         "A backslash in a string must be doubled (\"\\\\\") or begin one of "
                          "\\\" \\\\ \\/ \\b \\f \\n \\r \\t \\u0041."};
     }
     cursor.pass(2);
@@ -208,12 +218,23 @@ std::optional<SyntaxFault> pass_escape(TextCursor& cursor) {
     return std::nullopt;
   }
   return SyntaxFault{start.place(),
-                     "Half of a surrogate pair stands here alone; expected both halves, as in "
+                     "This is only half of a surrogate pair; expected both halves, as in "
                      "\\ud83d\\ude00, or the character itself."};
+}
+
+// Reports the curly quote or guillemet at the cursor, if there is one.
+std::optional<SyntaxFault> curly_quote(const TextCursor& cursor) {
+  if (cursor.at_end()) return std::nullopt;
+  const Character character = first_character(cursor.rest());
+  const bool is_curly = character.code >= 0x2018 && character.code <= 0x201F;
+  if (!is_curly && character.code != 0xAB && character.code != 0xBB) return std::nullopt;
+  return SyntaxFault{cursor.place(), std::string(cursor.rest().substr(0, character.bytes)) +
+                                         " is a curly quote; replace it with a straight double quote (\")."};
 }
 
 // `cursor` stands at the opening quote of a string that the JSON library refused.
 SyntaxFault explain_string(TextCursor cursor) {
+  const TextCursor opening = cursor;
   const Place start = cursor.place();
   cursor.pass(1);
   while (!cursor.at_end() && cursor.peek() != '\n' && cursor.peek() != '\r') {
@@ -225,10 +246,11 @@ SyntaxFault explain_string(TextCursor cursor) {
     }
     if (static_cast<std::uint8_t>(first) < 0x20U) {
       const std::string escape = in_quotes(cursor.rest().substr(0, 1));
-      return {cursor.place(), "A control character stands in a string; write it as " + escape + "."};
+      return {cursor.place(), "The string contains a control character; write it as " + escape + "."};
     }
     cursor.pass(1);
   }
+  if (const auto curly = curly_closing_quote(opening)) return *curly;
   return {start, "The string that begins here is not closed on its line; expected a double quote."};
 }
 
@@ -273,45 +295,38 @@ SyntaxFault slash(const TextCursor& cursor) {
   if (cursor.peek(1) == '*') {
     return at(cursor, "The comment that begins here is never closed; expected \"*/\".");
   }
-  return at(cursor, "A lone slash stands here; a comment begins with \"//\" or \"/*\".");
+  return at(cursor, "Unexpected slash; a comment begins with \"//\" or \"/*\".");
 }
 
 // Faults that may stand anywhere; none if the fault depends on what had to follow.
 std::optional<SyntaxFault> fault_anywhere(const TextCursor& cursor, const Node* container) {
   if (cursor.at_end()) return end_of_text(cursor, container);
   if (cursor.peek() == '/') return slash(cursor);
-  return std::nullopt;
-}
-
-std::optional<SyntaxFault> comma_before_closing(const TextCursor& cursor, const TextCursor& comma) {
-  if (cursor.peek() != '}' && cursor.peek() != ']') return std::nullopt;
-  return at(comma, "Nothing follows this comma but " + found(cursor) + "; remove the comma.");
+  if (cursor.peek() == '#') return at(cursor, "A comment begins with \"//\", not with \"#\".");
+  return curly_quote(cursor);
 }
 
 SyntaxFault wrong_name(const TextCursor& cursor, const Node* container) {
   if (const auto fault = fault_anywhere(cursor, container)) return *fault;
   if (cursor.peek() == '"') return explain_string(cursor);
-  if (cursor.peek() == '\'') return at(cursor, "A name stands in double quotes, not in single ones.");
-  return at(cursor, "Expected a name in double quotes, found " + found(cursor) + ".");
+  if (cursor.peek() == '\'') return at(cursor, "A key needs double quotes, not single quotes.");
+  return at(cursor, "Expected a key in double quotes, found " + found(cursor) + ".");
 }
 
 SyntaxFault wrong_word(const TextCursor& cursor) {
   const std::string word = found(cursor);
-  std::string small = word.substr(1, word.size() - 2);
-  for (char& letter : small) {
-    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
-  }
+  const std::string small = lower_case(word.substr(1, word.size() - 2));
   if (small == "true" || small == "false" || small == "null") {
-    return at(cursor, word + " is written in small letters: " + small + ".");
+    return at(cursor, word + " must be in lower case: " + small + ".");
   }
-  return at(cursor, word + " is no value; text stands in double quotes.");
+  return at(cursor, word + " is not a JSON value; put text in double quotes.");
 }
 
 SyntaxFault wrong_value(const TextCursor& cursor, const Node* container) {
   if (const auto fault = fault_anywhere(cursor, container)) return *fault;
   const char first = cursor.peek();
   if (first == '"') return explain_string(cursor);
-  if (first == '\'') return at(cursor, "Text stands in double quotes, not in single ones.");
+  if (first == '\'') return at(cursor, "A string needs double quotes, not single quotes.");
   if (is_digit(first) || first == '-' || first == '+' || first == '.') {
     return at(cursor, found(cursor) + " is not a number; expected digits, such as 150, -3, 0.5 or 2e6.");
   }
@@ -322,7 +337,7 @@ SyntaxFault wrong_value(const TextCursor& cursor, const Node* container) {
 SyntaxFault after_name(TextCursor cursor, const Node* container) {
   if (const auto fault = fault_anywhere(cursor, container)) return *fault;
   if (cursor.peek() != ':') {
-    return at(cursor, "Expected a colon after the name, found " + found(cursor) + ".");
+    return at(cursor, "Expected a colon after the key, found " + found(cursor) + ".");
   }
   cursor.pass(1);
   cursor.skip_blank();
@@ -346,19 +361,31 @@ SyntaxFault after_value(TextCursor cursor, const Node* container) {
     return at(cursor, "The document has ended, but " + found(cursor) + " follows it.");
   }
   if (cursor.peek() != ',') return no_comma(cursor, *container);
-  const TextCursor comma = cursor;
   cursor.pass(1);
   cursor.skip_blank();
-  if (const auto fault = comma_before_closing(cursor, comma)) return *fault;
+  if (cursor.peek() == '}' || cursor.peek() == ']') return no_comma(cursor, *container);
   if (container->kind == Node::Kind::object) return wrong_name(cursor, container);
   return wrong_value(cursor, container);
 }
 
 }  // namespace
 
+std::optional<SyntaxFault> curly_closing_quote(TextCursor cursor) {
+  cursor.pass(1);
+  while (!cursor.at_end() && cursor.peek() != '"' && cursor.peek() != '\n' && cursor.peek() != '\r') {
+    const std::optional<SyntaxFault> curly = curly_quote(cursor);
+    cursor.pass(cursor.peek() == '\\' ? 2 : first_character(cursor.rest()).bytes);
+    if (!curly) continue;
+    while (cursor.peek() == ' ') cursor.pass(1);
+    if (cursor.at_end() || std::string_view(":,}]\r\n").find(cursor.peek()) != std::string_view::npos)
+      return curly;
+  }
+  return std::nullopt;
+}
+
 SyntaxFault explain_syntax(TextCursor cursor, LastRead last, const Node* container) {
   const bool leading_zero = last == LastRead::value && cursor.behind() == '0' && is_digit(cursor.peek());
-  if (leading_zero) return at(cursor, "A number does not begin with a zero; write 7, not 007.");
+  if (leading_zero) return at(cursor, "A number cannot have leading zeros; write 7, not 007.");
   cursor.skip_blank();
   switch (last) {
     case LastRead::name:

@@ -47,6 +47,9 @@ class TextCursor {
   Place place_{1, 1};
 };
 
+// Returns the bytes of the white space character, invisible space or comment that `text` starts with, or 0.
+std::size_t blank_length(std::string_view text);
+
 // Numbers of a JSON text, read exactly.
 //
 // The JSON library turns 2^64 into a double, stops at 1e999, and reads decimals as the locale says. So it
@@ -84,5 +87,9 @@ struct SyntaxFault {
 // `cursor` stands right after what was read last. `container` is the innermost open object or array; null
 // outside all.
 SyntaxFault explain_syntax(TextCursor cursor, LastRead last, const Node* container);
+
+// Reports a curly quote that seems meant to close the string at the cursor, as in "30 s”. Such a string runs
+// on to the next straight quote, so the parser fails later than the mistake.
+std::optional<SyntaxFault> curly_closing_quote(TextCursor cursor);
 
 }  // namespace ackboard

@@ -108,13 +108,14 @@ bool is_of_kind(const fs::path& file, FileKind kind) {
 }
 
 const char* why_no_other_kind(FileKind kind) {
-  if (kind == FileKind::picture) return later("{1} is there and is no picture; choose another name.");
+  if (kind == FileKind::picture) return later("{1} exists and is not a PNG image; choose another name.");
   if (kind == FileKind::page)
-    return later("{1} is there and is no page that Ackboard wrote; choose another name.");
-  if (kind == FileKind::counterexample) return "{1} is there and no search wrote it; choose another name.";
+    return later("{1} exists and is not a page that Ackboard wrote; choose another name.");
+  if (kind == FileKind::counterexample)
+    return "{1} exists and was not written by a search; choose another name.";
   if (kind == FileKind::report)  // the player writes none, so no catalog needs it
-    return "{1} is there and is no report that Ackboard wrote; choose another name.";
-  return later("{1} is there and is no scenario; choose another name.");
+    return "{1} exists and is not a report that Ackboard wrote; choose another name.";
+  return later("{1} exists and is not a scenario; choose another name.");
 }
 
 bool write_all(int descriptor, std::string_view text) {
@@ -164,7 +165,7 @@ std::string why_unwritable(const fs::path& file, FileKind kind) {
   if (::stat(file.c_str(), &there) == 0) {
     if (S_ISCHR(there.st_mode)) return {};
     if (!S_ISREG(there.st_mode))
-      return say("{1} is a folder, a pipe or the like; choose the name of a file.", {file.string()});
+      return say("{1} is not a regular file; choose another name.", {file.string()});
     if (::access(file.c_str(), W_OK) != 0) return unwritable(file);
     if (!is_of_kind(file, kind)) {
       return say(why_no_other_kind(kind), {file.string()});

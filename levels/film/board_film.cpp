@@ -7,7 +7,7 @@
 
 #include "levels/film/film_story.hpp"
 #include "levels/playback/flights.hpp"
-#include "levels/playback/playback.hpp"
+#include "levels/playback/recording.hpp"
 #include "levels/story/story.hpp"
 
 namespace ackboard {
@@ -226,23 +226,23 @@ struct Trouble {
   std::string sentence;
 };
 
-Trouble first_trouble(const Playback& playback) {
-  const std::vector<Story> stories = tell_stories(playback.board(), playback.trace());
-  const auto& goals = playback.report().goals;
+Trouble first_trouble(const Recording& recording) {
+  const std::vector<Story> stories = tell_stories(recording.board(), recording.trace());
+  const auto& goals = recording.report().goals;
   const auto is_missed = [&](const Story& story) {
     return std::any_of(goals.begin(), goals.end(), [&](const GoalResult& goal) {
       return !goal.met && kind_of_story(*goal.goal.measure) == story.kind;
     });
   };
   auto found = std::find_if(stories.begin(), stories.end(), is_missed);
-  if (found == stories.end() && playback.report().met) found = stories.begin();
+  if (found == stories.end() && recording.report().met) found = stories.begin();
   if (found != stories.end()) return {found->job, found->sentence};
-  const bool goes_on = playback.report().outcome.ending == Ending::event_limit;
+  const bool goes_on = recording.report().outcome.ending == Ending::event_limit;
   for (const GoalResult& goal : goals) {
     if (goal.met) continue;
-    const Cause cause = tell_cause(playback.board(), playback.trace(), goal.goal.measure->told_by, goes_on);
+    const Cause cause = tell_cause(recording.board(), recording.trace(), goal.goal.measure->told_by, goes_on);
     for (const EntryId id : cause.entries) {
-      if (playback.entry(id).job != kNoJob) return {playback.entry(id).job, cause.sentence};
+      if (recording.entry(id).job != kNoJob) return {recording.entry(id).job, cause.sentence};
     }
   }
   if (!stories.empty()) return {stories.front().job, stories.front().sentence};
@@ -274,8 +274,8 @@ JobId first_shown(JobId followed, std::uint32_t jobs) {
   return JobId{std::min(at - std::min(at, kBefore), jobs - kMostFilmedJobs)};
 }
 
-void add_trips(BoardFilm& film, const Playback& playback, Time until) {
-  const Flights flights(playback);
+void add_trips(BoardFilm& film, const Recording& recording, Time until) {
+  const Flights flights(recording);
   for (const Lane& lane : flights.lanes()) {
     for (const Flight& flight : lane.flights) {
       const bool is_shown = flight.job >= film.first && index(flight.job) < index(film.first) + film.jobs;
@@ -287,7 +287,7 @@ void add_trips(BoardFilm& film, const Playback& playback, Time until) {
                 .is_repeat = flight.is_repeat(),
                 .from = {flight.start, flight.sent},
                 .to = {flight.start + lane.way, flight.ended}};
-      if (flight.end == FlightEnd::lost) trip.to.at = playback.entry(flight.ended).at;
+      if (flight.end == FlightEnd::lost) trip.to.at = recording.entry(flight.ended).at;
       film.trips.push_back(trip);
     }
   }
@@ -305,11 +305,11 @@ std::string_view name_of(Stand stand) {
 }
 
 BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<FilmFocus> focus) {
-  const Playback playback(variant, seed);
-  const Board& board = playback.board();
+  const Recording recording(variant, seed);
+  const Board& board = recording.board();
   BoardFilm film;
-  const Trouble trouble = first_trouble(playback);
-  film.followed = trouble.job != kNoJob ? trouble.job : first_repeated(playback.trace());
+  const Trouble trouble = first_trouble(recording);
+  film.followed = trouble.job != kNoJob ? trouble.job : first_repeated(recording.trace());
   film.jobs = std::min(board.jobs, kMostFilmedJobs);
   film.first = first_shown(film.followed, board.jobs);
   if (focus && index(focus->followed) < board.jobs) film.followed = focus->followed;
@@ -318,13 +318,13 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   film.has_trouble = trouble.job == film.followed;
   if (film.has_trouble) film.sentence = trouble.sentence;
 
-  film.came_back = count_came_back(playback.trace(), board.jobs);
+  film.came_back = count_came_back(recording.trace(), board.jobs);
 
   StayCollector collector(board, film);
-  for (const MessageRow& message : playback.last_state().messages)
+  for (const MessageRow& message : recording.last_state().messages)
     collector.queues.push_back(static_cast<std::uint8_t>(message.queue));
   std::uint32_t id = 0;
-  for (const Entry& entry : playback.trace()) {
+  for (const Entry& entry : recording.trace()) {
     collector.take(EntryId{++id}, entry);
     const bool is_shown = entry.job >= film.first && index(entry.job) < index(film.first) + film.jobs;
     if (is_shown) film.end = entry.at;
@@ -332,10 +332,10 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
     if (film.goes_on) break;
   }
   std::erase_if(film.outages, [&](const Outage& each) { return each.from.at > film.end; });
-  add_trips(film, playback, film.end);
-  tell_film(film, board, playback.trace());
+  add_trips(film, recording, film.end);
+  tell_film(film, board, recording.trace());
   // Where all goals are met, nothing that happened is bad.
-  for (FilmStep& step : film.story) step.is_bad = step.is_bad && !playback.report().met;
+  for (FilmStep& step : film.story) step.is_bad = step.is_bad && !recording.report().met;
   return film;
 }
 

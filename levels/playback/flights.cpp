@@ -16,8 +16,8 @@ std::size_t first_after(const std::vector<Flight>& flights, Time time) {
 // Collects flights in the order of the trace; what an entry says of an earlier one is filled in there.
 class Collector {
  public:
-  Collector(const Playback& playback, std::vector<Lane>& lanes)
-      : playback_(playback), lanes_(lanes), of_entry_(playback.trace().size() + 1, kNowhere) {}
+  Collector(const Recording& recording, std::vector<Lane>& lanes)
+      : recording_(recording), lanes_(lanes), of_entry_(recording.trace().size() + 1, kNowhere) {}
 
   void take(EntryId id, const Entry& entry) {
     switch (entry.what) {
@@ -58,12 +58,12 @@ class Collector {
  private:
   static constexpr std::uint64_t kNowhere = ~std::uint64_t{0};
 
-  [[nodiscard]] const Part& part(PartId id) const { return playback_.board().parts[index(id)]; }
+  [[nodiscard]] const Part& part(PartId id) const { return recording_.board().parts[index(id)]; }
   [[nodiscard]] bool is_consumer(PartId id) const { return part(id).role == Role::consumer; }
   [[nodiscard]] bool is_broker(PartId id) const { return part(id).role == Role::broker; }
   [[nodiscard]] LinkId link_of(const Entry& entry) const { return part(entry.part).links.front(); }
   [[nodiscard]] std::uint32_t copy_of(const Entry& entry) const {
-    return playback_.last_state().messages[index(entry.message)].copy;
+    return recording_.last_state().messages[index(entry.message)].copy;
   }
 
   void add(LinkId link, Crossing kind, const Flight& flight) {
@@ -76,7 +76,7 @@ class Collector {
 
   // Deliveries are numbered in the order in which brokers sent them.
   void add_delivery(EntryId id, const Entry& entry) {
-    const DeliveryRow& row = playback_.last_state().deliveries[deliveries_++];
+    const DeliveryRow& row = recording_.last_state().deliveries[deliveries_++];
     add(row.link, Crossing::delivery,
         {entry.at, id, kNoEntry, entry.job, entry.message, copy_of(entry), entry.delivery});
   }
@@ -86,7 +86,7 @@ class Collector {
     Flight* publish = flight_of(entry.cause);
     if (publish == nullptr) return;
     const LinkId link = lanes_[of_entry_[index(entry.cause)] >> 32U].link;
-    if (!playback_.board().links[index(link)].confirms) return;
+    if (!recording_.board().links[index(link)].confirms) return;
     Flight flight{entry.at, id, kNoEntry, entry.job, entry.message, publish->copy};
     flight.refused = refused;
     add(link, Crossing::confirm, flight);
@@ -111,7 +111,7 @@ class Collector {
 
   // A delivery that reached a lost connection, not one that waited in the buffer of one.
   void end_discarded(EntryId id, const Entry& entry) {
-    if (playback_.entry(entry.cause).what == What::sent) end(entry.cause, id, FlightEnd::undelivered);
+    if (recording_.entry(entry.cause).what == What::sent) end(entry.cause, id, FlightEnd::undelivered);
   }
 
   // Its connection was gone: it never left.
@@ -122,7 +122,7 @@ class Collector {
     of_entry_[index(sent)] = kNowhere;
   }
 
-  const Playback& playback_;
+  const Recording& recording_;
   std::vector<Lane>& lanes_;
   std::vector<std::uint64_t> of_entry_;  // lane and index of the flight that an entry sent
   std::size_t deliveries_ = 0;
@@ -151,8 +151,8 @@ double Lane::place(const Flight& flight, Time now, Duration way) {
   return std::clamp(gone, 0.0, most);
 }
 
-Flights::Flights(const Playback& playback) {
-  const Board& board = playback.board();
+Flights::Flights(const Recording& recording) {
+  const Board& board = recording.board();
   for (std::uint16_t at = 0; at < board.links.size(); ++at) {
     for (std::uint8_t kind = 0; kind < kCrossings; ++kind) {
       Lane lane;
@@ -164,15 +164,15 @@ Flights::Flights(const Playback& playback) {
       lanes_.push_back(std::move(lane));
     }
   }
-  Collector collector(playback, lanes_);
+  Collector collector(recording, lanes_);
   std::uint32_t id = 0;
-  for (const Entry& entry : playback.trace()) collector.take(EntryId{++id}, entry);
-  add_requests(playback);
+  for (const Entry& entry : recording.trace()) collector.take(EntryId{++id}, entry);
+  add_requests(recording);
   for (Lane& lane : lanes_) std::sort(lane.bad.begin(), lane.bad.end());
 }
 
-void Flights::add_requests(const Playback& playback) {
-  for (const RequestCrossing& crossing : playback.requests()) {
+void Flights::add_requests(const Recording& recording) {
+  for (const RequestCrossing& crossing : recording.requests()) {
     const FaultPoint& point = crossing.point;
     Lane& lane = lanes_[point.place * kCrossings + point.what];
     Flight flight{.start = crossing.at,

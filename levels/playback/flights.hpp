@@ -60,7 +60,8 @@ struct Lane {
 
 class Flights {
  public:
-  explicit Flights(const Playback& playback);
+  explicit Flights(const Recording& recording);
+  explicit Flights(const Playback& playback) : Flights(playback.recording()) {}
 
   [[nodiscard]] std::span<const Lane> lanes() const { return lanes_; }
   // Something is on its way at that time.
@@ -71,7 +72,7 @@ class Flights {
   static FaultPoint point_of(const Lane& lane, const Flight& flight);
 
  private:
-  void add_requests(const Playback& playback);
+  void add_requests(const Recording& recording);
 
   std::vector<Lane> lanes_;  // one for each link and kind, in the order of Crossing; many stay empty
 };

@@ -11,41 +11,27 @@ constexpr std::size_t kLeastCopies = 64;
 // Of a board with very many jobs a copy is large; then there are fewer.
 constexpr std::size_t kMostCopied_bytes = std::size_t{256} << 20U;
 
-RunOptions options_of(const Board& board, std::uint64_t seed, Keep keep) {
-  return {.seed = seed, .keep = keep, .event_limit = kMostShownEvents + std::uint64_t{board.jobs} * 100};
-}
-
 }  // namespace
 
 Playback::Playback(Variant variant, std::uint64_t seed)
-    : variant_(std::move(variant)), seed_(seed), viewer_(variant_.board) {
-  record();
-  viewer_.reset(options_of(board(), seed_, Keep::fingerprint));
+    : variant_(std::move(variant)),
+      seed_(seed),
+      viewer_(variant_.board),
+      recording_(variant_, seed, [this](const Simulation& recorder) { observe(recorder); }) {
+  viewer_.reset(shown_run_options(board(), seed_, Keep::fingerprint));
 }
 
-void Playback::record() {
-  Simulation recorder(variant_.board);
-  recorder.reset(options_of(board(), seed_, Keep::trace));
-  const auto copy = [&] {
-    recorder.save(copies_.emplace_back());
-    copies_.back().entries = 0;  // the viewer keeps no trace
-  };
-  copy();
-  RequestLog requests(recorder);
-  while (recorder.step()) {
-    requests.look();
+void Playback::observe(const Simulation& recorder) {
+  if (!copies_.empty()) {  // the first call comes before the first event
     times_.push_back(recorder.now());
     entries_.push_back(static_cast<std::uint32_t>(recorder.trace().size()));
-    if (times_.size() % interval_ != 0) continue;
-    copy();
-    const std::size_t copied = copies_.size() * recorder.state().bytes();
-    if (copies_.size() > 2 * kLeastCopies || (copies_.size() > 4 && copied > kMostCopied_bytes))
-      thin_out_copies();
   }
-  requests_ = requests.take();
-  report_ = report_of(recorder, variant_.goals);
-  trace_.assign(recorder.trace().begin(), recorder.trace().end());
-  last_state_ = recorder.state();
+  if (times_.size() % interval_ != 0) return;
+  recorder.save(copies_.emplace_back());
+  copies_.back().entries = 0;  // the viewer keeps no trace
+  const std::size_t copied = copies_.size() * recorder.state().bytes();
+  if (copies_.size() > 2 * kLeastCopies || (copies_.size() > 4 && copied > kMostCopied_bytes))
+    thin_out_copies();
 }
 
 void Playback::thin_out_copies() {

@@ -11,24 +11,13 @@
 #include <string>
 #include <vector>
 
-#include "levels/playback/request_log.hpp"
+#include "levels/playback/recording.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "sim/entry.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
-
-// A page has less room than a program: web/CMakeLists.txt says how much.
-#ifndef ACKBOARD_MOST_SHOWN_JOBS
-#define ACKBOARD_MOST_SHOWN_JOBS 200'000
-#define ACKBOARD_MOST_SHOWN_EVENTS 2'000'000
-#endif
-
-// A board with more jobs is not shown: its trace would not fit into memory.
-inline constexpr std::uint32_t kMostShownJobs = ACKBOARD_MOST_SHOWN_JOBS;
-// A run that never settles is shown up to this many events, and 100 more for each job.
-inline constexpr std::uint64_t kMostShownEvents = ACKBOARD_MOST_SHOWN_EVENTS;
 
 class Playback {
  public:
@@ -40,13 +29,14 @@ class Playback {
   [[nodiscard]] const Variant& variant() const { return variant_; }
   [[nodiscard]] const Board& board() const { return variant_.board; }
   [[nodiscard]] std::uint64_t seed() const { return seed_; }
-  [[nodiscard]] const RunReport& report() const { return report_; }
-  [[nodiscard]] std::span<const Entry> trace() const { return trace_; }
-  [[nodiscard]] const Entry& entry(EntryId id) const { return trace_[index(id) - 1]; }
+  [[nodiscard]] const Recording& recording() const { return recording_; }
+  [[nodiscard]] const RunReport& report() const { return recording_.report(); }
+  [[nodiscard]] std::span<const Entry> trace() const { return recording_.trace(); }
+  [[nodiscard]] const Entry& entry(EntryId id) const { return recording_.entry(id); }
   // In the order of sending.
-  [[nodiscard]] std::span<const RequestCrossing> requests() const { return requests_; }
+  [[nodiscard]] std::span<const RequestCrossing> requests() const { return recording_.requests(); }
   // The state after the last event; its messages and deliveries are those of the whole run.
-  [[nodiscard]] const State& last_state() const { return last_state_; }
+  [[nodiscard]] const State& last_state() const { return recording_.last_state(); }
 
   // Positions: 0 is before the first event, size() after the last.
   [[nodiscard]] std::size_t size() const { return times_.size(); }
@@ -68,7 +58,7 @@ class Playback {
   std::uint64_t fingerprint_at(std::size_t position) { return state_at(position).fingerprint; }
 
  private:
-  void record();
+  void observe(const Simulation& recorder);
   void thin_out_copies();
   void show(std::size_t position);
 
@@ -80,10 +70,7 @@ class Playback {
   std::size_t interval_ = 16;                 // events between two copies
   std::vector<Time> times_;                   // of each event
   std::vector<std::uint32_t> entries_;        // after each event
-  std::vector<Entry> trace_;
-  std::vector<RequestCrossing> requests_;  // and answers
-  State last_state_;
-  RunReport report_;
+  Recording recording_;  // declared last: its constructor runs the board and fills the members above
 };
 
 }  // namespace ackboard

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/scenario/problem_origins.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
@@ -55,6 +56,7 @@ void read_params(const Spot& object, std::span<const ParamSpec> specs, std::any&
     }
   };
   for (const Member& member : object.node.members) {
+    if (has_too_many_errors(object.problems)) break;
     if (find_spec(specs, member.name) == nullptr && member.name != other)
       object.complain_unknown(member, right_names(specs, other));
   }
@@ -94,9 +96,8 @@ bool crosses_no_network(const ProtocolKind& protocol) {
 Sentence only_for_reconnecting(const Board& board, std::size_t link) {
   const Link& row = board.links[link];
   if (!crosses_no_network(*row.protocol) || row.round_trip == Duration::zero()) return {};
-  return {
-      "delays nothing that is sent: no network is crossed on {1}; it counts only when one end connects again",
-      {std::string(row.protocol->name)}};
+  return {"does not delay messages, because {1} does not cross a network; it applies only to reconnecting",
+          {std::string(row.protocol->name)}};
 }
 
 Sentence is_never_silent(const Board& board, std::size_t link) {
@@ -105,51 +106,51 @@ Sentence is_never_silent(const Board& board, std::size_t link) {
   const bool any = std::any_of(board.faults.begin(), board.faults.end(), [](const Fault& fault) {
     return fault.kind->at_moment == Signal::disconnect && fault.how == kSilently;
   });
-  return any ? "" : "does nothing: no fault makes a link silent";
+  return any ? "" : "has no effect: no fault disconnects a link silently";
 }
 
 std::vector<ParamSpec> declared_params() {
-  return {
-      param<LinkDraft, &LinkDraft::from>({.name = "from",
-                                          .type = ParamType::part,
-                                          .meaning = "The part that jobs or deliveries come from.",
-                                          .required = true}),
-      param<LinkDraft, &LinkDraft::to>(
-          {.name = "to", .type = ParamType::part, .meaning = "The part that they go to.", .required = true}),
-      {.name = "protocol",
-       .type = ParamType::choice,
-       .meaning =
-           "How they talk; it decides what an acknowledgment costs and whether a publish can be lost alone.",
-       .choices = protocol_names(),
-       .required = true,
-       .set = set_protocol,
-       .get = get_protocol},
-      param<LinkDraft, &LinkDraft::round_trip>({.name = "rtt",
-                                                .type = ParamType::duration,
-                                                .standard = LinkDraft{}.round_trip,
-                                                .least = Duration::zero(),
-                                                .most = kLongestRoundTrip,
-                                                .meaning = "Its round trip; 0 s where no network is crossed.",
-                                                .source = "two machines of one region",
-                                                .in_vain = only_for_reconnecting}),
-      param<LinkDraft, &LinkDraft::queue>(
-          {.name = "queue",
-           .type = ParamType::name,
-           .meaning =
-               "From which queue of the broker a consumer takes; each queue has a copy of every message, "
-               "and consumers of one queue share them.",
-           .unset = "all consumers take from one queue"}),
-      param<LinkDraft, &LinkDraft::heartbeat>(
-          {.name = "heartbeat",
-           .type = ParamType::duration,
-           .standard = LinkDraft{}.heartbeat,
-           .least = Duration{1s},
-           .most = Duration{1h},
-           .meaning =
-               "How often each end shows that it is there; after two that did not come the connection is "
-               "taken for lost.",
-           .source = "RabbitMQ: 60 s",
-           .in_vain = is_never_silent})};
+  return {param<LinkDraft, &LinkDraft::from>(
+              {.name = "from",
+               .type = ParamType::part,
+               .meaning = "The part that sends the publishes, deliveries or requests.",
+               .required = true}),
+          param<LinkDraft, &LinkDraft::to>({.name = "to",
+                                            .type = ParamType::part,
+                                            .meaning = "The part that receives them.",
+                                            .required = true}),
+          {.name = "protocol",
+           .type = ParamType::choice,
+           .meaning = "The protocol. It sets the cost of an acknowledgment, and whether a lost publish also "
+                      "drops the connection.",
+           .choices = protocol_names(),
+           .required = true,
+           .set = set_protocol,
+           .get = get_protocol},
+          param<LinkDraft, &LinkDraft::round_trip>(
+              {.name = "rtt",
+               .type = ParamType::duration,
+               .standard = LinkDraft{}.round_trip,
+               .least = Duration::zero(),
+               .most = kLongestRoundTrip,
+               .meaning = "The round-trip time. Use 0 s if the link crosses no network.",
+               .source = "two machines in one region",
+               .in_vain = only_for_reconnecting}),
+          param<LinkDraft, &LinkDraft::queue>(
+              {.name = "queue",
+               .type = ParamType::name,
+               .meaning = "The queue (subscription, consumer group) that the consumer reads. Each queue gets "
+                          "a copy of every message; consumers of one queue compete.",
+               .unset = "one queue for all consumers"}),
+          param<LinkDraft, &LinkDraft::heartbeat>(
+              {.name = "heartbeat",
+               .type = ParamType::duration,
+               .standard = LinkDraft{}.heartbeat,
+               .least = Duration{1s},
+               .most = Duration{1h},
+               .meaning = "The heartbeat interval. A connection is closed after two missed heartbeats.",
+               .source = "RabbitMQ: 60 s",
+               .in_vain = is_never_silent})};
 }
 
 }  // namespace
@@ -187,7 +188,8 @@ class DraftReader {
     read_list("links", "a list of links", &DraftReader::read_link_at);
     read_list("faults", "a list of faults", &DraftReader::read_fault_at);
     read_until();
-    return complete_ ? std::optional(std::move(draft_)) : std::nullopt;
+    return complete_ && !has_too_many_errors(document_.problems) ? std::optional(std::move(draft_))
+                                                                 : std::nullopt;
   }
 
  private:
@@ -199,6 +201,7 @@ class DraftReader {
       return;
     }
     for (const Member& member : board->node.members) {
+      if (has_too_many_errors(document_.problems)) break;
       check_name(*board, member);
       read_part(member.name, board->at(member));
     }
@@ -209,7 +212,8 @@ class DraftReader {
   void check_name(const Spot& board, const Member& member) {
     const bool usable = !member.name.empty() && member.name.find('.') == std::string::npos &&
                         member.name.find("->") == std::string::npos;
-    if (!usable) board.complain_name(member, "A part needs a name without dots and arrows.");
+    if (!usable)
+      board.complain_name(member, "The name of a part cannot be empty or contain \".\" or \"->\".");
     const bool is_long = member.name.size() > kLongestPartName;
     if (is_long)
       board.complain_name(member, "The name of this part is too long; expected at most 200 bytes.");
@@ -250,7 +254,9 @@ class DraftReader {
       complete_ = false;
       return;
     }
-    for (std::size_t item = 0; item < list->node.items.size(); ++item) (this->*read_item)(list->at(item));
+    for (std::size_t item = 0; item < list->node.items.size() && !has_too_many_errors(document_.problems);
+         ++item)
+      (this->*read_item)(list->at(item));
   }
 
   void read_link_at(const Spot& spot) {

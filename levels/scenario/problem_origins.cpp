@@ -9,6 +9,7 @@
 #include "levels/document/patch.hpp"
 #include "levels/document/spot.hpp"
 #include "levels/scenario/board_reader.hpp"
+#include "levels/scenario/standard_words.hpp"
 #include "levels/scenario/variants.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
@@ -276,6 +277,7 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
     if (auto problem = set_text(document, path, text)) problems.push_back(std::move(*problem));
   }
   add_more_faults(document);
+  if (!settings.empty()) standardize_words(document);
   return document;
 }
 

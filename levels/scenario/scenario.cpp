@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/document/patch.hpp"
 #include "levels/document/spot.hpp"
 #include "levels/scenario/board_reader.hpp"
 #include "levels/scenario/problem_origins.hpp"
 #include "levels/scenario/scenario_notes.hpp"
+#include "levels/scenario/standard_words.hpp"
 #include "levels/scenario/variants.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
@@ -31,6 +33,7 @@ class ScenarioReader {
     problems_.add_of_text(std::move(parsing));
     std::vector<Problem> of_file;
     change_file(of_file);
+    standardize_words(root_);
     const Spot document{root_, {}, of_file};
     document.refuse_others(scenario_members());
     ScenarioHead head = read_head(document);
@@ -56,6 +59,7 @@ class ScenarioReader {
     name_settings(scenario.notes, options_.set);
 
     ReadResult result{std::nullopt, problems_.merged()};
+    cut_to_error_limit(result.problems);
     if (result.problems.empty()) result.scenario = std::move(scenario);
     return result;
   }
@@ -204,7 +208,7 @@ class ScenarioReader {
       const MeasureKind* measure = find_measure_kind(member.name);
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
-      goals.complain_name(member, "No job of this board is to have the effect " + in_quotes(measure->effect) +
+      goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +
                                       "; expected " + choice_text(names) + ".");
     }
   }
@@ -234,18 +238,18 @@ class ScenarioReader {
     if (!gone.empty()) {
       doubts.push_back(std::string(gone.size() == 1 ? "the file's goal on " : "the file's goals on ") +
                        listed(gone) + (gone.size() == 1 ? " was" : " were") +
-                       " taken away (\"any\" says that it may be anything)");
+                       " removed (write \"any\" to accept every value)");
     }
     // Who says that duplicates may be any means it; who says it of the cost has said nothing yet.
     const bool any_written = std::any_of(variant.goals.begin(), variant.goals.end(), [](const Goal& goal) {
       return !goal.is_implied && (!goal.is_any() || goal.measure->told_by == ToldBy::duplicate);
     });
     if (!any_written && doubts.empty())
-      doubts.push_back("nobody wrote a goal for it, such as \"duplicates\": \"none\"");
+      doubts.push_back("it has no goals; add one, such as \"duplicates\": \"none\"");
     for (const Goal& goal : variant.goals) {
       if (!goal.is_always_met(variant.board)) continue;
       doubts.push_back("every value meets its goal on " + in_quotes(goal.measure->name) +
-                       "; \"any\" says that this is meant");
+                       "; write \"any\" if you intend that");
     }
     return doubts;
   }
@@ -277,7 +281,10 @@ Variant for_search(Variant variant) {
 
 ReadResult read_scenario(std::string_view text, const ReadOptions& options) {
   ParsedDocument document = parse_document(text);
-  if (!document.root) return {std::nullopt, std::move(document.problems)};
+  if (!document.root) {
+    cut_to_error_limit(document.problems);
+    return {std::nullopt, std::move(document.problems)};
+  }
   return ScenarioReader(std::move(*document.root), options).read(std::move(document.problems));
 }
 

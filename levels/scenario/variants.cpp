@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/document/patch.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
@@ -85,7 +86,7 @@ std::vector<const MeasureKind*> read_shown(const Spot& document) {
   const std::optional<Spot> list = document.find("show");
   if (!list || !list->expect(Node::Kind::array, "a list of measures, such as [\"monthly_cost\"]"))
     return shown;
-  for (std::size_t at = 0; at < list->node.items.size(); ++at) {
+  for (std::size_t at = 0; at < list->node.items.size() && !has_too_many_errors(document.problems); ++at) {
     if (const MeasureKind* measure = read_measure_name(list->at(at))) shown.push_back(measure);
   }
   return shown;
@@ -135,7 +136,8 @@ void read_expectation(const Spot& variant, VariantHead& head) {
   static constexpr std::string_view kMiss[] = {"miss"};
   const std::optional<Spot> expect = variant.find("expect");
   if (!expect) return;
-  const std::string form = choice_text(kExpectations) + ", or what is missed: {\"miss\": \"duplicates\"}";
+  const std::string form =
+      choice_text(kExpectations) + ", or the goal that must fail: {\"miss\": \"duplicates\"}";
   if (expect->node.kind != Node::Kind::object) {
     if (!expect->expect(Node::Kind::string, form)) return;
     head.expect_miss = expect->node.text == "miss";
@@ -150,6 +152,7 @@ void read_expectation(const Spot& variant, VariantHead& head) {
   const bool is_list = missed->node.kind == Node::Kind::array;
   if (is_list && missed->node.items.empty()) missed->complain("Expected at least one measure.");
   for (std::size_t at = 0; at < (is_list ? missed->node.items.size() : 1); ++at) {
+    if (has_too_many_errors(variant.problems)) break;
     const MeasureKind* measure = read_measure_name(is_list ? missed->at(at) : *missed);
     if (measure != nullptr) head.expected_misses.push_back(measure);
   }
@@ -157,10 +160,11 @@ void read_expectation(const Spot& variant, VariantHead& head) {
 
 void check_members(const Spot& variant) {
   for (const Member& member : variant.node.members) {
+    if (has_too_many_errors(variant.problems)) break;
     if (is_one_of(variant_members(), member.name)) continue;
     if (is_one_of(scenario_members(), member.name)) {
       variant.complain_name(
-          member, "A variant cannot change " + in_quotes(member.name) + "; it is one for the file.");
+          member, "A variant cannot change " + in_quotes(member.name) + "; set it at the top of the file.");
     } else {
       variant.complain_unknown(member, variant_members());
     }
@@ -196,12 +200,12 @@ std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::
   std::vector<VariantPatch> patches;
   if (!variants->expect(Node::Kind::object, "an object of variants")) return patches;
   if (variants->node.members.size() > kMostVariants) {
-    variants->complain("There are more than 10,000 variants; expected fewer.");
+    variants->complain("The file has more than the limit of 10,000 variants.");
     return patches;
   }
   if (variants->node.members.size() * elements_of(document.node) > kMostElements) {
     variants->complain(
-        "All variants together have more than 1,000,000 parts, links and faults; expected fewer.");
+        "All variants together have more than the limit of 1,000,000 parts, links and faults.");
     return patches;
   }
   for (const Member& member : variants->node.members) {

@@ -6,6 +6,8 @@
 #include <limits>
 #include <utility>
 
+#include "levels/text/spelling.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -15,12 +17,8 @@ constexpr std::size_t kPrefixCost = 1000;   // worse than any number of edits
 constexpr std::size_t kTooFar = std::numeric_limits<std::size_t>::max();
 
 std::string simplified(std::string_view name) {
-  std::string out;
-  for (const char letter : name) {
-    if (letter == '_' || letter == '-' || letter == ' ' || letter == '.') continue;
-    const bool capital = letter >= 'A' && letter <= 'Z';
-    out += capital ? static_cast<char>(letter - 'A' + 'a') : letter;
-  }
+  std::string out = lower_case(with_plain_spaces(name));
+  std::erase_if(out, is_word_separator);
   return out;
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <cstdint>
 
+#include "levels/text/spelling.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -135,7 +137,7 @@ std::string in_quotes(std::string_view text) {
       break;
     }
     const TakenCharacter character = take_character(text);
-    if (is_control(character.code)) {
+    if (is_control(character.code) || is_invisible_space(character.code)) {
       append_escape(out, character.code);
       continue;
     }

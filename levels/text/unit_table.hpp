@@ -24,6 +24,7 @@ struct UnitRow {
   std::int64_t shown_from = 0;  // rounded_text uses it from this amount on; 0: never
   bool only_whole = false;      // exact_text says 90 s rather than 1.5 min
   Use use = Use::full;
+  std::string_view spellings = {};  // other names that are read, separated by spaces
 };
 
 struct QuantityRow {
@@ -35,11 +36,12 @@ struct QuantityRow {
     cents,           // two decimals, none if whole
   };
 
-  std::string_view noun;           // a duration
-  std::string_view expected;       // a number and a unit, such as "150 ms"
-  std::string_view finest;         // the base unit, written: 1 ns
-  std::string_view zero;           // nothing of it, written: 0 s
-  std::string_view proposed = {};  // the unit to propose where one is missing; empty where none is needed
+  std::string_view noun;      // a duration
+  std::string_view expected;  // a number and a unit, such as "150 ms"
+  std::string_view finest;    // the base unit, written: 1 ns
+  std::string_view zero;      // nothing of it, written: 0 s
+  std::int64_t typical =
+      0;  // a usual amount, in base units; it selects the unit to propose where one is missing
   Rounding rounding;
   std::span<const UnitRow> units;  // the largest first
 };

@@ -4,8 +4,11 @@
 #include <array>
 #include <utility>
 
+#include "levels/document/error_limit.hpp"
+#include "levels/text/decimal_text.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
+#include "levels/text/spelling.hpp"
 #include "levels/text/unit_text.hpp"
 #include "sim/time.hpp"
 
@@ -84,7 +87,7 @@ class GoalReader {
   std::optional<Goal> read(const std::string& text) const {
     Goal goal{.measure = &measure_, .least = {}, .most = {}, .text = text};
     const std::size_t range = text.find(kRange);
-    const bool read = trimmed(text) == kNoneAtAll       ? read_none(goal)
+    const bool read = is_spelling_of(text, kNoneAtAll)  ? read_none(goal)
                       : range != std::string_view::npos ? read_range(goal, range)
                                                         : read_comparison(goal);
     return read ? std::optional(std::move(goal)) : std::nullopt;
@@ -107,10 +110,10 @@ class GoalReader {
   }
 
   bool read_comparison(Goal& goal) const {
-    const std::string_view text = trimmed(goal.text);
+    const std::string text = with_plain_spaces(goal.text), lower = lower_case(text);
     const Operator& found =
         *std::find_if(kOperators.begin(), kOperators.end(),
-                      [text](const Operator& candidate) { return text.starts_with(candidate.text); });
+                      [&lower](const Operator& candidate) { return lower.starts_with(candidate.text); });
     const std::optional<std::int64_t> bound = amount(text.substr(found.text.size()));
     if (found.bounds_below) goal.least = bound;
     if (found.bounds_above) goal.most = bound;
@@ -128,10 +131,10 @@ class GoalReader {
     if (!parsed) spot_.complain(std::move(parsed.sentence));
     // 1 would be all of them, where most people mean one in a hundred.
     if (quantity_ == Quantity::ratio && parsed.value.value_or(0) != 0 &&
-        text.find('%') == std::string_view::npos) {
+        is_digit(with_plain_spaces(text).back())) {
       spot_.complain(in_quotes(trimmed(text)) + " has no percent sign; write \"" +
                      std::string(trimmed(text)) + "%\", or \"" + exact_text(quantity_, *parsed.value) +
-                     "\" if that is meant.");
+                     "\" if you mean a fraction.");
       return std::nullopt;
     }
     return parsed.value;
@@ -146,8 +149,8 @@ class GoalReader {
 std::optional<bool> truth_of(const Node& node) {
   if (node.kind == Node::Kind::boolean) return node.boolean;
   if (node.kind != Node::Kind::string) return std::nullopt;
-  if (node.text == "yes" || node.text == "true") return true;
-  if (node.text == "no" || node.text == "false") return false;
+  if (is_spelling_of(node.text, "yes") || is_spelling_of(node.text, "true")) return true;
+  if (is_spelling_of(node.text, "no") || is_spelling_of(node.text, "false")) return false;
   return std::nullopt;
 }
 
@@ -160,7 +163,7 @@ Goal truth_goal(const MeasureKind& measure, bool truth) {
 std::optional<Goal> read_goal(const MeasureKind& measure, const Spot& spot) {
   const Node& node = spot.node;
   const std::optional<Quantity> quantity = quantity_of(measure.unit);
-  if (node.kind == Node::Kind::string && trimmed(node.text) == kAny)
+  if (node.kind == Node::Kind::string && is_spelling_of(node.text, kAny))
     return Goal{.measure = &measure, .least = {}, .most = {}, .text = node.text};
   if (!quantity) {
     if (const std::optional<bool> truth = truth_of(node)) return truth_goal(measure, *truth);
@@ -177,6 +180,7 @@ std::vector<Goal> read_goals(const Spot& spot) {
   if (!spot.expect(Node::Kind::object, "an object of measures, such as {\"duplicates\": \"none\"}"))
     return goals;
   for (const Member& member : spot.node.members) {
+    if (has_too_many_errors(spot.problems)) break;
     const MeasureKind* measure = find_measure_kind(member.name);
     if (measure == nullptr) {
       spot.complain_unknown(member, names_of(measure_kinds()));

@@ -3,6 +3,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
 #include "levels/values/value_parts.hpp"
@@ -70,7 +71,7 @@ void read_effect_name(const ParamSpec&, const Spot& spot, HandlerStep& step) {
   if (!spot.expect(Node::Kind::string, "a string, the name of the effect")) return;
   if (!is_effect_name(spot.node.text))
     return spot.complain_expected(
-        "a name of up to 40 small letters and digits, with \"_\" between them, such as \"ledger_row\"");
+        "a name of up to 40 lower-case letters and digits, with \"_\" between them, such as \"ledger_row\"");
   step.name = spot.node.text;
 }
 
@@ -79,35 +80,37 @@ constexpr std::string_view kWaysToDo[] = {"add", "set"};
 void read_does(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
   if (!spot.expect(Node::Kind::string, choice_text(spec.choices))) return;
   const bool sets = spot.node.text == "set";
-  if (!sets && spot.node.text != "add") return spot.complain_no_such("way", spec.choices);
+  if (!sets && spot.node.text != "add") return spot.complain_no_such("value", spec.choices);
   step.sets = sets;
 }
 
-constexpr std::string_view kOnlyCalls = "Only a call waits for an answer and asks again";
-constexpr std::string_view kOnlyRecord = "Only a step that looks at the record has a subscriber in its key";
+constexpr std::string_view kOnlyCalls = "Only a call waits for a response and retries";
+constexpr std::string_view kOnlyRecord =
+    "Only a step that uses the deduplication table has a subscriber in its key";
 constexpr std::string_view kOnlyEffects = "Only a step that has an effect names it";
 
 const StepMember kStepMembers[] = {
     {{.name = "name",
       .type = ParamType::name,
-      .meaning =
-          "What its effect is called. Steps of one name are one effect: a second of them is a duplicate.",
-      .unset = "what its part does, such as `charge`"},
+      .meaning = "The name of the effect. Steps with the same name apply the same effect, so the second is a "
+                 "duplicate.",
+      .unset = "the part's own effect, such as `charge`"},
      has_effect,
      kOnlyEffects,
      read_effect_name,
      [](const HandlerStep& step) { return step.name.empty() ? "" : in_quotes(step.name); }},
     {{.name = "takes",
       .type = ParamType::duration,
-      .meaning = "How long it takes; what it does is done at the end of that time.",
-      .unset = "the handling time for an effect, and no time for other steps"},
+      .meaning = "How long the step takes. Its work is done at the end.",
+      .unset = "`handling_time` for an effect, otherwise 0 s"},
      is_any,
      {},
      read_number<Duration, &HandlerStep::takes>,
      [](const HandlerStep& step) { return step.takes ? in_quotes(exact_text(*step.takes)) : ""; }},
     {{.name = "does",
       .type = ParamType::choice,
-      .meaning = "Adds to what is there, or sets it: what is set again is no duplicate.",
+      .meaning =
+          "add: each application counts. set: the write is idempotent, so repeating it is not a duplicate.",
       .unset = "add",
       .choices = kWaysToDo},
      has_own_effect,
@@ -116,8 +119,8 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return std::string(step.sets ? "\"set\"" : ""); }},
     {{.name = "to",
       .type = ParamType::part,
-      .meaning = "The part that it asks.",
-      .unset = "the only one that it can ask"},
+      .meaning = "The database, service, provider or broker that the step uses.",
+      .unset = "the only suitable linked part"},
      is_any,
      {},
      [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
@@ -126,18 +129,19 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return step.to.empty() ? "" : in_quotes(step.to); }},
     {{.name = "key",
       .type = ParamType::choice,
-      .meaning = "By what the record, or who is called, knows a job again. fresh: new for each request; "
-                 "per_call: new for each call, and kept while that is repeated.",
-      .unset = "business_id for the record, none for a call",
+      .meaning = "The deduplication key, or the idempotency key of a call. business_id: one per job. "
+                 "message_id: one per message. delivery_tag: one per delivery. fresh: new for each request. "
+                 "per_call: new for each call, and reused by its retries.",
+      .unset = "none for a call, otherwise business_id",
       .choices = key_names()},
      has_key,
-     "Only a step that knows a job by a key names one",
+     "Only a step that identifies a job has a key",
      read_word<&HandlerStep::key>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::key>(key_names(), step); }},
     {{.name = "subscriber",
       .type = ParamType::boolean,
-      .meaning = "Whether the key in the record names the queue as well. Without, two services that share a "
-                 "table take each other's keys for their own.",
+      .meaning = "If true, the deduplication key includes the queue. If false, two services that share a "
+                 "table mistake each other's keys for their own.",
       .unset = "true"},
      looks_at_record,
      kOnlyRecord,
@@ -150,8 +154,8 @@ const StepMember kStepMembers[] = {
       .standard = kUsualRequests,
       .least = std::int64_t{1},
       .most = std::int64_t{100},
-      .meaning = "How often it asks at most, before the handler fails.",
-      .source = "Ackboard's choice: two repeats"},
+      .meaning = "Maximum attempts of the call before the handler fails.",
+      .source = "Ackboard's choice: two retries"},
      calls,
      kOnlyCalls,
      read_number<std::int64_t, &HandlerStep::requests>,
@@ -160,7 +164,7 @@ const StepMember kStepMembers[] = {
       .type = ParamType::duration,
       .standard = kUsualTimeout,
       .least = Duration{1ms},
-      .meaning = "How long it waits for an answer.",
+      .meaning = "How long each attempt waits for a response.",
       .source = "Ackboard's choice; stripe-node waits for 80 s"},
      calls,
      kOnlyCalls,
@@ -168,7 +172,7 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return step.timeout ? in_quotes(exact_text(*step.timeout)) : ""; }},
     {{.name = "on_409",
       .type = ParamType::choice,
-      .meaning = "What follows when the first request with that key still runs.",
+      .meaning = "What to do on 409: the first request with this key is still in progress.",
       .unset = "retry",
       .choices = after_answer_names()},
      calls,
@@ -177,7 +181,7 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_409>(after_answer_names(), step); }},
     {{.name = "on_422",
       .type = ParamType::choice,
-      .meaning = "What follows when that key came with another amount before.",
+      .meaning = "What to do on 422: this key was used with a different amount.",
       .unset = "refuse",
       .choices = after_answer_names()},
      calls,
@@ -186,7 +190,7 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_422>(after_answer_names(), step); }},
     {{.name = "on_error",
       .type = ParamType::choice,
-      .meaning = "What follows when who is called answers with an error.",
+      .meaning = "What to do when the called part returns an error.",
       .unset = "retry",
       .choices = after_answer_names()},
      calls,
@@ -279,9 +283,10 @@ std::optional<Handler> read_handler(const Spot& spot) {
   if (!spot.expect(Node::Kind::array, handler_form())) return std::nullopt;
   const std::size_t problems = spot.problems.size();
   Handler handler;
-  for (std::size_t item = 0; item < spot.node.items.size(); ++item) {
+  for (std::size_t item = 0; item < spot.node.items.size() && !has_too_many_errors(spot.problems); ++item) {
     if (const auto step = read_handler_step(spot.at(item))) handler.steps.push_back(*step);
   }
+  if (has_too_many_errors(spot.problems)) return std::nullopt;
   if (spot.problems.size() == problems) complain_about_order(spot, handler);
   return spot.problems.size() == problems ? std::optional(std::move(handler)) : std::nullopt;
 }

@@ -4,11 +4,13 @@
 #include <limits>
 #include <variant>
 
+#include "levels/document/error_limit.hpp"
 #include "levels/document/syntax.hpp"
-#include "levels/text/decimal_text.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
+#include "levels/text/spelling.hpp"
+#include "levels/text/unit_reading.hpp"
 #include "levels/values/value_text.hpp"
 
 namespace ackboard {
@@ -17,7 +19,7 @@ namespace {
 // ---- amounts, durations and delays ----
 
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
-constexpr std::string_view kExponential = "exponential ";
+constexpr std::string_view kExponential = "exponential";
 
 std::optional<std::int64_t> amount_of(const Value& value) {
   if (const auto* amount = std::get_if<std::int64_t>(&value)) return *amount;
@@ -40,16 +42,9 @@ std::string range_text(const ParamSpec& spec, Quantity quantity) {
   return say("{1} to {2}", {exact_text(quantity, least), exact_text(quantity, most)});
 }
 
-// Whether the text is meant as an amount, so that its grammar is worth a sentence.
-bool begins_like_amount(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(' ');
-  return first != std::string_view::npos &&
-         (is_digit(text[first]) || text[first] == '-' || text[first] == '.');
-}
-
 std::optional<std::int64_t> checked_amount(const ParamSpec& spec, Quantity quantity, std::string_view text,
                                            const Spot& spot) {
-  const Parsed<std::int64_t> parsed = parse_amount(quantity, text);
+  const Parsed<std::int64_t> parsed = parse_amount(quantity, text, amount_of(spec.standard).value_or(0));
   if (!parsed && !parsed.out_of_range) {
     spot.complain(parsed.sentence);
     return std::nullopt;
@@ -64,7 +59,8 @@ std::optional<std::int64_t> checked_amount(const ParamSpec& spec, Quantity quant
 
 bool is_amount_form(Quantity quantity, const Node& node) {
   if (node.is_number()) return true;
-  return node.kind == Node::Kind::string && quantity != Quantity::count && begins_like_amount(node.text);
+  return node.kind == Node::Kind::string && quantity != Quantity::count &&
+         looks_like_amount(quantity, node.text);
 }
 
 }  // namespace
@@ -98,7 +94,7 @@ std::string bounds_text(const ParamSpec& spec) {
 std::optional<std::int64_t> read_amount(const ParamSpec& spec, Quantity quantity, const Spot& spot) {
   const Node& node = spot.node;
   const bool is_string = node.kind == Node::Kind::string;
-  if (is_string && !spec.endless.empty() && node.text == spec.endless) return kNoLimit;
+  if (is_string && !spec.endless.empty() && is_spelling_of(node.text, spec.endless)) return kNoLimit;
   if (is_amount_form(quantity, node)) {
     return checked_amount(spec, quantity, node.is_number() ? plain_number(node) : node.text, spot);
   }
@@ -117,18 +113,18 @@ std::optional<Duration> read_duration(const ParamSpec& spec, std::string_view te
 }
 
 std::optional<Delay> read_delay(const ParamSpec& spec, const Spot& spot) {
-  const std::string_view text = spot.node.text;
-  if (spot.node.kind != Node::Kind::string || !text.starts_with(kExponential)) {
+  const std::optional<std::string> text = after_word(spot.node.text, kExponential);
+  if (!text) {
     const std::optional<std::int64_t> amount = read_amount(spec, Quantity::duration, spot);
     return amount ? std::optional(Delay{Delay::Shape::fixed, Duration{*amount}}) : std::nullopt;
   }
-  const std::optional<Duration> mean = read_duration(spec, text.substr(kExponential.size()), spot);
+  const std::optional<Duration> mean = read_duration(spec, *text, spot);
   return mean ? std::optional(Delay{Delay::Shape::exponential, *mean}) : std::nullopt;
 }
 
 std::string delay_text(const Delay& delay) {
   const bool exponential = delay.shape == Delay::Shape::exponential;
-  return (exponential ? std::string(kExponential) : std::string()) + exact_text(delay.mean);
+  return (exponential ? std::string(kExponential) + ' ' : std::string()) + exact_text(delay.mean);
 }
 
 namespace {
@@ -136,8 +132,8 @@ namespace {
 // ---- arrivals ----
 
 constexpr std::string_view kAtOnce = "at once";
-constexpr std::string_view kEvery = "every ";
-constexpr std::string_view kPoisson = "poisson ";
+constexpr std::string_view kEvery = "every";
+constexpr std::string_view kPoisson = "poisson";
 constexpr std::int64_t kNanosecondsTimesRate =
     1'000'000'000'000'000;  // of one a second: 10^9 ns x 10^6 millionths
 
@@ -146,10 +142,11 @@ std::int64_t reciprocal(std::int64_t value) { return (kNanosecondsTimesRate + va
 
 std::optional<Arrivals> read_every(const ParamSpec& spec, std::string_view text, const Spot& spot) {
   if (parse_duration(text).value == Duration{}) {
-    spot.complain(say("Nothing lies between these arrivals; write \"at once\"."));
+    spot.complain(say("The interval between arrivals is zero; write \"at once\"."));
     return std::nullopt;
   }
-  const ParamSpec between{.name = spec.name, .type = ParamType::duration, .least = Duration{1}};
+  const ParamSpec between{
+      .name = spec.name, .type = ParamType::duration, .standard = Duration{50ms}, .least = Duration{1}};
   const std::optional<Duration> gap = read_duration(between, text, spot);
   return gap ? std::optional(Arrivals{Arrivals::Shape::every, *gap, {}}) : std::nullopt;
 }
@@ -176,12 +173,12 @@ std::optional<Duration> read_moment(const ParamSpec& spec, const Spot& spot) {
 std::optional<Arrivals> read_times(const ParamSpec& spec, const Spot& list) {
   const std::size_t problems = list.problems.size();
   Arrivals arrivals{Arrivals::Shape::times, {}, {}};
-  for (std::size_t item = 0; item < list.node.items.size(); ++item) {
+  for (std::size_t item = 0; item < list.node.items.size() && !has_too_many_errors(list.problems); ++item) {
     const Spot spot = list.at(item);
     const std::optional<Duration> moment = read_moment(spec, spot);
     if (!moment) continue;
     if (!arrivals.times.empty() && *moment < arrivals.times.back()) {
-      spot.complain_expected("moments in order, so at least " + exact_text(arrivals.times.back()));
+      spot.complain_expected("times in ascending order, so at least " + exact_text(arrivals.times.back()));
     }
     arrivals.times.push_back(*moment);
   }
@@ -213,7 +210,7 @@ std::optional<SharedList<Duration>> read_durations(const ParamSpec& spec, const 
   }
   const std::size_t problems = spot.problems.size();
   SharedList<Duration> list;
-  for (std::size_t item = 0; item < spot.node.items.size(); ++item) {
+  for (std::size_t item = 0; item < spot.node.items.size() && !has_too_many_errors(spot.problems); ++item) {
     const std::optional<std::int64_t> amount = read_amount(spec, Quantity::duration, spot.at(item));
     if (amount) list.push_back(Duration{*amount});
   }
@@ -224,9 +221,9 @@ std::optional<Arrivals> read_arrivals(const ParamSpec& spec, const Spot& spot) {
   if (spot.node.kind == Node::Kind::array) return read_times(spec, spot);
   const bool is_string = spot.node.kind == Node::Kind::string;
   const std::string_view text = is_string ? std::string_view(spot.node.text) : std::string_view();
-  if (text == kAtOnce) return Arrivals{};
-  if (text.starts_with(kEvery)) return read_every(spec, text.substr(kEvery.size()), spot);
-  if (text.starts_with(kPoisson)) return read_poisson(text.substr(kPoisson.size()), spot);
+  if (is_spelling_of(text, kAtOnce)) return Arrivals{};
+  if (const auto gap = after_word(text, kEvery)) return read_every(spec, *gap, spot);
+  if (const auto rate = after_word(text, kPoisson)) return read_poisson(*rate, spot);
   const std::string_view words[] = {kAtOnce};
   spot.complain_expected(say(kArrivalsForm), nearest_name(text, words));
   return std::nullopt;
@@ -235,9 +232,9 @@ std::optional<Arrivals> read_arrivals(const ParamSpec& spec, const Spot& spot) {
 std::string arrivals_text(const Arrivals& arrivals) {
   switch (arrivals.shape) {
     case Arrivals::Shape::every:
-      return std::string(kEvery) + exact_text(arrivals.gap);
+      return std::string(kEvery) + ' ' + exact_text(arrivals.gap);
     case Arrivals::Shape::poisson:
-      return std::string(kPoisson) + exact_text(Quantity::rate, rate_of(arrivals.gap));
+      return std::string(kPoisson) + ' ' + exact_text(Quantity::rate, rate_of(arrivals.gap));
     case Arrivals::Shape::times:
       return durations_text(arrivals.times);
     case Arrivals::Shape::at_once:

@@ -53,7 +53,7 @@ TEST_CASE("a diagram shows the job that something went wrong with") {
   CHECK(answer.out.starts_with("sequenceDiagram\n  participant p0 as users\n"));
   CHECK(contains(answer.out, "  p2-xp1: acknowledgment, lost at 601 ms\n"));
   CHECK(contains(answer.out, "  p1->>p2: delivery 2 at 608 ms\n"));
-  CHECK(contains(answer.error, "Of job 4"));
+  CHECK(contains(answer.error, "Showing job 4"));
   CHECK_FALSE(
       contains(ackboard_says({"trace", mini_board(), "--format", "mermaid", "--job", "1"}).out, "lost"));
   CHECK(ackboard_says({"trace", mini_board(), "--job", "11"}).status == 2);
@@ -63,14 +63,14 @@ TEST_CASE("a diagram shows the job that something went wrong with") {
 TEST_CASE("two variants are compared by the first thing that differs, and by what it leads to") {
   const Answer answer = ackboard_says({"compare", mini_board()});
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "The first 35 things that happen are the same. Then:"));
-  CHECK(says(answer.out, "board.payments.handler: \"every_delivery_runs_the_effect\", and \"id_check\""));
+  CHECK(says(answer.out, "The first 35 events are the same. Then:"));
+  CHECK(says(answer.out, "board.payments.handler: \"every_delivery_runs_the_effect\" -> \"id_check\""));
   CHECK(says(answer.out, "Only in every-delivery: Job 4 was charged at 0.601 s and again"));
   CHECK_FALSE(contains(answer.out, "until"));
   CHECK(ackboard_says({"compare", mini_board(), "--variant", "id-check"}).status == 2);
   const Answer same = ackboard_says({"compare", mini_board(), "--set", "board.payments.handler=id_check"});
   CHECK(says(same.out,
-             "things that happen are the same in both. Nothing differs in the file but their goals."));
+             "events are the same in both variants. The variants have the same board, links and faults."));
 }
 
 }  // namespace ackboard::testing::trace_test
