@@ -1,8 +1,23 @@
 // What the engine does is pinned: the same fingerprints and last draws from every compiler, at every level.
+//
+// tests/data/fingerprints.txt pins every variant of every scenario and level. To pin a new variant, or to
+// drop the pin of one that is gone:
+//
+//   ACKBOARD_APPROVE=1 build/release/ackboard_tests "every variant of every scenario and level is pinned"
+//
+// That never changes an existing pin. To accept a new fingerprint, delete its line first.
+#include <cstdint>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iomanip>
+#include <map>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "levels/scenario/scenario.hpp"
+#include "sim/report.hpp"
 #include "sim/simulation.hpp"
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
@@ -61,7 +76,79 @@ const std::vector<Pinned>& random_boards() {
   return all;
 }
 
+constexpr const char* kPinFile = "tests/data/fingerprints.txt";
+
+// "FINGERPRINT UNSEED" by "FILE VARIANT".
+using Pins = std::map<std::string, std::string>;
+
+// A line is "FILE VARIANT FINGERPRINT UNSEED".
+Pins recorded_pins() {
+  Pins pins;
+  std::istringstream lines(text_of_file(kPinFile));
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t gap = line.rfind(' ', line.rfind(' ') - 1);
+    INFO(line);
+    REQUIRE(gap != std::string::npos);
+    REQUIRE(pins.emplace(line.substr(0, gap), line.substr(gap + 1)).second);
+  }
+  return pins;
+}
+
+void add_pins_of(const std::string& file, Pins& pins) {
+  INFO(file);
+  const ReadResult read = read_scenario(text_of_file(file), {});
+  REQUIRE(read.scenario.has_value());
+  for (const Variant& variant : read.scenario->variants) {
+    const RunReport report = run_and_judge(variant.board, read.scenario->seed, variant.goals);
+    std::ostringstream pin;
+    pin << std::hex << std::setfill('0') << std::setw(16) << report.fingerprint << ' ' << std::setw(16)
+        << report.unseed;
+    pins[file + ' ' + variant.name] = pin.str();
+  }
+}
+
+Pins current_pins() {
+  const std::filesystem::path root = ACKBOARD_SOURCE_DIR;
+  Pins pins;
+  for (const char* folder : {"scenarios", "levels"}) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
+      const std::filesystem::path& path = entry.path();
+      const bool is_json = path.extension() == ".json" || path.extension() == ".jsonc";
+      if (is_json && path.filename() != "census.json")
+        add_pins_of(path.lexically_relative(root).generic_string(), pins);
+    }
+  }
+  return pins;
+}
+
+// Adds missing pins and drops stale ones.
+void record_pins(const Pins& current) {
+  const Pins recorded = recorded_pins();
+  std::ofstream file(std::filesystem::path(ACKBOARD_SOURCE_DIR) / kPinFile);
+  for (const auto& [variant, pin] : current)
+    file << variant << ' ' << (recorded.contains(variant) ? recorded.at(variant) : pin) << '\n';
+}
+
 }  // namespace
+
+TEST_CASE("every variant of every scenario and level is pinned", "[determinism]") {
+  const Pins current = current_pins();
+  REQUIRE(current.contains("scenarios/mini-board.json id-check"));
+  if (std::getenv("ACKBOARD_APPROVE") != nullptr) record_pins(current);
+  Pins recorded = recorded_pins();
+  for (const auto& [variant, pin] : current) {
+    const auto pinned = recorded.extract(variant);
+    if (pinned.empty()) {
+      FAIL_CHECK(variant << " has no pin. Run this test with ACKBOARD_APPROVE=1 to record it.");
+    } else {
+      INFO(variant << ": " << kWhy << " To accept it, delete its line in " << kPinFile
+                   << " and run this test with ACKBOARD_APPROVE=1.");
+      CHECK(pin == pinned.mapped());
+    }
+  }
+  for (const auto& stale : recorded)
+    FAIL_CHECK(stale.first << " is pinned but gone. Run this test with ACKBOARD_APPROVE=1 to drop the pin.");
+}
 
 TEST_CASE("the fingerprints of the mini board are pinned", "[determinism]") {
   check_scenario("mini-board.json", {{0xc807793a67564459U, 0xa780511011b59239U},    // every-delivery
