@@ -9,11 +9,13 @@
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
+#include "cli/try_text.hpp"
 #include "levels/files/whole_file.hpp"
 #include "levels/text/unit_text.hpp"
 #include "try/own_broker.hpp"
 #include "try/own_worker.hpp"
 #include "try/simulated.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard {
 namespace {
@@ -37,7 +39,7 @@ class BothColumns {
       ++simulated_[*simulated[row]];
       if (outcome == *simulated[row]) continue;
       differences_ += "\n    " + answer.rows[row].name + ": " + std::string(outcome_text(outcome)) +
-                      ", on the board " + std::string(outcome_text(*simulated[row]));
+                      ", but simulated " + std::string(outcome_text(*simulated[row]));
     }
   }
 
@@ -84,17 +86,20 @@ class BoardTrials {
     if (!seen_.insert(document.at("board").dump() + document.at("links").dump()).second) return;
     const trial::TrialAnswer& answer = real_answer(own);
     if (answer.end != trial::TrialEnd::tried) {
+      if (answer.end == trial::TrialEnd::interrupted) return;
       ++differ_;
-      console_.out << name << ": " << answer.trouble << "\n" << answer.output;
+      const std::string why = answer.trouble.empty() ? trial::why_incomplete(answer) : answer.trouble;
+      failures_ += printable(name + ": " + without_passwords(why)) + "\n" + quoted_output(answer.output);
       return;
     }
     if (!trial::does_each_job_once({document, own.part}, answer)) {
-      leave_out(name, "without any fault it does a job twice, or not at all");
+      leave_out(name, "the board duplicates or loses a job even without a fault");
       return;
     }
     const BothColumns both(answer, trial::simulate_faults({document, own.part}, answer));
-    console_.out << name << ": real " << both.real() << "; simulated " << both.simulated()
-                 << both.differences() << std::endl;
+    const std::string result = "real " + both.real() + "; simulated " + both.simulated();
+    show_progress(name, result);
+    if (!both.agree()) failures_ += printable(name) + ": " + result + both.differences() + "\n";
     record_["boards"].push_back({{"board", name},
                                  {"part", own.part},
                                  {"steps", own.steps},
@@ -108,18 +113,38 @@ class BoardTrials {
     return record.empty() ? "" : write_whole_file(record, record_.dump(1) + "\n", FileKind::report);
   }
 
-  ExitStatus finish() {
-    console_.out << "\n"
-                 << counted(agree_ + differ_, "board") << " compared with real systems, where "
-                 << counted(answers_.size(), "worker") << " did their steps: " << agree_ << " did the same, "
-                 << differ_ << " did not. " << record_["left_out"].size() << " left out.\n";
+  // Prints the results. `is_complete`: every board had its turn.
+  ExitStatus finish(bool is_complete) {
+    const std::string boards = counted(agree_ + differ_, "board");
+    std::string text;
+    if (differ_ > 0) {
+      text = "FAIL: the simulation differs from a real worker, or could not be compared, on " +
+             std::to_string(differ_) + " of " + boards + ".\n\n" + failures_ + "\n" +
+             fault_legend(console_.out_style.columns);
+    } else if (!is_complete) {
+      text = "INCONCLUSIVE: the comparison stopped after " + boards + ", with no difference so far.\n";
+    } else if (agree_ == 0) {
+      text = "Nothing was compared: the built-in worker supports none of these boards.\n";
+    } else {
+      text = "PASS: the simulator agrees with " + counted(answers_.size(), "real worker") + " on " + boards +
+             ".\n";
+    }
+    if (!skipped_.empty()) text += "\nNot tested:\n";
+    for (const auto& [why, count] : skipped_) text += "  - " + counted(count, "board") + ": " + why + "\n";
+    console_.out << text;
     return differ_ > 0 ? ExitStatus::goal_missed : ExitStatus::all_met;
   }
 
  private:
   void leave_out(const std::string& board, const std::string& why) {
     record_["left_out"].push_back({{"board", board}, {"why", why}});
-    console_.out << board << ": left out, " << why << "\n";
+    ++skipped_[why];
+    show_progress(board, "skipped, because " + why);
+  }
+
+  void show_progress(const std::string& board, const std::string& result) {
+    if (console_.progress == ProgressShown::never) return;
+    console_.error << printable(board) << ": " << result << std::endl;
   }
 
   // Boards whose workers do the same steps have one real worker.
@@ -135,6 +160,8 @@ class BoardTrials {
   trial::TrialOptions options_;
   Console& console_;
   std::size_t agree_ = 0, differ_ = 0;
+  std::string failures_;                        // the text for the boards that differ
+  std::map<std::string, std::size_t> skipped_;  // boards, by reason
   std::set<std::string> seen_;
   std::map<std::string, trial::TrialAnswer> answers_;  // by steps
   Json record_ = {{"engine", kEngine},
@@ -163,9 +190,8 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
   options.interrupted = [] { return interrupted(); };
   if (trial::python_with_pika().empty())
     return report_bad_input(
-        "the worker that does the steps of boards needs Python with pika (on Debian: apt-get install "
-        "python3-pika)",
-        "", Format::text, console);
+        "the built-in worker of --all needs Python with pika (on Debian: apt-get install python3-pika)", "",
+        Format::text, console);
   const GivenFiles given_files = files_of(paths);
   if (!given_files.empty.empty())
     return report_bad_input("there is no scenario in the folder " + in_quotes(given_files.empty.front()), "",
@@ -182,17 +208,18 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
   for (const std::string& file : given_files.files) {
     const ScenarioFile read = read_scenario_file(file, {}, console);
     if (!read.scenario) {
+      trials.finish(false);
       report_problems(file, read.name, read.text, read.problems, Format::text, console);
       return ExitStatus::bad_input;
     }
     for (const Variant& variant : read.scenario->variants) {
-      if (interrupted()) return ExitStatus::interrupted;
       trials.add(file, variant);
       const std::string why = trials.write(record);
       if (!why.empty()) return report_bad_input(why, "", Format::text, console);
+      if (interrupted()) return worse(trials.finish(false), ExitStatus::interrupted);
     }
   }
-  return trials.finish();
+  return trials.finish(true);
 }
 
 }  // namespace ackboard

@@ -30,8 +30,8 @@ Difference difference_of(const trial::TrialAnswer& answer) {
 }
 
 std::string does(trial::Outcome outcome) {
-  if (outcome == trial::Outcome::holds) return "holds";
-  return outcome == trial::Outcome::twice ? "does it twice" : "loses it";
+  if (outcome == trial::Outcome::holds) return "processes each payment once";
+  return outcome == trial::Outcome::twice ? "duplicates a payment" : "loses a payment";
 }
 
 }  // namespace
@@ -58,38 +58,46 @@ std::string why_no_board_at(const std::string& path, const TrialBoard& board) {
   const std::string text = read_whole_file(path).value_or("");
   if (!text.empty() && !is_mended && text.find(trial::kSeenByTrial) == std::string::npos)
     return path +
-           " is there already, and its board would be lost. To change only the handler in it, write "
-           "it before --: ackboard try " +
+           " already exists, and its board would be overwritten. To update only its handler, name it before "
+           "--: ackboard try " +
            path + " --write-board " + path + " -- ...";
   return why_unwritable(path, FileKind::scenario);
 }
 
 namespace {
 
-std::string comparison_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
-                                const std::string& written) {
-  const std::string steps = trial::design_text(*board.design);
+// Compares the consumer with the scenario that the user gave.
+std::string comparison_with_file(const trial::TrialAnswer& answer, const TrialBoard& board,
+                                 const std::string& written) {
+  if (board.part.empty())
+    return "Several components of the board run a handler. Set \"part\" in the scenario's \"try\" to the one "
+           "that your consumer implements.";
   const Difference difference = difference_of(answer);
-  if (board.file && board.part.empty())
-    return "The board has several parts that run a handler: say in its \"try\" which \"part\" your consumer "
-           "is.";
-  if (difference.compared == 0) return "The board can say none of these faults, so nothing was compared.";
-  const std::string of_all =
-      std::to_string(difference.differ) + " of " + counted(difference.compared, "fault");
-  if (board.file && difference.differ == 0) return "The board does the same under all of them.";
-  if (board.file) {
-    const std::string moment = difference.first->name.substr(0, difference.first->name.rfind(" of job "));
-    return "Board and consumer differ at " + of_all + ": under \"" + moment + "\" the board " +
-           does(*difference.first->simulated) + ", your consumer " + does(difference.first->outcome) +
-           ". What it was seen to do is: " + steps + ". " +
-           (written.empty() ? "--write-board FILE puts that into the board." : written + " has that now.");
-  }
-  return "As a board your consumer is: " + steps + "." +
-         (difference.differ == 0 ? ""
-                                 : " It differs from that at " + of_all +
-                                       ": it does more than such steps say, and what it really did counts.") +
-         (written.empty() ? " --write-board FILE writes it, for `ackboard search` and the player."
-                          : " " + written + " has it, for `ackboard search` and the player.");
+  if (difference.compared == 0) return "The board models none of these faults, so nothing was compared.";
+  if (difference.differ == 0)
+    return "The board and your consumer agree on the " + counted(difference.compared, "fault") +
+           " that the board models.";
+  const std::string fault = difference.first->name.substr(0, difference.first->name.rfind(" of job "));
+  return "The board and your consumer differ on " + std::to_string(difference.differ) + " of " +
+         counted(difference.compared, "fault") + ". Under \"" + fault + "\", the board " +
+         does(*difference.first->simulated) + ", but your consumer " + does(difference.first->outcome) +
+         ". Inferred handler: " + trial::design_text(*board.design) + ". " +
+         (written.empty() ? "Put it into the scenario with --write-board FILE."
+                          : "Ackboard wrote it to " + written + ".");
+}
+
+// Describes the board that was inferred because there is no scenario.
+std::string inferred_board_text(const trial::TrialAnswer& answer, const TrialBoard& board,
+                                const std::string& written) {
+  const Difference difference = difference_of(answer);
+  if (difference.compared == 0) return "The board models none of these faults, so nothing was compared.";
+  std::string text = "Inferred handler: " + trial::design_text(*board.design) + ". ";
+  if (difference.differ > 0)
+    text += "This model differs from your consumer on " + std::to_string(difference.differ) + " of " +
+            counted(difference.compared, "fault") + "; trust the real results. ";
+  return text + (written.empty()
+                     ? "Save it as a scenario with --write-board FILE."
+                     : "Ackboard saved it as " + written + ", for `ackboard search` and the player.");
 }
 
 }  // namespace
@@ -97,26 +105,29 @@ std::string comparison_sentence(const trial::TrialAnswer& answer, const TrialBoa
 std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
                            const std::string& written) {
   if (!board.design) return "";
-  const std::string comparison = comparison_sentence(answer, board, written);
+  const std::string comparison =
+      (board.file ? comparison_with_file : inferred_board_text)(answer, board, written);
   if (board.design->unshown.empty()) return comparison;
-  return comparison + " But a board of these steps does not show \"" + board.design->unshown +
-         "\": your consumer is broken whatever a search of it says.";
+  return comparison + " The inferred handler does not reproduce the failure \"" + board.design->unshown +
+         "\", so your consumer has a bug even if a search of that model passes.";
 }
 
 std::string write_board(const std::string& path, const trial::TrialAnswer& answer, const TrialBoard& board,
                         const trial::TrialOptions& options) {
-  if (!board.design) return "too little was tried to say what your consumer does";
+  if (!board.design) return "too few faults were tested to infer your consumer's handler";
   std::string text;
   if (board.file) {
     const auto changed = trial::with_design(board.file->text, board.part, *board.design);
-    if (!changed) return "the scenario has no part that your consumer stands for: name it in its \"try\"";
+    if (!changed)
+      return "the scenario does not say which component your consumer implements: set \"part\" in its "
+             "\"try\"";
     text = *changed;
   } else {
     text = document_text(*parse_document(trial::scenario_of(*board.design, answer, options).dump()).root);
   }
   const ReadResult read = read_scenario(text, {});
   if (!read.scenario)
-    return "what your consumer does does not fit this board: " + read.problems.front().path + ": " +
+    return "the inferred handler does not fit this board: " + read.problems.front().path + ": " +
            read.problems.front().message;
   return write_whole_file(path, text, FileKind::scenario);
 }

@@ -23,15 +23,22 @@
 #include "try/section.hpp"
 #include "try/simulated.hpp"
 #include "try/trial.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard {
 namespace {
 
-constexpr std::string_view kTryFooter =
-    "The command after -- is your own consumer, unchanged. It finds its addresses in its environment: PORT, "
-    "where it is to "
-    "listen, and PAYMENTS_URL, a mock of the payment provider. Example:\n"
-    "  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py";
+std::string try_footer() {
+  constexpr std::size_t kColumns = 80;
+  return paragraph("",
+                   "Ackboard starts your consumer, sends it payments and injects one fault per run. Your "
+                   "consumer must send its charges to $PAYMENTS_URL, a mock payment provider. An endpoint "
+                   "listens on $PORT; a worker connects to $AMQP_URL.",
+                   kColumns) +
+         "\nWords in fault names such as \"kill after the charge of job 1\":\n" + fault_legend(kColumns) +
+         "\nExample:\n"
+         "  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py";
+}
 
 ExitStatus status_of(const trial::TrialAnswer& answer) {
   switch (answer.end) {
@@ -57,17 +64,6 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
     }
   }
   return status;
-}
-
-// What a guest wrote, line by line, fit for a terminal.
-void write_output(std::string_view output, Console& console) {
-  if (output.empty()) return;
-  console.error << "The last that it wrote:\n";
-  while (!output.empty()) {
-    const std::string_view line = output.substr(0, output.find('\n'));
-    output.remove_prefix(std::min(output.size(), line.size() + 1));
-    console.error << "  " << printable(line) << "\n";
-  }
 }
 
 struct TryArguments {
@@ -97,7 +93,8 @@ std::vector<Problem> problems_of_part(const ScenarioFile& file, const std::strin
   if (std::none_of(board.parts.begin(), board.parts.end(), is_it)) return {};
   const Node root = *parse_document(file.text).root;
   return {{root.find("try")->find("part")->place, "try.part",
-           "this part runs no handler, so your consumer cannot stand for it", trial::only_consumer(board)}};
+           "this component runs no handler, so your consumer cannot replace it",
+           trial::only_consumer(board)}};
 }
 
 // `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program.
@@ -117,7 +114,8 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
     const ExitStatus status =
         report_problems(path, file.name, file.text, file.problems, Format::text, console);
     if (file.text.empty())
-      console.error << "Say how jobs come to your consumer: --webhook URL, --queue NAME or a scenario.\n";
+      console.error
+          << "Specify how your consumer receives payments: --webhook URL, --queue NAME or a scenario.\n";
     return status;
   }
   const Node root = *parse_document(file.text).root;
@@ -129,8 +127,9 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
   }
   if (problems.empty()) problems = problems_of_part(file, options.part);
   if (problems.empty() && !is_said && options.webhook.empty() == options.queue.empty())
-    problems.push_back({root.find("try")->place, "try",
-                        "say how jobs come to your consumer: \"webhook\" or \"queue\", one of them", ""});
+    problems.push_back(
+        {root.find("try")->place, "try",
+         "specify how your consumer receives payments: set exactly one of \"webhook\" and \"queue\"", ""});
   if (!problems.empty()) return report_problems(path, file.name, file.text, problems, Format::text, console);
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
   board.file = std::move(file);
@@ -144,7 +143,7 @@ std::string fault_of_address(const std::string& name, const std::string& value) 
     const std::string word = value.substr(start + 1, value.find('}', start) - start - 1);
     if (std::find(kKnown.begin(), kKnown.end(), word) != kKnown.end()) continue;
     const std::string nearest = nearest_name(word, kKnown);
-    if (!nearest.empty()) return name + " has {" + word + "} in it; did you mean {" + nearest + "}?";
+    if (!nearest.empty()) return name + " contains {" + word + "}; did you mean {" + nearest + "}?";
   }
   return "";
 }
@@ -154,16 +153,17 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
                                    const TrialBoard& board) {
   std::vector<std::string> faults = why_reports_are_unwritable(arguments.reports);
   if (options.command.empty())
-    faults.emplace_back("say which command is your consumer, after --, such as -- python3 worker.py");
+    faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
   if (options.webhook.empty() == options.queue.empty())
     faults.emplace_back(
-        "say how jobs come to it: --webhook URL, --queue NAME or, before --, a scenario; one of them");
+        "specify how your consumer receives payments: give exactly one of --webhook URL, --queue NAME or a "
+        "scenario before --");
   if (!options.payload.empty() && trial::fill_template(options.payload, 0) == options.payload)
-    faults.emplace_back("the payload names no payment: put {id}, {number} or {uuid} where its id goes");
+    faults.emplace_back("the payload has no payment ID: put {id}, {number} or {uuid} where the ID belongs");
   if (options.effects.find("{id}") != std::string::npos)
     faults.emplace_back(
-        "the command for --effects runs once for all payments, so there is no {id}: let it print each id and "
-        "how often it was done");
+        "the --effects command runs once for all payments, so it cannot use {id}: make it print each payment "
+        "ID and its count");
   for (const auto& [name, value] : options.environment) {
     const std::string fault = fault_of_address(name, value);
     if (!fault.empty()) faults.push_back(fault);
@@ -188,23 +188,22 @@ std::string place_of_guest(const trial::TrialOptions& options, const TrialBoard&
 void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answer, const TrialBoard& board,
                   const std::string& written, Console& console) {
   if (answer.rows.empty() && answer.end == trial::TrialEnd::budget_ended)
-    console.error << "ackboard: the budget ended before the first fault was through; give it a longer one.\n";
+    console.error << trial::verdict_line(answer) << " Increase --budget.\n";
   if (answer.rows.empty()) return;
-  const bool is_one = !arguments.options.fault.empty();
   if (arguments.writes_diagram) {
     console.out << trial_diagram(told_row(answer), answer.transport);
     return;
   }
-  console.out << trial_text(answer, console.out_style);
+  std::string text = trial_text(answer, console.out_style);
   const std::string sentence = board_sentence(answer, board, written);
-  if (!sentence.empty()) console.out << paragraph("", sentence, console.out_style.columns);
-  if (is_one) console.out << "\n" << trial_story(told_row(answer), console.out_style);
+  if (!sentence.empty()) text += "\n" + paragraph("", printable(sentence), console.out_style.columns);
+  console.out << text;
 }
 
 ExitStatus try_all(const TryArguments& arguments, Console& console) {
   const bool is_json = arguments.reports.size() == 1 && arguments.reports.front().format->name == "json";
   if (!arguments.reports.empty() && !is_json)
-    return report_bad_input("with --all there is one report: json", "", Format::text, console);
+    return report_bad_input("--all supports only one report, in the format json", "", Format::text, console);
   const std::string record = is_json ? arguments.reports.front().file : "";
   trial::TrialOptions options = arguments.options;
   options.jobs = arguments.jobs.value_or(options.jobs);
@@ -245,7 +244,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   answer.trouble = without_passwords(answer.trouble);
   if (!answer.trouble.empty()) {
     report_bad_input(answer.trouble, answer.nearest, Format::text, console);
-    write_output(answer.output, console);
+    if (!answer.output.empty()) console.error << "Last output:\n" << quoted_output(answer.output);
   }
   compare_with_board(answer, board, options);
   Console beside = console.with_text_beside();
@@ -268,8 +267,9 @@ ReportTarget read_trial_report(const std::string& text) {
     const bool is_asked = format.name == text.substr(0, equals) && equals + 1 < text.size();
     if (is_asked && format.kind == FileKind::report) return {&format, text.substr(equals + 1)};
   }
-  throw CLI::ValidationError("--report",
-                             in_quotes(text) + " is none of json, junit, markdown, github or csv with =FILE");
+  throw CLI::ValidationError(
+      "--report",
+      in_quotes(text) + " is not FORMAT=FILE; the formats are json, junit, markdown, github and csv");
 }
 
 void add_time(CLI::App& app, const std::string& name, std::chrono::milliseconds& time,
@@ -287,37 +287,41 @@ CommandAction declare_try(CLI::App& app) {
   trial::TrialOptions* const options = &arguments->options;
   // Two of them, for CLI11 goes on after `--` only where another word may come.
   app.add_option("SCENARIO", arguments->scenario,
-                 "The scenario whose board it is a part of; its \"try\" says how it is tried")
+                 "Optional scenario to compare with; its \"try\" member supplies the options")
       ->type_name("");
-  app.add_option("COMMAND", options->command, "Your consumer, with its arguments, after --")->type_name("");
-  app.add_option("--webhook", options->webhook, "Send events to it, as a payment provider does")
+  app.add_option("COMMAND", options->command, "The command that starts your consumer, after --")
+      ->type_name("");
+  app.add_option("--webhook", options->webhook, "Send payment events to this path or local URL")
       ->type_name("URL");
-  app.add_option("--queue", options->queue, "Publish jobs to this queue, which it reads")->type_name("NAME");
-  app.add_option("--broker", options->broker, "Its RabbitMQ; else one is started for the trial")
+  app.add_option("--queue", options->queue, "Publish payments to this RabbitMQ queue")->type_name("NAME");
+  app.add_option("--broker", options->broker, "Use this RabbitMQ (default: start a temporary one)")
       ->type_name("amqp://...");
-  app.add_option("--database", options->database, "Its PostgreSQL, which is for tests; shows its commits")
+  app.add_option("--database", options->database,
+                 "Proxy this PostgreSQL test database and inject faults at its commits")
       ->type_name("postgres://...");
   app.add_option("--allow-host", options->allowed_hosts,
-                 "Those two may be on this other machine (repeatable)")
+                 "Allow --broker and --database to be on this remote host (repeatable)")
       ->allow_extra_args(false)
       ->type_name("NAME");
-  app.add_option("--secret", options->secret, "Signs the events; else WEBHOOK_SECRET, which it is given")
+  app.add_option("--secret", options->secret, "Sign events with this secret (default: $WEBHOOK_SECRET)")
       ->type_name("TEXT");
-  app.add_option("--payload", options->payload, "The event, with {id}, {number} or {uuid} in it")
+  app.add_option("--payload", options->payload,
+                 "Event or message body, with {id}, {number} or {uuid} for the payment ID")
       ->type_name("JSON");
-  app.add_option("--effects", options->effects, "A command that prints, for each id, how often it was done")
+  app.add_option("--effects", options->effects,
+                 "Shell command that prints each payment ID and how often it was processed")
       ->type_name("COMMAND");
-  app.add_option("--jobs", arguments->jobs, "How many payments; 3 if not given")
+  app.add_option("--jobs", arguments->jobs, "Payments per run (default: 3)")
       ->type_name("N")
       ->check(CLI::Range(1, 100));
   app.add_option("--replicas", arguments->replicas,
-                 "Processes of an endpoint that run at once; 2 with --database, else 1")
+                 "Endpoint processes to run at once (default: 2 with --database, otherwise 1)")
       ->type_name("N")
       ->check(CLI::Range(1, 2));
-  CLI::Option* const fault = app.add_option("--fault", options->fault,
-                                            "Try this fault alone, by its name, and tell all that was seen")
-                                 ->type_name("NAME");
-  app.add_flag("--mermaid", arguments->writes_diagram, "Tell it as a sequence diagram, for markdown")
+  CLI::Option* const fault =
+      app.add_option("--fault", options->fault, "Inject only this fault and print a trace")
+          ->type_name("NAME");
+  app.add_flag("--mermaid", arguments->writes_diagram, "Print the trace as a Mermaid sequence diagram")
       ->needs(fault);
   app.add_option_function<std::vector<std::string>>(
          "--env",
@@ -329,39 +333,38 @@ CommandAction declare_try(CLI::App& app) {
              options->environment.emplace_back(each.substr(0, equals), each.substr(equals + 1));
            }
          },
-         "Another variable for it; {provider}, {port} and {queue_port} are filled in (repeatable)")
+         "Set a variable for your consumer; {provider}, {port} and {queue_port} are substituted (repeatable)")
       ->allow_extra_args(false)
       ->type_name("NAME=VALUE");
-  app.add_option(
-         "--all", arguments->all,
-         "Instead of a consumer of yours: a small worker that does the steps of each board of a folder "
-         "(repeatable)")
+  app.add_option("--all", arguments->all,
+                 "Check the simulator instead: run each scenario's handler in a built-in worker on RabbitMQ "
+                 "(repeatable)")
       ->allow_extra_args(false)
       ->type_name("FOLDER");
-  app.add_option("--faults", options->most_faults, "How many faults a run meets: 1, or 2 for pairs too")
+  app.add_option("--faults", options->most_faults, "Faults per run: 1 (default), or 2 to test pairs too")
       ->type_name("N")
       ->check(CLI::Range(1, 2));
   app.add_option("--write-board", arguments->board_file,
-                 "Write the scenario with the handler that your consumer was seen to have")
+                 "Save a scenario with the handler inferred from your consumer")
       ->type_name("FILE");
   app.add_option_function<std::vector<std::string>>(
          "--report",
          [arguments](const std::vector<std::string>& texts) {
            for (const std::string& text : texts) arguments->reports.push_back(read_trial_report(text));
          },
-         "Write the results to a file too (repeatable); - is standard output")
+         "Also write the results to a file (repeatable); - is standard output")
       ->allow_extra_args(false)
       ->type_name("json|junit|markdown|github|csv=FILE");
   add_time(app, "--wait", options->wait,
-           "Keep an answer back for so long, and wait as long for retries after an error");
-  add_time(app, "--budget", options->budget, "End after this time, such as \"60 s\"");
-  app.footer(std::string(kTryFooter));
+           "Test timeouts: delay a provider response, and wait for retries, for this long");
+  add_time(app, "--budget", options->budget, "Stop after this time, such as \"60 s\"");
+  app.footer(try_footer());
   return [arguments](Console& console) { return try_guest(*arguments, console); };
 }
 
 }  // namespace
 
 extern const Command try_command;
-const Command try_command{"try", "Put your own consumer to every fault", declare_try};
+const Command try_command{"try", "Inject faults into your real consumer", declare_try};
 
 }  // namespace ackboard

@@ -17,11 +17,11 @@ constexpr std::array kParties{trial::Party::source, trial::Party::guest, trial::
 std::string_view party_name(trial::Party party, trial::Transport transport) {
   switch (party) {
     case trial::Party::source:
-      return transport == trial::Transport::webhook ? "sender of events" : "broker";
+      return transport == trial::Transport::webhook ? "webhook sender" : "broker";
     case trial::Party::guest:
       return "your consumer";
     case trial::Party::second:
-      return "its second process";
+      return "second process";
     case trial::Party::provider:
       return "payment provider";
     case trial::Party::database:

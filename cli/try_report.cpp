@@ -1,5 +1,6 @@
 #include "cli/try_report.hpp"
 
+#include <algorithm>
 #include <array>
 #include <ostream>
 #include <sstream>
@@ -9,6 +10,8 @@
 #include "cli/shell_words.hpp"
 #include "cli/try_text.hpp"
 #include "levels/files/whole_file.hpp"
+#include "try/advice.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard {
 namespace {
@@ -31,19 +34,27 @@ Json story_json(const trial::TrialRow& row) {
   return story;
 }
 
+// The verdict and its cause, or the error that ended the trial.
+std::string summary_of(const trial::TrialAnswer& answer) {
+  if (!answer.trouble.empty()) return answer.trouble;
+  const trial::TrialRow* const row = trial::decisive_run(answer);
+  return trial::verdict_line(answer) + (row == nullptr ? "" : " " + run_explanation(answer, *row));
+}
+
 std::string json_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
   Json json = {{"schema_version", kSchemaVersion},
                {"engine", kEngine},
                {"status", static_cast<int>(report.status)},
-               {"answer", answer.trouble.empty() ? trial_verdict(answer) : answer.trouble}};
+               {"answer", summary_of(answer)}};
   json["faults"] = Json::array();
   for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
   json["pairs"] = Json::array();
   for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
   json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
-  json["advice"] = trial_advice(answer);
+  json["advice"] = trial::advice_for(answer);
   json["not_seen"] = answer.notes;
+  for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
   json["handler"] = report.board.design ? report.board.design->steps : Json();
   if (!report.options.fault.empty() && !answer.rows.empty()) json["story"] = story_json(told_row(answer));
   std::ostringstream text;
@@ -67,86 +78,98 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   }
   words += " --fault " + shell_word(row.name) + " --";
   for (const std::string& word : options.command) words += " " + shell_word(without_passwords(word));
-  return words;
+  // Escaping would change the command, so one that cannot be shown as it is gets left out.
+  std::string on_one_line = words;
+  std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
+  return printable(on_one_line) == on_one_line ? words : "";
 }
 
 Check check_of(const TrialReport& report, const trial::TrialRow& row) {
   Check check;
-  check.name = row.name;
-  check.message = row.found;
+  check.name = trial::run_name(report.answer, row);
+  check.message = printable(row.found);
   if (row.outcome == trial::Outcome::holds) return check;
   check.outcome =
       row.outcome == trial::Outcome::inconclusive ? Check::Outcome::faulty : Check::Outcome::failed;
-  check.cause = trial::fault_sentence(row.faults, report.answer.transport) + ".";
-  check.replay = replay_of(report, row);
+  check.cause = trial::cause_of(report.answer, row);
+  if (check.name == row.name) check.replay = replay_of(report, row);
   return check;
 }
 
-// As the reports of `ackboard run` have it: the guest is a variant, and each fault a check.
+// The reasons, other than a run, that keep the trial from passing. No report may look green without them.
+std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
+  std::vector<Check> checks;
+  const auto add = [&checks](const char* name, const std::string& message) {
+    checks.push_back({.name = name, .outcome = Check::Outcome::faulty, .message = printable(message)});
+  };
+  if (answer.shares_transactions)
+    add("a transaction for each payment", "two handlers shared one transaction");
+  if (!answer.trouble.empty()) {
+    add("can be tried", answer.trouble);
+  } else if (const std::string why = trial::why_incomplete(answer); !why.empty()) {
+    add("every fault is tested", why);
+  }
+  return checks;
+}
+
+// In the form of `ackboard run`'s reports: the consumer is a variant, and each fault is a check.
 Report report_of_run(const TrialReport& report) {
-  ReportedVariant guest;
-  guest.result.name = guest.result.label = "your consumer";
-  for (const trial::TrialRow& row : report.answer.rows) guest.checks.push_back(check_of(report, row));
-  for (const trial::TrialRow& row : report.answer.pairs) guest.checks.push_back(check_of(report, row));
-  if (report.answer.crowd) {
-    guest.checks.push_back({.name = "many payments at once",
-                            .outcome = Check::Outcome::failed,
-                            .message = report.answer.crowd->found});
-  }
-  if (report.answer.shares_transactions) {
-    guest.checks.push_back({.name = "a transaction for each payment",
-                            .outcome = Check::Outcome::faulty,
-                            .message = "two handlers were in one transaction"});
-  }
-  if (!report.answer.trouble.empty())
-    guest.checks.push_back(
-        {.name = "can be tried", .outcome = Check::Outcome::faulty, .message = report.answer.trouble});
-  ReportedFile file{
-      .file = report.file, .name = report.file, .status = report.status, .scenario = "ackboard try"};
-  file.variants.push_back(std::move(guest));
+  ReportedVariant consumer;
+  consumer.result.name = consumer.result.label = "your consumer";
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    consumer.checks.push_back(check_of(report, *row));
+  for (Check& check : unjudged_checks(report.answer)) consumer.checks.push_back(std::move(check));
+  const std::string path = printable(report.file);
+  ReportedFile file{.file = path, .name = path, .status = report.status, .scenario = "ackboard try"};
+  file.variants.push_back(std::move(consumer));
   return {report.status, {std::move(file)}};
 }
 
+// A code block that the text cannot close.
 std::string fenced(const std::string& language, const std::string& text) {
-  return "```" + language + "\n" + text + "```\n";
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return "\n" + fence + language + "\n" + text + fence + "\n";
+}
+
+std::string markdown_list(const std::string& title, const std::vector<std::string>& items) {
+  if (items.empty()) return "";
+  std::string text = "\n**" + title + "**\n\n";
+  for (const std::string& item : items) text += "- " + plain_markdown(item) + "\n";
+  return text;
 }
 
 std::string markdown_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
-  const bool is_fine = report.status == ExitStatus::all_met;
-  std::string text = "<!-- ackboard report -->\n## " + std::string(is_fine ? "✅" : "❌") +
-                     " Ackboard: " + (answer.trouble.empty() ? trial_verdict(answer) : answer.trouble) +
-                     "\n\n";
-  if (answer.rows.size() > 1) text += fenced("", trial_table(answer, {})) + "\n";
-  for (const std::string& advice : trial_advice(answer)) text += "- " + advice + "\n";
-  for (const std::string& note : answer.notes) text += "- " + note + "\n";
-  if (!report.options.fault.empty() && !answer.rows.empty())
-    text += "\n" + fenced("mermaid", trial_diagram(told_row(answer), answer.transport));
-  return text;
+  const bool has_run = answer.trouble.empty() || !answer.rows.empty();
+  std::string text = "<!-- ackboard report -->\n## " +
+                     std::string(report.status == ExitStatus::all_met ? "✅" : "❌") + " Ackboard " +
+                     (has_run ? trial::verdict_line(answer) : "could not test your consumer") + "\n";
+  if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
+  if (answer.rows.empty()) return text;
+  if (const trial::TrialRow* const row = trial::decisive_run(answer))
+    text +=
+        "\n`" + trial::run_name(answer, *row) + "`: " + plain_markdown(run_explanation(answer, *row)) + "\n";
+  text += markdown_list("Fix", trial::advice_for(answer));
+  if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), answer.transport));
+  if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
+  return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));
 }
 
-std::string csv_field(const std::string& text) {
-  if (text.find_first_of(",\"\n") == std::string::npos) return text;
-  std::string quoted = "\"";
-  for (const char letter : text) quoted += letter == '"' ? std::string("\"\"") : std::string(1, letter);
-  return quoted + "\"";
-}
-
-// It begins as the one of `ackboard run`.
+// The first five columns are those of `ackboard run`.
 std::string csv_of_trial(const TrialReport& report) {
   std::string text = "engine,file,scenario,variant,verdict,fault,found,on_the_board\n";
-  std::vector<trial::TrialRow> crowd;
-  if (report.answer.crowd) crowd.push_back(*report.answer.crowd);
-  for (trial::TrialRow& row : crowd) row.name = "many payments at once";
-  for (const std::vector<trial::TrialRow>* const rows :
-       {&report.answer.rows, &report.answer.pairs, &std::as_const(crowd)}) {
-    for (const trial::TrialRow& row : *rows) {
-      const std::string simulated = row.simulated ? std::string(outcome_name(*row.simulated)) : "";
-      text += std::string(kEngine) + "," + csv_field(report.file) + ",ackboard try,your consumer," +
-              std::string(outcome_name(row.outcome)) + "," + csv_field(row.name) + "," +
-              csv_field(row.found) + "," + simulated + "\n";
-    }
-  }
+  const auto add_row = [&](trial::Outcome outcome, const std::string& name, const std::string& found,
+                           std::string_view simulated) {
+    text += std::string(kEngine) + "," + csv_field(printable(report.file)) + ",ackboard try,your consumer," +
+            std::string(outcome_name(outcome)) + "," + csv_field(name) + "," + csv_field(printable(found)) +
+            "," + std::string(simulated) + "\n";
+  };
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    add_row(row->outcome, trial::run_name(report.answer, *row), row->found,
+            row->simulated ? outcome_name(*row->simulated) : "");
+  for (const Check& check : unjudged_checks(report.answer))
+    add_row(trial::Outcome::inconclusive, check.name, check.message, "");
   return text;
 }
 

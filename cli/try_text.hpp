@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/terminal.hpp"
@@ -11,17 +12,24 @@
 
 namespace ackboard {
 
-// One sentence first: the smallest break, or that there is none; then the table, and what was not put to the
-// test.
+// The verdict, the run that explains it, the fix, the faults that did not pass, and what was not tested.
 std::string trial_text(const trial::TrialAnswer& answer, const Style& style);
 
-// Its first sentence, or two.
-std::string trial_verdict(const trial::TrialAnswer& answer);
-// What would mend it: sentences.
-std::vector<std::string> trial_advice(const trial::TrialAnswer& answer);
+// The cause and the result of one run, in two sentences.
+std::string run_explanation(const trial::TrialAnswer& answer, const trial::TrialRow& row);
 
-// One row for each moment, one column for each payment, and one for the board.
-std::string trial_table(const trial::TrialAnswer& answer, const Style& style);
+// A table of the faults that did not pass or that differ from the simulation, a summary of the others, and a
+// legend.
+std::string trial_details(const trial::TrialAnswer& answer, const Style& style);
+
+// The list "Not tested", including the faults that an early end skipped.
+std::vector<std::string> untested(const trial::TrialAnswer& answer);
+
+// Explains the words of all fault names, for --help.
+std::string fault_legend(std::size_t columns);
+
+// What a process printed, with each line indented and without control characters.
+std::string quoted_output(std::string_view output);
 
 // "[#####...............] fault 10 of 36, 3 s", of what `TrialOptions::progress` was told last.
 std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);

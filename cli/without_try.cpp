@@ -11,13 +11,12 @@ namespace {
 
 CommandAction declare_missing_try(CLI::App& app) {
   const auto words = std::make_shared<std::vector<std::string>>();
-  app.add_option("COMMAND", *words, "Your consumer, with its arguments, after --")->type_name("");
+  app.add_option("COMMAND", *words, "The command that starts your consumer, after --")->type_name("");
   app.allow_extras();
-  app.footer("This build of Ackboard is without it.");
+  app.footer("This build of Ackboard is without its `try` command.");
   return [words](Console& console) {
     return report_bad_input(
-        "this build is without the command try. The packages for Linux of the same release have it; to build "
-        "it takes "
+        "this build does not include `ackboard try`. Use a Linux package, or build from source with "
         "Boost.Asio, OpenSSL and g++, which `./dev setup try` installs",
         "", Format::text, console);
   };
@@ -26,6 +25,6 @@ CommandAction declare_missing_try(CLI::App& app) {
 }  // namespace
 
 extern const Command try_command;
-const Command try_command{"try", "Put your own consumer to every fault", declare_missing_try};
+const Command try_command{"try", "Inject faults into your real consumer", declare_missing_try};
 
 }  // namespace ackboard

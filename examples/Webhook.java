@@ -1,4 +1,4 @@
-// A webhook endpoint in plain Java. Each charge has a key that names the payment, so a repeat charges nothing.
+// A webhook endpoint in plain Java. It sends an idempotency key, so a redelivery does not charge again.
 //
 //   ackboard try --webhook /webhook -- java examples/Webhook.java
 import com.sun.net.httpserver.HttpExchange;
@@ -26,7 +26,7 @@ public class Webhook {
     }
 
     static void handle(HttpExchange exchange) throws IOException {
-        int status = 500; // what fails comes again
+        int status = 500; // a failure causes a redelivery
         try {
             Matcher order = ORDER.matcher(new String(exchange.getRequestBody().readAllBytes()));
             if (order.find() && charge(order.group(1))) status = 200;

@@ -1,5 +1,5 @@
-// A webhook endpoint for Node, without packages. It remembers the events that it has handled, in memory, so it forgets them
-// when it dies.
+// A webhook endpoint for Node, with no dependencies. It has a bug: it deduplicates events in memory, so it charges twice
+// after a restart or when two deliveries overlap.
 //
 //   ackboard try --webhook /webhook -- node examples/webhook.js
 const http = require("node:http");

@@ -1,4 +1,4 @@
-"""The same endpoint, mended: it checks who sent the event, and a repeat does nothing twice.
+"""The fixed version of webhook_naive.py: it verifies the signature, and a redelivery neither charges nor ships twice.
 
     SHOP_DB=/tmp/shop.db ackboard try --webhook /webhook \\
         --effects "sqlite3 /tmp/shop.db 'select id, count(*) from shipments group by id'" \\
@@ -25,7 +25,7 @@ def is_genuine(header, body):
 
 def charge(order):
     body = json.dumps({"order": order, "amount": 999}).encode()
-    # The key names the payment, so the provider knows a repeat, whoever sends it.
+    # The key is derived from the payment ID, so the provider recognizes a retry from any process.
     request = urllib.request.Request(
         os.environ["PAYMENTS_URL"] + "/v1/charges", body, {"Idempotency-Key": "charge-" + order}
     )
@@ -34,9 +34,9 @@ def charge(order):
 
 
 def ship_once(order):
-    # Closed whatever happens: an open transaction would lock out the next attempt.
+    # Always close the connection: an open transaction would lock out the next attempt.
     with closing(sqlite3.connect(DATABASE, timeout=10)) as database, database:
-        # `id` is unique: of two copies of an event, one writes the row.
+        # `id` is unique: only one of two concurrent deliveries inserts the row.
         database.execute("insert or ignore into shipments (id) values (?)", (order,))
 
 
@@ -50,7 +50,7 @@ class Webhook(BaseHTTPRequestHandler):
         order = json.loads(body)["data"]["object"]["metadata"]["order_id"]
         charge(order)
         ship_once(order)
-        self.send_response(200)  # only now: what fails before comes again
+        self.send_response(200)  # respond last, so that any earlier failure causes a redelivery
         self.end_headers()
 
     def log_message(self, *_):

@@ -1,4 +1,4 @@
-"""A webhook endpoint as it is often written: each event charges the card.
+"""A webhook endpoint with a common bug: it charges for every delivery, so a redelivery charges twice.
 
     ackboard try --webhook /webhook -- python3 examples/webhook_naive.py
 """

@@ -1,4 +1,4 @@
-// The same worker, mended: the provider is given a key that names the payment, so a repeat charges nothing.
+// The fixed version of worker_naive.js: it sends an idempotency key, so a redelivery does not charge again.
 //
 //   npm install amqplib
 //   ackboard try --queue payments -- node examples/worker_mended.js
@@ -17,7 +17,7 @@ async function main() {
   await channel.consume("payments", (message) =>
     charge(JSON.parse(message.content).order_id).then(
       () => channel.ack(message),
-      () => channel.nack(message), // it comes again
+      () => channel.nack(message), // requeue it
     ),
   );
 }

@@ -1,4 +1,4 @@
-"""The same worker, mended: the provider is given a key that names the payment, so a repeat charges nothing.
+"""The fixed version of worker_naive.py: it sends an idempotency key, so a redelivery does not charge again.
 
     ackboard try --queue payments -- python3 examples/worker_mended.py
 """

@@ -1,4 +1,4 @@
-// A worker for Node that reads payments from RabbitMQ as it is often written: charge, then acknowledge.
+// A RabbitMQ worker for Node with a common bug: it charges without an idempotency key, so a redelivery charges twice.
 //
 //   npm install amqplib
 //   ackboard try --queue payments -- node examples/worker_naive.js
@@ -16,7 +16,7 @@ async function main() {
   await channel.consume("payments", (message) =>
     charge(JSON.parse(message.content).order_id).then(
       () => channel.ack(message),
-      () => channel.nack(message), // it comes again
+      () => channel.nack(message), // requeue it
     ),
   );
 }

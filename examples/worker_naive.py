@@ -1,4 +1,4 @@
-"""A worker that reads payments from RabbitMQ as it is often written: charge, then acknowledge.
+"""A RabbitMQ worker with a common bug: it charges without an idempotency key, so a redelivery charges twice.
 
     ackboard try --queue payments -- python3 examples/worker_naive.py
 """

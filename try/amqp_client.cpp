@@ -122,7 +122,7 @@ Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
     trouble_ = fault.message();
     co_return false;
   }
-  trouble_ = "the broker refuses the user " + broker.user;
+  trouble_ = "the broker rejected the login of the user " + broker.user;
   const auto start = co_await answer(methods::kStart);
   if (!start) co_return false;
   FieldWriter credentials(methods::kStartOk);

@@ -56,9 +56,10 @@ Task<> Harness::consume(Schedule& schedule) {
   if (!guest || !guest->consumes) {
     schedule.is_stuck = true;
     if (schedule.trouble.empty())
-      schedule.trouble = other_queue_.empty() ? "it never read from a queue at AMQP_URL"
-                                              : "it reads from the queue " + other_queue_ + ", not from " +
-                                                    options_.queue + " (try --queue " + other_queue_ + ")";
+      schedule.trouble = other_queue_.empty()
+                             ? "the worker never read from a queue at AMQP_URL"
+                             : "the worker reads from the queue " + other_queue_ + ", not from " +
+                                   options_.queue + " (try --queue " + other_queue_ + ")";
     co_return;
   }
   co_await learn_routine(schedule);
@@ -81,8 +82,7 @@ Task<> Harness::consume(Schedule& schedule) {
 Task<> Harness::wait_no_longer(GuestPointer guest, std::function<bool()> goes_on) {
   co_await at_rest(guest, stillness(), 10s, goes_on);
   if (guest->is_dead || goes_on()) co_return;
-  guest->schedule->tell(
-      "The broker has waited for an acknowledgment for too long, and closes the connection.");
+  guest->schedule->tell("The broker's acknowledgment timeout expires, and the broker closes the connection.");
   guest->schedule->was_waited_for = true;
   for (const auto& weak : guest->queue_links) {
     const QueueLinkPointer link = weak.lock();
@@ -121,7 +121,7 @@ bool Harness::close_abandoned_link(const Guest& guest) {
   const QueueLinkPointer abandoned = abandoned_link(guest);
   if (!abandoned) return false;
   guest.schedule->tell(
-      "The guest has connected anew. Of the old connection the broker hears no heartbeat, and closes it.");
+      "Your consumer has reconnected. The broker gets no heartbeat on the old connection and closes it.");
   abandoned->guest_side->reset();
   leave(abandoned);
   return true;
@@ -139,8 +139,8 @@ void give_up(Schedule& schedule) {
   const Job& left = *std::find_if(schedule.jobs.begin(), schedule.jobs.end(), is_left);
   const std::string payment = "payment " + std::to_string(left.number);
   if (schedule.trouble.empty())
-    schedule.trouble = left.attempts == 0 ? payment + " never came out of the queue"
-                                          : "it neither acknowledged " + payment + " nor gave it back";
+    schedule.trouble = left.attempts == 0 ? payment + " was never delivered"
+                                          : "the worker neither acknowledged nor requeued " + payment;
 }
 
 }  // namespace

@@ -150,8 +150,8 @@ Task<> Harness::serve_database_link(DatabaseLinkPointer link) {
   const tcp::endpoint there(asio::ip::make_address(database_.host), database_.port);
   co_await link->server.async_connect(there, asio::redirect_error(kAwait, fault));
   if (fault && link->guest->schedule == &schedules_.front())
-    fail(TrialEnd::bad_input,
-         "no database at " + database_.host + ":" + std::to_string(database_.port) + ": " + fault.message());
+    fail(TrialEnd::bad_input, "cannot connect to the database at " + database_.host + ":" +
+                                  std::to_string(database_.port) + ": " + fault.message());
   if (!fault) link->server.set_option(tcp::no_delay(true), fault);
   if (!fault) {
     spawn(pass_from_database(link));
@@ -306,7 +306,7 @@ void Harness::prepare_database() {
   const std::size_t start = scheme == url.npos ? url.npos : scheme + 3;
   if (start == url.npos || !url.starts_with("postgres"))
     return fail(TrialEnd::bad_input,
-                "the address of a database is postgres://USER:PASSWORD@127.0.0.1:PORT/NAME");
+                "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME");
   const std::size_t slash = std::min(url.find('/', start), url.size());
   const std::string_view authority = url.substr(start, slash - start);
   const std::size_t at = authority.rfind('@');
@@ -327,20 +327,19 @@ void Harness::prepare_database() {
     if (found != std::string::npos &&
         (database_.after[found - 1] == '?' || database_.after[found - 1] == '&'))
       return fail(TrialEnd::bad_input,
-                  "write where the database is in front of the question mark, as in "
+                  "put the database's host, port and name before the question mark, as in "
                   "postgres://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" +
-                      std::string(elsewhere) + "\" behind it leads past Ackboard, and so does a socket");
+                      std::string(elsewhere) +
+                      "\" in the query string would bypass Ackboard's proxy, as would a Unix socket");
   }
   for (const std::string_view mode : {"sslmode=require", "sslmode=verify", "ssl=true"}) {
     if (database_.after.find(mode) != std::string::npos)
       return fail(TrialEnd::bad_input,
-                  "Ackboard cannot see through TLS: write sslmode=disable in the address of the database for "
-                  "the trial");
+                  "Ackboard cannot proxy TLS: use sslmode=disable in the database URL for the trial");
   }
   if (!is_for_tests(name))
-    fail(TrialEnd::bad_input,
-         "the database " + name.substr(std::min<std::size_t>(1, name.size())) +
-             " does not say that it is for tests: use one that has \"test\" in its name");
+    fail(TrialEnd::bad_input, "the database " + name.substr(std::min<std::size_t>(1, name.size())) +
+                                  " does not look like a test database: use one with \"test\" in its name");
 }
 
 }  // namespace ackboard::trial

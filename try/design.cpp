@@ -284,19 +284,19 @@ std::string design_text(const Design& design) {
   std::string text;
   for (const Json& step : design.steps) {
     text += (text.empty() ? "" : ", ") + name_of(step);
-    if (step.is_object() && step.contains("key"))
-      text += " with the key " + step.at("key").get<std::string>();
+    if (step.is_object() && step.contains("key")) text += " with key " + step.at("key").get<std::string>();
   }
-  if (design.acks_failures) text += "; what fails does not come again";
-  return text + (design.auto_ack ? ", with automatic acknowledgments" : "");
+  if (design.acks_failures) text += "; failed messages are not redelivered";
+  return text + (design.auto_ack ? ", with auto-ack" : "");
 }
 
 Json scenario_of(const Design& design, const TrialAnswer& answer, const TrialOptions& options) {
   std::string summary(kSeenByTrial);
   if (const std::size_t others = design.compared - design.agrees; others > 0)
-    summary += ". It took " + std::to_string(others) + " of " + std::to_string(design.compared) +
-               " faults in another way than this board";
-  if (!design.unshown.empty()) summary += ". This board does not show what broke it: " + design.unshown;
+    summary += ". The consumer and this board differ on " + std::to_string(others) + " of " +
+               std::to_string(design.compared) + " faults";
+  if (!design.unshown.empty())
+    summary += ". This board does not reproduce the consumer's failure: " + design.unshown;
   Json scenario = {{"version", 1},
                    {"name", "my-consumer"},
                    {"summary", summary + "."},

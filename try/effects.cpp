@@ -18,6 +18,8 @@ std::string times(std::uint32_t count) {
   return count == 0 ? "never" : count == 1 ? "once" : count == 2 ? "twice" : std::to_string(count) + " times";
 }
 
+std::string count_text(std::uint32_t count) { return count == 0 ? "0 times" : times(count); }
+
 std::string whole_text(std::FILE* file) {
   std::string text;
   std::rewind(file);
@@ -50,7 +52,7 @@ Task<bool> Harness::count_effects(bool may_fail) {
   if (options_.effects.empty()) co_return true;
   const FilePointer output(std::tmpfile(), std::fclose), errors(std::tmpfile(), std::fclose);
   if (!output || !errors) {
-    fail(TrialEnd::harness_fault, "cannot make a temporary file");
+    fail(TrialEnd::harness_fault, "cannot create a temporary file");
     co_return false;
   }
   Launch what{.command = {"/bin/sh", "-c", options_.effects}, .environment = {}};
@@ -68,7 +70,7 @@ Task<bool> Harness::count_effects(bool may_fail) {
   if (status != 0 && may_fail) co_return false;
   if (status != 0) {
     answer_.output = whole_text(errors.get());
-    fail(TrialEnd::guest_failed, "The command that counts effects fails: " + options_.effects);
+    fail(TrialEnd::guest_failed, "the --effects command failed: " + options_.effects);
     co_return false;
   }
   rows_.clear();
@@ -81,8 +83,7 @@ Task<bool> Harness::count_effects(bool may_fail) {
     const std::optional<std::uint32_t> count = count_in(line);
     if (!count) {
       fail(TrialEnd::guest_failed,
-           "The command that counts effects is to print an id and a number in each line, but "
-           "printed: " +
+           "the --effects command must print an ID and a count on each line, but it printed: " +
                std::string(line));
       co_return false;
     }
@@ -138,13 +139,13 @@ std::optional<std::string> Harness::fault_of_quiet_run(const Schedule& schedule)
     for (const std::string& operation : operations_) {
       const std::uint32_t count = count_of(job.charges, operation);
       if (count != 1)
-        return "Without any fault " + payment(job) + " was " + done_word(operation, operations_.size()) +
-               " " + times(count) + ", not once.";
+        return "even without a fault, " + payment(job) + " was " + done_word(operation, operations_.size()) +
+               " " + count_text(count) + " (expected once)";
     }
     const std::uint32_t rows = counts_rows_ ? rows_[job.id] : 1;
     if (rows != 1)
-      return "Without any fault the command that counts effects finds " + payment(job) + " (" +
-             id_text(job.id) + ") " + times(rows) + ", not once.";
+      return "even without a fault, the --effects command counted " + payment(job) + " (" + id_text(job.id) +
+             ") " + count_text(rows) + " (expected once)";
   }
   return std::nullopt;
 }
@@ -206,7 +207,7 @@ std::vector<Finding> Harness::findings_in(const Schedule& schedule) const {
         add(job, 0, {.word = "published to " + destination, .is_message = true});
     }
     const std::uint32_t count = job.missed.contains(kRow) ? 0 : rows_of(job);
-    if (counts_rows_ && count != 1) add(job, count, {.word = "counted"});
+    if (counts_rows_ && count != 1) add(job, count, {.word = "counted", .is_row = true});
   }
   return findings;
 }
@@ -229,14 +230,25 @@ std::string text_of(const std::vector<Finding>& findings) {
   return text;
 }
 
-// Which of a crowd, and how often, is chance: said so, the answer would differ each time.
+// The first duplicate, or else the first finding. `findings` must not be empty.
+const Finding& worst_of(const std::vector<Finding>& findings) {
+  return *std::max_element(findings.begin(), findings.end(), [](const Finding& left, const Finding& right) {
+    return (left.count > 1) < (right.count > 1);
+  });
+}
+
+// Which payments a concurrent run hits, and how often, is chance. The text omits both to stay reproducible.
 std::string text_of_crowd(const std::vector<Finding>& findings) {
   if (findings.empty()) return "";
-  const auto worst = std::max_element(
-      findings.begin(), findings.end(),
-      [](const Finding& left, const Finding& right) { return (left.count > 1) < (right.count > 1); });
-  return worst->count > 1 ? "payments are " + worst->word + " more than once"
-                          : "payments are " + lack_of(*worst);
+  const Finding& worst = worst_of(findings);
+  return "payments are " + (worst.count > 1 ? worst.word + " more than once" : lack_of(worst));
+}
+
+Harm harm_of(const Finding& finding) {
+  if (finding.is_undone) return Harm::reversed_charge;
+  if (finding.is_message) return Harm::missing_message;
+  if (finding.is_row) return finding.count > 1 ? Harm::duplicate_effect : Harm::missing_effect;
+  return finding.count > 1 ? Harm::duplicate_charge : Harm::missing_charge;
 }
 
 Outcome outcome_of(const std::vector<Finding>& findings) {
@@ -252,6 +264,10 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
   const std::vector<Finding> findings = findings_in(schedule);
   row.outcome = outcome_of(findings);
   row.found = schedule.is_crowd ? text_of_crowd(findings) : text_of(findings);
+  for (const Finding& finding : findings) {
+    // A concurrent run reports only its worst finding, because some of its events may not have been sent.
+    if (!schedule.is_crowd || &finding == &worst_of(findings)) row.harms.insert(harm_of(finding));
+  }
   for (const Finding& finding : findings)
     row.broken_jobs.insert(row.broken_jobs.end(), finding.jobs.begin(), finding.jobs.end());
   std::sort(row.broken_jobs.begin(), row.broken_jobs.end());
@@ -271,7 +287,7 @@ void Harness::judge(const Schedule& schedule, TrialRow& row) const {
   if (schedule.has_hit()) return;
   row.doubt = Doubt::not_hit;
   row.outcome = Outcome::inconclusive;
-  row.found = "the guest never came to this moment again";
+  row.found = "your consumer did not reach this injection point again";
 }
 
 void Harness::judge_what_was_put_aside(const Schedule& schedule, TrialRow& row) const {
@@ -286,8 +302,9 @@ void Harness::judge_what_was_put_aside(const Schedule& schedule, TrialRow& row) 
     row.found = payment(*aside) + " still waits for its retry";
   } else if (row.outcome == Outcome::lost && !schedule.is_stuck && !aside->put_aside.empty()) {
     const std::string& way = aside->put_aside.back();
-    if (way != kRefused) row.found += " (a message of it went to " + way + ", and did not come back)";
-    if (way == kRefused && retries_.keeps_refused) row.found += " (dead-lettered, and it did not come back)";
+    if (way != kRefused) row.found += " (its message went to " + way + " and was not redelivered)";
+    if (way == kRefused && retries_.keeps_refused)
+      row.found += " (its message was dead-lettered and not redelivered)";
   }
 }
 
@@ -296,10 +313,12 @@ void Harness::judge_end(const Schedule& schedule, TrialRow& row) const {
   const auto left = std::find_if(schedule.jobs.begin(), schedule.jobs.end(),
                                  [](const Job& job) { return !job.is_settled; });
   if (row.outcome != Outcome::holds) {
-    row.found += " (the guest did not recover: " + schedule.trouble + ")";
+    row.found += " (your consumer did not recover: " + schedule.trouble + ")";
+    row.harms.insert(Harm::no_recovery);
   } else if (left != schedule.jobs.end()) {
     row.outcome = Outcome::lost;
     row.broken_jobs.push_back(left->number);
+    row.harms.insert(Harm::never_accepted);
     row.found = payment(*left) + " done, but never " +
                 (options_.transport == Transport::webhook ? "accepted" : "acknowledged") + " (" +
                 schedule.trouble + ")";
@@ -310,7 +329,7 @@ void Harness::judge_end(const Schedule& schedule, TrialRow& row) const {
   if (!is_put_off) return;
   row.doubt = Doubt::put_off;
   row.outcome = Outcome::inconclusive;
-  row.found += ": a lease that takes longer, or a payment that is lost";
+  row.found += "; either a lease has not expired yet, or your consumer will never accept the payment";
 }
 
 }  // namespace ackboard::trial

@@ -214,8 +214,8 @@ Task<> Harness::watch_exits() {
         continue;
       }
       ++guest->schedule->exits;
-      guest->schedule->trouble = "it ended by itself";
-      guest->schedule->tell("The guest ends by itself, and is started again.");
+      guest->schedule->trouble = "the process exited";
+      guest->schedule->tell("Your consumer exits, and Ackboard restarts it.");
       kill(*guest);
     }
     bell_.ring();

@@ -31,7 +31,7 @@ WebhookAddress read_webhook(std::string_view url) {
   constexpr std::string_view kScheme = "http://";
   WebhookAddress address;
   if (url.starts_with("https://"))
-    return {"", 0, "events are sent to this machine without TLS: write http:// instead of https://"};
+    return {"", 0, "Ackboard sends events without TLS: use http:// instead of https://"};
   if (url.starts_with(kScheme)) {
     url.remove_prefix(kScheme.size());
     const std::string_view place = url.substr(0, url.find('/'));
@@ -39,15 +39,15 @@ WebhookAddress read_webhook(std::string_view url) {
     const std::size_t colon = place.rfind(':');
     const bool has_port = colon != std::string_view::npos && !place.ends_with(']');
     if (!is_loopback(place.substr(0, has_port ? colon : place.size())))
-      return {"", 0, "events are sent to this machine only, so the address begins with http://127.0.0.1"};
+      return {"", 0, "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1"};
     if (has_port) {
       const int port = std::atoi(std::string(place.substr(colon + 1)).c_str());
-      if (port <= 0 || port > 65535) return {"", 0, "a port is a number from 1 to 65535"};
+      if (port <= 0 || port > 65535) return {"", 0, "the webhook's port must be a number from 1 to 65535"};
       address.port = static_cast<std::uint16_t>(port);
     }
   } else if (!url.starts_with('/')) {
     return {"", 0,
-            "the address of a webhook is http://127.0.0.1:PORT/PATH, or /PATH for a guest that reads PORT"};
+            "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT"};
   }
   if (!url.empty()) address.path = std::string(url);
   return address;
@@ -76,6 +76,7 @@ Harness::Harness(const TrialOptions& options)
   program_.output = output_;
   exits_.add(SIGCHLD);
   answer_.transport = options.transport;
+  answer_.is_one_fault = !options.fault.empty();
   answer_.has_keys = options.provider.knows_keys;
 }
 
@@ -94,7 +95,7 @@ void Harness::spawn(Task<> task) {
     try {
       std::rethrow_exception(fault);
     } catch (const std::exception& error) {
-      fail(TrialEnd::harness_fault, std::string("A fault of Ackboard itself: ") + error.what());
+      fail(TrialEnd::harness_fault, std::string("internal error: ") + error.what());
     }
     loop_.stop();
   });
@@ -115,11 +116,12 @@ void Harness::prepare_webhook() {
   const bool may_run_twice = !options_.database.empty() && fixed_port_ == 0;
   further_.has_replica = options_.replicas == 0 ? may_run_twice : options_.replicas > 1;
   if (further_.has_replica && fixed_port_ != 0)
-    fail(TrialEnd::bad_input, "two replicas cannot have one port: write --webhook " + path_ +
-                                  ", and let your consumer listen on PORT");
+    fail(TrialEnd::bad_input, "two replicas cannot share a port: use --webhook " + path_ +
+                                  " and make your consumer listen on $PORT");
   if (fixed_port_ != 0 && is_taken(loop_, fixed_port_))
-    fail(TrialEnd::bad_input, "something listens on port " + std::to_string(fixed_port_) +
-                                  " already; end it first, for Ackboard starts the guest itself");
+    fail(TrialEnd::bad_input,
+         "port " + std::to_string(fixed_port_) +
+             " is already in use. Stop the process that uses it; Ackboard starts your consumer itself");
 }
 
 // In numbers. The trial fails where that is another machine and nobody has allowed it.
@@ -128,8 +130,8 @@ std::string Harness::address_of(const std::string& server, const std::string& ho
   const std::vector<std::string>& allowed = options_.allowed_hosts;
   if (std::find(allowed.begin(), allowed.end(), host) == allowed.end()) {
     fail(TrialEnd::bad_input, server + " at " + host +
-                                  " is not on this machine. If it is there for tests, as a service of a "
-                                  "pipeline is, add --allow-host " +
+                                  " is not on this machine. If it is a test server, such as a CI service "
+                                  "container, add --allow-host " +
                                   host);
     return "";
   }
@@ -140,24 +142,23 @@ std::string Harness::address_of(const std::string& server, const std::string& ho
     if (each.endpoint().address().is_v4()) return each.endpoint().address().to_string();
   }
   if (!found.empty()) return found.begin()->endpoint().address().to_string();
-  fail(TrialEnd::bad_input, "cannot find " + server + " at " + host + ": " + fault.message());
+  fail(TrialEnd::bad_input, "cannot resolve the host of " + server + ", " + host + ": " + fault.message());
   return "";
 }
 
 void Harness::prepare_queue() {
   if (options_.replicas == 1)
-    return fail(
-        TrialEnd::bad_input,
-        "one replica is for webhooks only: a queue gives a held job to another process, also when there is "
-        "only one at a time");
+    return fail(TrialEnd::bad_input,
+                "--replicas 1 applies only to webhooks: a broker can redeliver a message to a new process "
+                "while the old one is still working on it");
   if (options_.broker.empty()) return;  // one of our own
   if (options_.broker.starts_with("amqps://"))
     return fail(TrialEnd::bad_input,
-                "Ackboard cannot see through TLS: write amqp:// and the broker's plain port, mostly 5672");
+                "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672");
   const std::optional<BrokerAddress> broker = read_broker_address(options_.broker);
   if (!broker)
     return fail(TrialEnd::bad_input,
-                "the address of a broker is amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
+                "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
   broker_ = *broker;
   broker_.host = address_of("the broker", broker->host);
 }
@@ -192,16 +193,16 @@ Task<> Harness::try_all() {
     }
     const bool is_there = co_await client_.connect(broker_);
     if (!is_there) {
-      fail(TrialEnd::bad_input,
-           "no broker at " + broker_.host + ":" + std::to_string(broker_.port) + ": " + client_.trouble());
+      fail(TrialEnd::bad_input, "cannot connect to the broker at " + broker_.host + ":" +
+                                    std::to_string(broker_.port) + ": " + client_.trouble());
       loop_.stop();
       co_return;
     }
     const bool is_ours = co_await client_.claim("ackboard-try." + options_.queue);
     if (!is_ours) {
       fail(TrialEnd::bad_input,
-           "another trial uses the queue " + options_.queue +
-               " at this broker; wait for its end, or give each a virtual host of its own");
+           "another trial is using the queue " + options_.queue +
+               " on this broker. Wait for it to finish, or give each trial its own virtual host");
       loop_.stop();
       co_return;
     }
@@ -264,7 +265,7 @@ TrialAnswer run_trial(const TrialOptions& options) {
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;
-    answer.trouble = std::string("A fault of Ackboard itself: ") + error.what();
+    answer.trouble = std::string("internal error: ") + error.what();
     return answer;
   }
 }

@@ -142,6 +142,7 @@ struct Finding {
   std::uint32_t count = 0;  // so often
   bool is_message = false;  // that the guest publishes
   bool is_undone = false;   // it was done, and taken back
+  bool is_row = false;      // counted by --effects
   std::vector<std::uint32_t> jobs{};
 };
 

@@ -6,56 +6,58 @@
 namespace ackboard::trial {
 namespace {
 
-// `{}` stands for the payment, "it" where the sentence has named it before.
+// `{}` stands for the payment.
 struct MomentWords {
-  std::string_view name;      // "after the charge"
-  std::string_view when;      // follows "Killed", "Cut off ..." and "Sent again"
-  std::string_view happened;  // a sentence of its own
-  std::string_view peer;      // who is at the other end of that connection
+  std::string_view name;      // part of a fault's name, so it must not change: "after the charge"
+  std::string_view when;      // follows "your consumer was killed"
+  std::string_view happened;  // a line of a trace
+  std::string_view peer;      // the other end of the connection
 };
 
 MomentWords words_of(MomentKind kind, Transport transport) {
   const bool is_webhook = transport == Transport::webhook;
   switch (kind) {
     case MomentKind::delivered:
-      return {"at the delivery", "as {} was on its way to it", "{} is on its way to the guest",
-              is_webhook ? "the sender" : "the broker"};
+      if (is_webhook)
+        return {"at the delivery", "while {} was being delivered", "the sender delivers {}", "the sender"};
+      return {"at the delivery", "while {} was being delivered", "the broker delivers {}", "the broker"};
     case MomentKind::looked_up:
-      return {"at the lookup", "when it asked the provider what has become of {}",
-              "the guest asks the provider what has become of {}", "the provider"};
+      return {"at the lookup", "when it looked up {} at the provider",
+              "your consumer looks up {} at the provider", "the provider"};
     case MomentKind::requested:
-      return {"before the charge", "after it asked to charge {}, before the provider did",
-              "the guest asks the provider to charge {}", "the provider"};
+      return {"before the charge", "after it requested the charge for {} but before the provider made it",
+              "your consumer asks the provider to charge {}", "the provider"};
     case MomentKind::charged:
-      return {"after the charge", "after the provider charged {}, before the guest heard of it",
-              "the provider's answer for {} is on its way", "the provider"};
+      return {"after the charge", "after the provider charged {} but before the response arrived",
+              "the provider sends its response for {}", "the provider"};
     case MomentKind::connecting:
-      return {"at the connection", "when it connected to its database for {}",
-              "the guest connects to its database for {}", "its database"};
+      return {"at the connection", "when it connected to the database for {}",
+              "your consumer connects to the database for {}", "the database"};
     case MomentKind::queried:
-      return {"at the query", "when it sent its database a query for {}",
-              "the guest sends its database a query for {}", "its database"};
+      return {"at the query", "when it sent a database query for {}",
+              "your consumer sends a database query for {}", "the database"};
     case MomentKind::committing:
-      return {"before the commit", "while its commit of {} was on its way",
-              "the guest asks its database to commit {}", "its database"};
+      return {"before the commit", "while its commit for {} was in flight",
+              "your consumer asks the database to commit {}", "the database"};
     case MomentKind::committed:
-      return {"after the commit", "after its database committed {}, before the guest heard of it",
-              "the database has committed {}", "its database"};
+      return {"after the commit", "after the database committed {} but before the confirmation arrived",
+              "the database commits {}", "the database"};
     case MomentKind::published:
-      return {"at the publish", "as it published a message for {}, before the broker had it",
-              "the guest publishes a message for {}", "the broker"};
+      return {"at the publish", "after it published a message for {} but before the broker received it",
+              "your consumer publishes a message for {}", "the broker"};
     case MomentKind::acknowledged:
       if (is_webhook)
-        return {"before the answer", "after it answered the event of {}, before the sender heard of it",
-                "the guest answers the event of {}", "the sender"};
-      return {"before the acknowledgment", "after it acknowledged {}, before the broker heard of it",
-              "the guest acknowledges {}", "the broker"};
+        return {"before the answer", "after it responded to {} but before the sender received the response",
+                "your consumer responds to {}", "the sender"};
+      return {"before the acknowledgment",
+              "after it acknowledged {} but before the broker received the acknowledgment",
+              "your consumer acknowledges {}", "the broker"};
     case MomentKind::settled:
       if (is_webhook)
-        return {"after the answer", "right after it answered the event of {}",
-                "the sender has the answer for {}", "the sender"};
+        return {"after the answer", "right after it responded to {}",
+                "the sender receives the response for {}", "the sender"};
       return {"after the acknowledgment", "right after it acknowledged {}",
-              "the broker has the acknowledgment of {}", "the broker"};
+              "the broker receives the acknowledgment for {}", "the broker"};
   }
   return {};
 }
@@ -77,12 +79,6 @@ std::string ordinal(std::uint32_t number) {
   return std::to_string(number) + std::string(end);
 }
 
-std::string_view action_name(FaultAction action) {
-  constexpr std::array<std::string_view, 8> kNames{"kill", "kill the child", "cut",  "fail",
-                                                   "busy", "stall",          "twin", "replica"};
-  return kNames.at(static_cast<std::size_t>(action));
-}
-
 bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
   if (action == FaultAction::replica && !further.has_replica) return false;
   if (action == FaultAction::kill_child) return further.works_in_child && is_at_work(kind);
@@ -100,18 +96,30 @@ bool makes_sense(FaultAction action, MomentKind kind, FurtherFaults further) {
 
 }  // namespace
 
+ActionWords action_words(FaultAction action) {
+  constexpr std::array<ActionWords, 8> kWords{{{"kill", "kill and restart"},
+                                               {"kill the child", "kill only the child process"},
+                                               {"cut", "connection reset"},
+                                               {"fail", "error response"},
+                                               {"busy", "409, request in progress"},
+                                               {"stall", "delayed response"},
+                                               {"twin", "concurrent duplicate"},
+                                               {"replica", "concurrent duplicate in a second process"}}};
+  return kWords.at(static_cast<std::size_t>(action));
+}
+
 Crossing crossing_of(const Moment& moment, Transport transport) {
   const std::string payment = "payment " + std::to_string(moment.job);
   const bool is_webhook = transport == Transport::webhook;
   switch (moment.kind) {
     case MomentKind::delivered:
-      return {Party::source, Party::guest, (is_webhook ? "event of " : "") + payment};
+      return {Party::source, Party::guest, (is_webhook ? "event for " : "") + payment};
     case MomentKind::looked_up:
       return {Party::guest, Party::provider, "look up " + payment};
     case MomentKind::requested:
       return {Party::guest, Party::provider, "charge " + payment};
     case MomentKind::charged:
-      return {Party::provider, Party::guest, "answer for " + payment};
+      return {Party::provider, Party::guest, "response for " + payment};
     case MomentKind::connecting:
       return {Party::guest, Party::database, "connect for " + payment};
     case MomentKind::queried:
@@ -124,7 +132,7 @@ Crossing crossing_of(const Moment& moment, Transport transport) {
       return {Party::guest, Party::source, "message for " + payment};
     case MomentKind::acknowledged:
     case MomentKind::settled:
-      return {Party::guest, Party::source, (is_webhook ? "answer for " : "acknowledge ") + payment};
+      return {Party::guest, Party::source, (is_webhook ? "response for " : "acknowledge ") + payment};
   }
   return {};
 }
@@ -135,7 +143,8 @@ std::string fault_name(const TrialFault& fault, Transport transport) {
     const std::size_t article = when.find("the ");
     when.insert(article + 4, ordinal(fault.moment.count) + " ");
   }
-  return std::string(action_name(fault.action)) + " " + when + " of job " + std::to_string(fault.moment.job);
+  return std::string(action_words(fault.action).name) + " " + when + " of job " +
+         std::to_string(fault.moment.job);
 }
 
 std::string fault_name(const std::vector<TrialFault>& faults, Transport transport) {
@@ -147,32 +156,37 @@ std::string fault_name(const std::vector<TrialFault>& faults, Transport transpor
 
 namespace {
 
-// `is_held`: at a moment that has been told already.
+// `is_held`: the fault hits where the previous one paused the first copy.
 std::string sentence_of(const TrialFault& fault, Transport transport, bool is_held) {
   const MomentWords words = words_of(fault.moment.kind, transport);
-  const bool fails = is_error(fault.action) && fault.moment.kind == MomentKind::requested;
-  std::string when = with_payment(fails ? "when it asked to charge {}" : words.when, fault.moment.job);
+  std::string_view phrase = words.when;
+  if (is_error(fault.action) && fault.moment.kind == MomentKind::requested)
+    phrase = "when it requested the charge for {}";
+  if ((is_error(fault.action) || fault.action == FaultAction::stall) &&
+      fault.moment.kind == MomentKind::charged)
+    phrase = "after the provider charged {}";
+  std::string when = with_payment(phrase, fault.moment.job);
   if (fault.moment.count > 1) when += " (the " + ordinal(fault.moment.count) + " time)";
-  if (is_held) when = "while the first copy still waited there";
+  if (is_held) when = "while the first copy was still paused";
   switch (fault.action) {
     case FaultAction::kill:
-      return "Killed " + when;
+      return "consumer was killed " + when;
     case FaultAction::kill_child:
-      return "Only its working child process killed " + when;
+      return "consumer's child process was killed " + when;
     case FaultAction::cut:
-      return "Cut off from " + std::string(words.peer) + " " + when;
+      return "consumer lost its connection to " + std::string(words.peer) + " " + when;
     case FaultAction::fail:
-      return "Answered with an error " + when;
+      return "consumer received an error " + when;
     case FaultAction::busy:
-      return "Told that the first request still runs (409) " + when;
+      return "consumer received a 409 (request in progress) " + when;
     case FaultAction::stall:
-      return "Kept waiting " + when;
+      return "consumer had to wait for the response " + when;
     case FaultAction::twin:
       if (transport == Transport::queue)
-        return "Held, and replaced at its broker by a second process, " + when;
-      return "Given the same payment a second time " + when;
+        return "consumer was paused " + when + ", and the broker redelivered the payment to a second process";
+      return "consumer was paused " + when + ", and it received the same payment again";
     case FaultAction::replica:
-      return "Given the same payment in a second process " + when;
+      return "consumer was paused " + when + ", and a second process received the same payment";
   }
   return when;
 }
@@ -180,14 +194,13 @@ std::string sentence_of(const TrialFault& fault, Transport transport, bool is_he
 }  // namespace
 
 std::string fault_sentence(const std::vector<TrialFault>& faults, Transport transport) {
-  std::string sentence;
+  std::string text;
   for (const TrialFault& fault : faults) {
-    const bool is_held = !sentence.empty() && fault.moment == faults.front().moment;
-    std::string next = sentence_of(fault, transport, is_held);
-    if (!sentence.empty()) next.front() = static_cast<char>(next.front() - 'A' + 'a');
-    sentence += (sentence.empty() ? "" : "; then ") + next;
+    const bool is_held = !text.empty() && fault.moment == faults.front().moment;
+    text += text.empty() ? "Your " : ". Then your ";
+    text += sentence_of(fault, transport, is_held);
   }
-  return sentence;
+  return text;
 }
 
 std::string moment_sentence(const Moment& moment, Transport transport) {

@@ -90,12 +90,18 @@ struct Crossing {
 };
 Crossing crossing_of(const Moment& moment, Transport transport);
 
+struct ActionWords {
+  std::string_view name;     // starts a fault's name, so it must not change: "cut"
+  std::string_view meaning;  // for legends: "connection reset"
+};
+ActionWords action_words(FaultAction action);
+
 // "kill after the charge of job 2": for tables, and to ask for this fault again.
 std::string fault_name(const TrialFault& fault, Transport transport);
 // "kill after the charge of job 2, then cut before the 2nd charge of job 2".
 std::string fault_name(const std::vector<TrialFault>& faults, Transport transport);
 
-// "Killed after the provider charged payment 2, before the guest heard of it".
+// "Your consumer was killed after the provider charged payment 2 but before the response arrived".
 std::string fault_sentence(const std::vector<TrialFault>& faults, Transport transport);
 
 // What had happened, for a story: "The provider has charged payment 2."

@@ -45,7 +45,8 @@ StoryLine line_of(const Moment& moment, const Sight& sight, Transport transport)
   line.crossing = crossing_of(moment, transport);
   if (sight.kind != MomentKind::requested) return line;
   const std::string where = sight.operation.ends_with("/charges") ? "" : ", at " + sight.operation;
-  const std::string detail = where + (sight.key.empty() ? ", without a key" : ", with the key " + sight.key);
+  const std::string detail = where + (sight.key.empty() ? ", without an idempotency key"
+                                                        : ", with the idempotency key " + sight.key);
   line.text.insert(line.text.size() - 1, detail);
   line.crossing.what += detail;
   return line;
@@ -65,13 +66,13 @@ StoryLine line_of_copy(const Sight& sight, const Job& job, Transport transport) 
 std::string error_of(const TrialFault& fault) {
   const MomentKind kind = fault.moment.kind;
   if (fault.action == FaultAction::busy)
-    return "The provider answers that the first request still runs (409).";
-  if (kind == MomentKind::looked_up) return "The provider answers with an error.";
-  if (kind == MomentKind::charged) return "A gateway answers with an error in its place (504).";
-  if (kind == MomentKind::connecting) return "The database refuses: too many clients (53300).";
-  if (kind == MomentKind::queried) return "The database answers with an error: a timeout (57014).";
-  if (kind == MomentKind::committing) return "The database rolls back: it could not serialize (40001).";
-  return "The provider answers with an error, and charges nothing.";
+    return "The provider responds that the first request is still in progress (409).";
+  if (kind == MomentKind::looked_up) return "The provider returns an error (503).";
+  if (kind == MomentKind::charged) return "A gateway replaces the provider's response with an error (504).";
+  if (kind == MomentKind::connecting) return "The database refuses the connection: too many clients (53300).";
+  if (kind == MomentKind::queried) return "The database returns an error: statement timeout (57014).";
+  if (kind == MomentKind::committing) return "The database rolls back: serialization failure (40001).";
+  return "The provider returns an error (503) and charges nothing.";
 }
 
 }  // namespace
@@ -80,7 +81,7 @@ std::string error_of(const TrialFault& fault) {
 void Harness::tell_output(Schedule& schedule) {
   if (options_.fault.empty()) return;
   for (std::string line; next_output_line(line);)
-    schedule.tell("The guest writes: " + line, StoryLine::Kind::output);
+    schedule.tell("Your consumer prints: " + line, StoryLine::Kind::output);
 }
 
 Job* Harness::job_named_in(std::string_view text) const {
@@ -138,17 +139,18 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
   schedule.troubled = guest;
   switch (fault.action) {
     case FaultAction::kill:
-      schedule.tell("The guest is killed here, and started again.", StoryLine::Kind::fault);
+      schedule.tell("Ackboard kills your consumer and restarts it.", StoryLine::Kind::fault);
       kill(*guest);
       co_return false;
     case FaultAction::kill_child:
-      schedule.tell("The child process that does this is killed here; the others live on.",
-                    StoryLine::Kind::fault);
+      schedule.tell(
+          "Ackboard kills the child process that is doing this work. The other processes keep running.",
+          StoryLine::Kind::fault);
       if (const pid_t child = link->holder(guest->group); child > 0) ::kill(child, SIGKILL);
       link->close();
       co_return false;
     case FaultAction::cut:
-      schedule.tell("This connection is cut here.", StoryLine::Kind::fault);
+      schedule.tell("Ackboard resets this connection.", StoryLine::Kind::fault);
       link->reset();
       co_return false;
     case FaultAction::fail:
@@ -168,12 +170,13 @@ Task<bool> Harness::hit(const TrialFault& fault, Job& job, GuestPointer guest, L
 }
 
 Task<> Harness::stall(Schedule& schedule, LinkPointer link) {
-  schedule.tell("The provider keeps its answer back.", StoryLine::Kind::fault);
+  schedule.tell("The provider delays its response.", StoryLine::Kind::fault);
   schedule.is_stalled = true;
   const auto end = LoopClock::now() + options_.wait;
   while (LoopClock::now() < end && !link->is_left()) co_await pause(20ms);
   schedule.is_stalled = false;
-  schedule.tell(link->is_left() ? "The guest has given up waiting for it." : "The provider answers at last.");
+  schedule.tell(link->is_left() ? "Your consumer stops waiting for the response."
+                                : "The provider finally responds.");
   bell_.ring();
 }
 
@@ -197,9 +200,9 @@ Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer gu
   Schedule& schedule = *job.schedule;
   const bool is_elsewhere = fault.action == FaultAction::replica;
   const bool has_queue = options_.transport == Transport::queue;
-  schedule.tell(std::string("The guest is held here") + (has_queue ? " and loses its broker" : "") +
-                    ", and the same payment comes " +
-                    (is_elsewhere || has_queue ? "to a second process." : "a second time."),
+  schedule.tell(std::string("Ackboard pauses the first copy here") +
+                    (has_queue ? ", resets the broker connection" : "") + " and delivers the same payment " +
+                    (is_elsewhere || has_queue ? "to a second process." : "again."),
                 StoryLine::Kind::fault);
   schedule.twin_runs = true;
   if (!has_queue) {
@@ -215,10 +218,10 @@ Task<> Harness::hold_for_copy(const TrialFault& fault, Job& job, GuestPointer gu
   schedule.twin_runs = false;
   if (schedule.hits_at(fault.moment)) co_return;
   if (fault.moment.kind == MomentKind::published)
-    co_return schedule.tell("The message of the first copy is lost with its connection.");
+    co_return schedule.tell("The message that the first copy published is lost with its connection.");
   // Many end when their broker is gone. A request that was on its way arrives all the same.
-  schedule.tell(guest->is_dead ? "The first copy has ended, but what it had sent arrives."
-                               : "The first copy goes on.");
+  schedule.tell(guest->is_dead ? "The first process has exited, but its request still arrives."
+                               : "The first copy continues.");
 }
 
 std::chrono::milliseconds Harness::stillness() const {

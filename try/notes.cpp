@@ -17,12 +17,13 @@ void Harness::add_notes() {
 
 void Harness::tell_of_retry_queues() {
   if (retries_.longest_delay > 2s)
-    answer_.notes.push_back("A payment that the guest had put aside came back after " +
+    answer_.notes.push_back("A payment returned from a retry queue after " +
                             std::to_string((retries_.longest_delay + 500ms) / 1s) +
                             " s. A shorter delay makes the trial faster.");
   if (!retries_.left_in.empty() && !own_broker_)
-    answer_.notes.push_back("Messages of this trial are left in " + retries_.left_in + ", and will come to " +
-                            options_.queue + ": purge both before the next.");
+    answer_.notes.push_back("Messages from this trial remain in " + retries_.left_in +
+                            " and will return to " + options_.queue +
+                            ". Purge both queues before the next trial.");
 }
 
 // Where the provider gets both copies of a job and nothing else is counted, a second process changes nothing.
@@ -34,52 +35,54 @@ void Harness::tell_of_replicas() {
   const bool may_matter = counts_rows_ || std::any_of(tried_.begin(), tried_.end(), kept_copy_away);
   if (replica_fails_) {
     answer_.notes.emplace_back(
-        "A second process of the guest does not run beside the first. If there never are two, say "
+        "A second process of your consumer could not run alongside the first. If you never run two, add "
         "--replicas 1.");
   } else if (options_.transport == Transport::webhook && !further_.has_replica && may_matter) {
-    answer_.notes.emplace_back(
-        "All events went to one process. Where two run, a lock in memory keeps no copy away: --replicas 2 "
-        "tries "
-        "that.");
+    answer_.not_tested.emplace_back(
+        "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");
   }
 }
 
-// A window that nobody looked into may be open.
+// Lists the gaps in this trial, so that a pass is not mistaken for a proof.
 void Harness::tell_what_was_not_seen() {
-  const std::string where =
-      operations_.empty() ? "between the delivery and its answer" : "between these moments";
-  const std::string what = options_.database.empty()
-                               ? "commits to a database (--database shows those of PostgreSQL), files"
-                               : "files, other databases";
-  answer_.notes.push_back("Not seen: what the guest does " + where + ", such as " + what +
-                          " and calls to others than PAYMENTS_URL. A death there was not tried.");
-  answer_.notes.emplace_back(
-      "Repeats came within seconds, and an outage was over with the next request" +
-      std::string(options_.most_faults > 1 ? " but one" : " (--faults 2 tries pairs)") +
-      ". What the clock changes, such "
-      "as a key made of the date or a record that expires, and a limit of tries were not put to the test.");
-  if (options_.wait == 0ms)
-    answer_.notes.emplace_back(
-        "Not waited for: a timeout of the guest, and its retries seconds after an error. --wait 10s does.");
+  std::vector<std::string>& gaps = answer_.not_tested;
+  if (options_.database.empty()) {
+    gaps.emplace_back("crashes around database commits (for PostgreSQL, add --database)");
+    gaps.emplace_back("crashes around file writes or calls to other services");
+  } else {
+    gaps.emplace_back("crashes around file writes or calls to other databases and services");
+  }
+  if (answer_.is_one_fault) {
+    gaps.emplace_back("all other faults (remove --fault)");
+  } else if (options_.most_faults > 1) {
+    gaps.emplace_back("more than two faults in one run");
+  } else {
+    gaps.emplace_back(answer_.pairs.empty() ? "two faults in one run (add --faults 2)"
+                                            : "most pairs of faults (add --faults 2)");
+  }
+  if (options_.wait == 0ms) gaps.emplace_back("your timeouts and delayed retries (add --wait 10s)");
+  gaps.emplace_back("date-based keys, expiring records, retry limits and long outages");
+  gaps.emplace_back(options_.transport == Transport::webhook
+                        ? "two different events for one payment, and events that arrive out of order"
+                        : "a producer that publishes a payment twice, and messages that arrive out of order");
   const bool has_committed =
       std::any_of(answer_.sights.begin(), answer_.sights.end(),
                   [](const Sight& sight) { return sight.kind == MomentKind::committed; });
   if (has_committed)
-    answer_.notes.emplace_back(
-        "Not tried: a database that refuses the connection of a relay, or of a pool that is filled in "
-        "advance.");
+    gaps.emplace_back("refused database connections of a background task or a prefilled pool");
   if (answer_.sees_commits && !has_committed)
-    answer_.notes.emplace_back("The guest committed nothing to its database for a payment.");
+    answer_.notes.emplace_back("Your consumer committed nothing to the database for a payment.");
   const bool was_crowded = !tried_.empty() && tried_.back()->is_crowd;
   const bool is_broken = std::any_of(answer_.rows.begin(), answer_.rows.end(),
                                      [](const TrialRow& row) { return is_break(row.outcome); });
+  if (options_.jobs == 1 && !is_broken && !answer_.is_one_fault)
+    gaps.emplace_back("faults on later payments, which expose counter-based keys (use --jobs 2 or more)");
   if (!charges_name_jobs_ && !is_broken)
-    answer_.notes.emplace_back(
-        "Not tried: different payments at once, for a request to the provider does not name its payment.");
+    gaps.emplace_back("different payments at once (include the payment ID in each provider request)");
   if (was_crowded && charges_name_jobs_ && !answer_.crowd && !is_broken)
     answer_.notes.emplace_back(
-        "Many payments at once broke nothing either. Races between them are met by chance, so that proves "
-        "nothing.");
+        "Runs with many payments at once found no failure. They hit races only by chance, so a race may "
+        "remain.");
 }
 
 // Whether a message that the guest publishes got out more often than without faults.
@@ -96,48 +99,47 @@ void Harness::tell_what_was_odd() {
   const auto repeated = std::count_if(tried_.begin(), tried_.end(),
                                       [this](const Schedule* each) { return has_repeated_messages(*each); });
   if (repeated > 0)
-    answer_.notes.push_back(
-        "Under " + counted(static_cast<std::size_t>(repeated), "fault") +
-        " a message of the guest's own was published more than once: whoever reads it has "
-        "to know a repeat.");
+    answer_.notes.push_back("Under " + counted(static_cast<std::size_t>(repeated), "fault") +
+                            ", your consumer published a message more than once. The consumers of that "
+                            "message must deduplicate it.");
   if (!destinations_.empty() && !own_broker_)
-    answer_.notes.push_back("What the guest published to " + destinations_.front() +
-                            " stays at your broker: Ackboard empties no queue but " + options_.queue + ".");
+    answer_.notes.push_back("The messages that your consumer published to " + destinations_.front() +
+                            " remain on your broker. Ackboard purges only the queue " + options_.queue + ".");
   const auto waited =
       std::count_if(tried_.begin(), tried_.end(), [](const Schedule* each) { return each->was_waited_for; });
   if (waited > 0)
-    answer_.notes.push_back("After " + counted(static_cast<std::size_t>(waited), "fault") +
-                            " a payment waited until the broker closed the channel for want of an "
-                            "acknowledgment: 30 minutes at RabbitMQ. Give a message back, or end, when its "
-                            "handler fails.");
+    answer_.notes.push_back(
+        "After " + counted(static_cast<std::size_t>(waited), "fault") +
+        ", a payment stayed unacknowledged until the broker closed the channel, which takes RabbitMQ 30 "
+        "minutes by default. When a handler fails, nack the message or exit.");
   if (longest_lease_ > 2s)
     answer_.notes.push_back(
-        "After a fault the guest refused a payment for " + std::to_string(longest_lease_ / 1s) +
-        " s and then did it, as a lease makes it. A shorter one makes the trial faster." +
-        (longest_lease_ + 1s > kLongestHold
-             ? " Not tried: a copy that works for longer than its lease; give it 5 s for that."
-             : ""));
+        "After a fault, your consumer rejected a payment for " + std::to_string(longest_lease_ / 1s) +
+        " s and then processed it, which suggests a lease. A shorter lease makes the trial faster.");
+  if (longest_lease_ + 1s > kLongestHold)
+    answer_.not_tested.emplace_back("a handler that outlives its lease (shorten the lease to 5 s)");
   if (relay_.has_failed) {
     answer_.notes.push_back(
-        "The guest does work later, by a relay, and \"never\" means: not in " +
+        "Your consumer has a relay (a background task that finishes work later), so \"never\" means not "
+        "within " +
         std::to_string(kLongestLease / 1s) +
-        " s without a new start. Let the relay outlive errors, and take up what a dead process had begun. If "
-        "it does so after longer, make that shorter for the trial.");
+        " s and without a restart. The relay must survive errors and resume the work of a crashed process. "
+        "If it does so only after a longer delay, shorten that delay for the trial.");
   } else if (!relay_.is_known && relay_.longest_in_vain > 0ms) {
     answer_.notes.emplace_back(
-        "What was missing was waited for only for seconds, as there was no sign of a relay that does it "
-        "later.");
+        "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
+        "finish the work later.");
   }
   const auto trusts_message_id = [](const Sight& sight) {
     return sight.key.find(kMessageId) != std::string::npos;
   };
   if (std::any_of(answer_.sights.begin(), answer_.sights.end(), trusts_message_id))
     answer_.notes.emplace_back(
-        "Its key is made from message_id. Not tried: a producer that publishes a payment again with a new "
-        "one.");
+        "Your idempotency key is derived from message_id, so it will not match if a producer publishes the "
+        "payment again with a new message_id.");
   if (strangers_ > 0)
-    answer_.notes.push_back(std::to_string(strangers_) +
-                            " requests to the provider named no payment and were not counted.");
+    answer_.notes.push_back("Ackboard did not count " + counted(strangers_, "provider request") +
+                            " that named no payment.");
 }
 
 }  // namespace ackboard::trial

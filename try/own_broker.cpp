@@ -117,9 +117,8 @@ OwnBroker::OwnBroker(const std::function<bool()>& interrupted) {
   is_installed_ = !server.empty();
   if (!is_installed_) {
     trouble_ =
-        "there is no RabbitMQ on this machine. Install it (on Debian: apt-get install rabbitmq-server), or "
-        "say where "
-        "one for tests runs: --broker amqp://guest:guest@127.0.0.1:5672/";
+        "RabbitMQ is not installed on this machine. Install it (on Debian: apt-get install rabbitmq-server), "
+        "or name a running test broker: --broker amqp://USER:PASSWORD@127.0.0.1:5672/";
     return;
   }
   address_.port = free_port();
@@ -138,7 +137,7 @@ OwnBroker::OwnBroker(const std::function<bool()>& interrupted) {
   while (!trouble_.empty() && LoopClock::now() < end && !interrupted()) {
     std::this_thread::sleep_for(100ms);
     const std::string why = why_unreachable(address_);
-    trouble_ = why.empty() ? "" : "RabbitMQ does not start: " + why;
+    trouble_ = why.empty() ? "" : "RabbitMQ did not start: " + why;
   }
 }
 

@@ -44,16 +44,17 @@ bool has_notes_in_transactions(const Part& part) {
 std::string why_not(const Board& board, const Part& part) {
   const ackboard::Link& link = board.links[index(part.links.front())];
   const auto& consumer = std::any_cast<const ConsumerParams&>(part.params);
-  if (link.loses_one_alone) return "its broker gives messages back by leases";
-  if (link.has_positions) return "its broker keeps positions instead of acknowledgments";
-  if (consumer.auto_ack) return "its broker forgets a message when it sends it";
-  if (consumer.on_failure != OnFailure::requeue) return "it does not give back what fails";
-  if (consumer.ack_every > 1 || consumer.batch > 1) return "it settles several jobs at once";
-  if (consumer.on_connection_loss != OnConnectionLoss::stop) return "it works on when its connection is lost";
-  if (has_notes_in_transactions(part)) return "it keeps its records itself, and not in a database";
+  if (link.loses_one_alone) return "the broker redelivers when a lease expires";
+  if (link.has_positions) return "the broker tracks offsets instead of acknowledgments";
+  if (consumer.auto_ack) return "the worker uses auto-ack";
+  if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
+  if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";
+  if (consumer.on_connection_loss != OnConnectionLoss::stop)
+    return "the worker continues after it loses its connection";
+  if (has_notes_in_transactions(part)) return "the worker keeps its deduplication records outside a database";
   if (std::none_of(part.steps.begin(), part.steps.end(),
                    [](const BoardStep& step) { return has_effect(step.role); }))
-    return "it has no effect";
+    return "the handler has no effect";
   return "";
 }
 
@@ -99,7 +100,7 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   const auto part = std::find_if(board.parts.begin(), board.parts.end(), [&](const Part& each) {
     return !own.part.empty() && each.drafted == own.part;
   });
-  own.why_not = part == board.parts.end() ? "several parts run a handler" : why_not(board, *part);
+  own.why_not = part == board.parts.end() ? "several components run a handler" : why_not(board, *part);
   if (!own.why_not.empty()) return own;
   const std::string program = folder + "/worker.py", rows = folder + "/rows.db";
   std::ofstream(program) << own_worker_files().front().text;

@@ -85,7 +85,7 @@ long most_descriptors() { return std::min(sysconf(_SC_OPEN_MAX), 4096L); }
 template <class Then>
 pid_t start_heir(int& pipe, int kept, Then then) {
   std::array<int, 2> ends{};
-  if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot make a pipe");
+  if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot create a pipe");
   const pid_t process = fork();
   if (process < 0) throw std::runtime_error("cannot start a process");
   if (process == 0) {
@@ -120,7 +120,7 @@ void keep_connections_to_ourselves() {
 
 ProcessGuard::ProcessGuard() {
   folder_ = (std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
-  if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot make the folder " + folder_);
+  if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot create the folder " + folder_);
   process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
 }
 

@@ -30,7 +30,7 @@ HttpAnswer http_answer(const ProviderAnswer& answer) { return {answer.status, an
 
 void tell_charge(const Job& job, std::uint32_t count) {
   if (count > 1)
-    job.schedule->tell(StoryLine{.text = "Payment " + std::to_string(job.number) + " is charged once more.",
+    job.schedule->tell(StoryLine{.text = "Payment " + std::to_string(job.number) + " is charged again.",
                                  .kind = StoryLine::Kind::trouble,
                                  .crossing = {Party::provider, Party::provider, {}}});
 }
@@ -99,10 +99,12 @@ Task<std::optional<ProviderAnswer>> Harness::answer_to(const HttpRequest& reques
     tell_charge(*job, ++job->charges[operation_of(asked.path)]);
   } else {
     schedule.was_refused = schedule.was_refused || answer.status == 422;
-    schedule.tell(StoryLine{.text = answer.status == 200
-                                        ? "The provider knows the key, and charges nothing."
-                                        : "The provider refuses: this key was used for another request.",
-                            .crossing = {Party::provider, Party::provider, {}}});
+    schedule.tell(
+        StoryLine{.text = answer.status == 200
+                              ? "The provider recognizes the idempotency key and does not charge again."
+                              : "The provider rejects the request: its idempotency key is missing or was "
+                                "used for a different request.",
+                  .crossing = {Party::provider, Party::provider, {}}});
   }
   const bool may_answer = co_await at(MomentKind::charged, job, guest, link);
   if (!may_answer) co_return std::nullopt;

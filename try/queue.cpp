@@ -1,5 +1,6 @@
 // The proxy between a guest and its broker: sees each delivery and each acknowledgment, and lets one job at a
 // time through, whatever the guest's prefetch is, so that what is seen comes in the same order every time.
+#include "levels/text/unit_text.hpp"
 #include "try/queue_link.hpp"
 
 namespace ackboard::trial {
@@ -35,7 +36,7 @@ Task<> Harness::serve_queue_link(QueueLinkPointer link) {
   const tcp::endpoint there(asio::ip::make_address(broker_.host), broker_.port);
   co_await link->broker.async_connect(there, asio::redirect_error(kAwait, fault));
   if (fault) {
-    link->guest->schedule->trouble = "the broker does not answer";
+    link->guest->schedule->trouble = "the broker does not respond";
     link->guest_side->close();
     co_return;
   }
@@ -70,7 +71,7 @@ void Harness::lose(const QueueLink& link, const Parcel& parcel) {
   job.is_settled = true;
   job.settled_at = LoopClock::now();
   job.schedule->tell("Payment " + std::to_string(job.number) +
-                     " is lost with this connection: the broker forgot it when it sent it.");
+                     " is lost with this connection: with auto-ack, the broker deleted it on delivery.");
 }
 
 // In the middle of its greeting a broker hears no farewell, and has nothing to do any more either.
@@ -194,7 +195,7 @@ std::string without_numbers(const std::string& key) {
 }
 
 std::string destination_of_queue(const std::string& queue) {
-  if (queue.starts_with("amq.")) return "a queue for answers";
+  if (queue.starts_with("amq.")) return "a reply queue";
   return without_numbers(queue) == "*" ? "a queue with a number in its name" : without_numbers(queue);
 }
 
@@ -290,14 +291,13 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
     const std::optional<QueueState> state = co_await client_.look_at(options_.queue);
     if (state && state->messages > 0)
       fail(TrialEnd::bad_input,
-           "the queue " + options_.queue +
-               " is not empty (messages in it: " + std::to_string(state->messages) +
-               "). Ackboard touches no message that it did not send: use a queue for tests. If "
-               "an earlier trial has left them: rabbitmqctl purge_queue -p " +
+           "the queue " + options_.queue + " is not empty: it has " + counted(state->messages, "message") +
+               ". Ackboard never touches messages that it did not send, so use a test queue. To remove "
+               "messages left by an earlier trial, run: rabbitmqctl purge_queue -p " +
                broker_.virtual_host + " " + options_.queue);
     if (state && state->consumers > 0)
       fail(TrialEnd::bad_input,
-           "somebody else reads from the queue " + options_.queue + "; end that consumer first");
+           "another consumer is reading from the queue " + options_.queue + "; stop it first");
     if (answer_.end != TrialEnd::tried) co_return false;
     // A worker may leave it to others to make its queue.
     if (!state && own_broker_) {
@@ -306,8 +306,8 @@ Task<bool> Harness::begin_consuming(QueueLinkPointer link, const Frame& frame) {
     }
     if (!state && !own_broker_) {
       fail(TrialEnd::bad_input, "the broker has no queue " + options_.queue +
-                                    ", and the guest reads from it without declaring it. Declare it first, "
-                                    "as your service does, or leave out --broker");
+                                    ", and your consumer reads from it without declaring it. Declare the "
+                                    "queue first, or remove --broker");
       co_return false;
     }
     is_queue_ours_ = true;
@@ -338,11 +338,11 @@ Task<bool> Harness::settle(QueueLinkPointer link, const Frame& frame, Method met
       const bool may_pass = co_await at(MomentKind::acknowledged, job, link->guest, link->guest_side);
       if (!may_pass) co_return false;
     } else {
-      job->schedule->trouble = "it refused payment " + std::to_string(job->number);
-      job->schedule->tell("The guest refuses payment " + std::to_string(job->number) +
-                          (comes_back               ? ", and it comes again."
-                           : retries_.keeps_refused ? ", and it is dead-lettered."
-                                                    : " for good."));
+      job->schedule->trouble = "the worker rejected payment " + std::to_string(job->number);
+      job->schedule->tell("Your consumer rejects payment " + std::to_string(job->number) +
+                          (comes_back               ? ", and the broker requeues it."
+                           : retries_.keeps_refused ? ", and the broker dead-letters it."
+                                                    : " without requeuing it."));
       if (!comes_back) job->put_aside.emplace_back(kRefused);
       if (comes_back && !job->refused_at) job->refused_at = LoopClock::now();
     }

@@ -99,7 +99,7 @@ Task<> Harness::until_all_are_through(Schedule& schedule) {
     if (!is_back) co_return;
   }
   schedule.is_stuck = true;
-  schedule.trouble = "it puts a payment aside again and again";
+  schedule.trouble = "the worker keeps moving a payment to a retry queue";
   if (!retries_.queues.empty()) retries_.left_in = *retries_.queues.begin();
 }
 

@@ -65,18 +65,18 @@ Task<bool> Harness::try_without_faults() {
   for (const Job& job : schedule.jobs) afterwards_ = std::max(afterwards_, job.time_after_answer());
   if (answer_.end != TrialEnd::tried) co_return false;
   if (schedule.is_stuck || schedule.exits > 0) {
-    fail(TrialEnd::guest_failed, "The guest fails without any fault: " + schedule.trouble + "." +
-                                     (wanted_tls_ ? " It asked its database for TLS, through which Ackboard "
-                                                    "cannot see: take sslmode=require out of "
-                                                    "its address for the trial."
-                                                  : ""));
+    fail(TrialEnd::guest_failed,
+         "your consumer fails even without a fault: " + schedule.trouble + "." +
+             (wanted_tls_ ? " It requested TLS from the database, and Ackboard cannot proxy TLS. Turn TLS "
+                            "off for the trial, in the URL (sslmode=disable) or in the driver's options."
+                          : ""));
     answer_.output = last_output();
     co_return false;
   }
   if (!options_.database.empty() && !uses_database_) {
     fail(TrialEnd::guest_failed,
-         "The guest did not connect to its database through Ackboard, so no commit can be seen. Let it take "
-         "the address from DATABASE_URL, or from PGHOST and PGPORT; or leave out --database.");
+         "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see its "
+         "commits. Make it read DATABASE_URL (or PGHOST and PGPORT), or remove --database.");
     answer_.output = last_output();
     co_return false;
   }
@@ -95,9 +95,9 @@ Task<bool> Harness::try_without_faults() {
 
 void Harness::fail_for_want_of_effects() {
   fail(TrialEnd::guest_failed,
-       "There is nothing to count: the guest sent no charge to PAYMENTS_URL, and no command counts what it "
-       "did. Give one that prints an id and a number in each line, such as --effects \"sqlite3 shop.db "
-       "'select order_id, count(*) from payments group by 1'\".");
+       "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, and there is no --effects "
+       "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
+       "shop.db 'select order_id, count(*) from payments group by 1'\".");
   answer_.output = last_output();
 }
 
@@ -122,7 +122,9 @@ Task<> Harness::try_asked() {
         known += (known.empty() ? "" : ", ") + each.substr(0, each.rfind(" of job 1"));
     }
     fail(TrialEnd::bad_input,
-         "there is no fault \"" + name + "\"." + (known.empty() ? "" : " There are, of each job: " + known));
+         "there is no fault \"" + name + "\"." +
+             (known.empty() ? ""
+                            : " Each job has these faults, which `ackboard try --help` explains: " + known));
   };
   if (singles.empty()) co_return refuse(first);
   answer_.faults = singles.size();

@@ -31,7 +31,7 @@ class SectionReader {
   std::vector<Problem> read() {
     const Node* const section = file_.find("try");
     if (section == nullptr) {
-      add({}, "try", "the scenario does not say how a consumer of yours is tried: it has no \"try\"");
+      add({}, "try", "the scenario has no \"try\" member, which says how to test your consumer");
     } else if (section->kind != Node::Kind::object) {
       add(section->place, "try", "expected an object, found " + std::string(kind_text(section->kind)));
     } else {
@@ -94,7 +94,7 @@ class SectionReader {
     if (board == nullptr || board->find(value.text) != nullptr) return;
     std::vector<std::string_view> names;
     for (const Member& part : board->members) names.push_back(part.name);
-    add(value.place, path, "the board has no part of this name", nearest_name(value.text, names));
+    add(value.place, path, "the board has no component with this name", nearest_name(value.text, names));
   }
 
   void read_environment(const Node& value, const std::string& path) {

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -57,6 +58,18 @@ enum class Outcome : std::uint8_t {
   inconclusive,
 };
 
+// What went wrong with a payment.
+enum class Harm : std::uint8_t {
+  duplicate_charge,  // or another request that the provider executed more than once
+  duplicate_effect,  // as counted by --effects
+  missing_charge,
+  missing_effect,
+  missing_message,
+  reversed_charge,
+  never_accepted,  // the work is done, but the consumer never acknowledges the redelivery
+  no_recovery,     // the consumer stopped making progress; always comes with another harm
+};
+
 // Why it is inconclusive.
 enum class Doubt : std::uint8_t {
   not_hit,
@@ -90,6 +103,7 @@ struct TrialRow {
   Outcome outcome = Outcome::holds;
   std::string found;  // "payment 1 charged twice"; empty if it holds
   std::vector<std::uint32_t> broken_jobs;
+  std::set<Harm> harms{};            // what `found` describes; read this instead of parsing the text
   bool lacks_only_messages = false;  // its effects are right, but it did not publish what it should
   bool was_refused = false;          // the provider met a key that had been used for another request
   bool was_overtaken = false;        // of many jobs at once, the one that was hit
@@ -127,7 +141,9 @@ struct TrialAnswer {
   // Many jobs at once, at the guest's own pace: what that broke, if it did. Whether such a race is met is
   // left to chance, so that it found nothing proves nothing.
   std::optional<TrialRow> crowd;
-  std::vector<std::string> notes;                    // what was not put to the test, and why
+  std::vector<std::string> notes;                    // sentences about what was observed
+  std::vector<std::string> not_tested;               // phrases for the list "Not tested"
+  bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are
   bool sees_commits = false;

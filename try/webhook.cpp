@@ -56,7 +56,8 @@ Task<LinkPointer> Harness::reach(GuestPointer guest) {
     }
     co_await bell_.wait(LoopClock::now() + 3ms);
   }
-  if (!guest->is_dead) guest->schedule->trouble = "nothing listens on port " + std::to_string(guest->port);
+  if (!guest->is_dead)
+    guest->schedule->trouble = "nothing is listening on port " + std::to_string(guest->port);
   co_return nullptr;
 }
 
@@ -125,14 +126,14 @@ Task<> Harness::send_event(Schedule& schedule, Job& job) {
     if (guest->is_dead) continue;
     job.is_answered = job.is_answered || answer;
     if (!answer) {
-      schedule.trouble = "it did not answer the event of payment " + std::to_string(job.number);
-      schedule.tell("No answer comes.");
+      schedule.trouble = "the endpoint did not respond to payment " + std::to_string(job.number);
+      schedule.tell("Your consumer does not respond.");
     } else if (answer->status / 100 != 2) {
       const std::string status = std::to_string(answer->status);
       schedule.trouble =
-          "it answered the event of payment " + std::to_string(job.number) + " with status " + status;
-      schedule.tell("The guest answers with status " + status +
-                    (job.is_settled ? "." : ", so the event will come again."));
+          "the endpoint responded to payment " + std::to_string(job.number) + " with status " + status;
+      schedule.tell("Your consumer responds with status " + status +
+                    (job.is_settled ? "." : ", so the sender will redeliver the event."));
       job.is_wanted_later = job.is_wanted_later || wants_it_later(answer->status);
       // Behind any status there may be a lease; but a key that the provider has refused stays so.
       if (!job.refused_at && !schedule.was_refused) job.refused_at = LoopClock::now();

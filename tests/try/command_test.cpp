@@ -2,12 +2,14 @@
 #include <sys/wait.h>
 
 #include <cstdio>
+#include <cstdlib>
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <regex>
 
 #include "tests/temporary_folder.hpp"
 #include "tests/try/programs.hpp"
+#include "try/own_broker.hpp"
 
 using ackboard::TemporaryFolder;
 
@@ -38,6 +40,13 @@ std::string content(const std::string& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
+bool contains(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+// A port that is reserved for this process and on which nothing listens.
+std::string closed_port() { return std::to_string(ackboard::trial::free_port()); }
+
 }  // namespace
 
 TEST_CASE("a budget that ends while a lease is waited for is no verdict", "[real]") {
@@ -47,12 +56,22 @@ TEST_CASE("a budget that ends while a lease is waited for is no verdict", "[real
       "--webhook /webhook --jobs 1 --fault 'kill before the charge of job 1' --budget 2s -- env LEASES=" +
       leases.file("") + " node tests/try/guests/endpoint.js lease 500 60000");
   CHECK(said.status == 5);
-  CHECK(said.out == "ackboard: the budget ended before the first fault was through; give it a longer one.\n");
+  CHECK(said.out ==
+        "INCONCLUSIVE: the time budget ran out before the first fault was tested. Increase --budget.\n");
 }
 
-TEST_CASE("a budget ends a run that would go on for long", "[real]") {
-  const Said said = ackboard_try("--webhook /webhook --budget 1s -- sleep 100");
+TEST_CASE("a budget ends a run that would go on for long, and no report looks green", "[real]") {
+  const TemporaryFolder folder;
+  std::string reports;
+  for (const std::string format : {"json", "junit", "github", "markdown", "csv"})
+    reports += " --report " + format + "=" + folder.file(format);
+  const Said said = ackboard_try("--webhook /webhook --budget 1s" + reports + " -- sleep 100");
   CHECK(said.status == 5);  // not 2, as after the 15 s that it has to listen
+  CHECK(contains(content(folder.file("json")), "\"answer\": \"INCONCLUSIVE: the time budget ran out"));
+  CHECK(contains(content(folder.file("junit")), "tests=\"1\" failures=\"0\" errors=\"1\""));
+  CHECK(content(folder.file("github")).starts_with("::error "));
+  CHECK(contains(content(folder.file("markdown")), "INCONCLUSIVE: the time budget ran out"));
+  CHECK(contains(content(folder.file("csv")), ",inconclusive,every fault is tested,the time budget ran out"));
 }
 
 TEST_CASE("a trial that takes long says how far it is", "[real]") {
@@ -72,27 +91,27 @@ TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][saniti
   const Said story = ackboard_try(words + guest);
   INFO(story.out);
   CHECK(story.status == 1);
-  CHECK(without_times(story.out).find("The guest asks the provider to charge payment 1, without a key.\n"
-                                      "The provider's answer for payment 1 is on its way.\n"
-                                      "The guest is killed here, and started again.\n"
-                                      "Payment 1 is on its way to the guest (the 2nd time).\n") !=
-        std::string::npos);
-  CHECK(story.out.find("Payment 1 is charged once more.") != std::string::npos);
+  CHECK(without_times(story.out).find(
+            "Your consumer asks the provider to charge payment 1, without an idempotency key.\n"
+            "The provider sends its response for payment 1.\n"
+            "Ackboard kills your consumer and restarts it.\n"
+            "The sender delivers payment 1 (the 2nd time).\n") != std::string::npos);
+  CHECK(story.out.find("Payment 1 is charged again.") != std::string::npos);
   const Said diagram = ackboard_try(words + "--mermaid " + guest);
   CHECK(diagram.out ==
         "sequenceDiagram\n"
-        "  participant p0 as sender of events\n"
+        "  participant p0 as webhook sender\n"
         "  participant p1 as your consumer\n"
         "  participant p3 as payment provider\n"
-        "  p0->>p1: event of payment 1\n"
-        "  p1->>p3: charge payment 1, without a key\n"
-        "  p3-xp1: answer for payment 1\n"
-        "  Note over p1: The guest is killed here, and started again.\n"
-        "  p0->>p1: event of payment 1\n"
-        "  p1->>p3: charge payment 1, without a key\n"
-        "  Note over p3: Payment 1 is charged once more.\n"
-        "  p3->>p1: answer for payment 1\n"
-        "  p1->>p0: answer for payment 1\n");
+        "  p0->>p1: event for payment 1\n"
+        "  p1->>p3: charge payment 1, without an idempotency key\n"
+        "  p3-xp1: response for payment 1\n"
+        "  Note over p1: Ackboard kills your consumer and restarts it.\n"
+        "  p0->>p1: event for payment 1\n"
+        "  p1->>p3: charge payment 1, without an idempotency key\n"
+        "  Note over p3: Payment 1 is charged again.\n"
+        "  p3->>p1: response for payment 1\n"
+        "  p1->>p0: response for payment 1\n");
 }
 
 TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][sanitized]") {
@@ -120,7 +139,15 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][
   INFO(said.out);
   CHECK(said.status == 1);
   CHECK(said.out.find("kill after the charge   twice      holds") != std::string::npos);
-  CHECK(said.out.find("differ at 6 of 12 faults") != std::string::npos);
+  CHECK(said.out.find("differ on 6 of 12 faults") != std::string::npos);
+  CHECK(
+      said.out.starts_with("FAIL: 6 of 12 single faults cause a duplicate charge.\n\nFirst failure: kill "
+                           "after the charge of job 1\n"));
+  CHECK(contains(said.out, "\nFix: Send an Idempotency-Key"));
+  CHECK(contains(said.out, "The other 6 faults caused no duplicate or loss."));
+  CHECK_FALSE(contains(said.out, "at the delivery"));
+  CHECK(contains(said.out, "cut: connection reset   twin: concurrent duplicate"));
+  CHECK(contains(said.out, "Not tested:\n  - crashes around database commits"));
   // The comment stays, the handler is the one that was seen.
   CHECK(content(mended).find(
             "believes that it sends a key.\n    \"worker\": {\"kind\": \"worker\", \"handler\": "
@@ -133,7 +160,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][
                                             {"found", "payment 1 charged twice"},
                                             {"on_the_board", "holds"}});
   CHECK(content(report + ".xml").find("tests=\"12\" failures=\"6\" errors=\"0\"") != std::string::npos);
-  CHECK(content(report + ".md").find("Killed after the provider charged payment 1") != std::string::npos);
+  CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(
       content(report + ".csv").find("twice,kill after the charge of job 1,payment 1 charged twice,holds\n") !=
       std::string::npos);
@@ -143,13 +170,13 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][
 TEST_CASE("all that is wrong with a command line is told at once") {
   const Said said = ackboard_try("--webhook /a --queue b --write-board /no/such/folder/x.json -- true");
   CHECK(said.status == 2);
-  CHECK(said.out.find("--webhook URL, --queue NAME or, before --, a scenario; one of them") !=
+  CHECK(said.out.find("exactly one of --webhook URL, --queue NAME or a scenario before --") !=
         std::string::npos);
   CHECK(said.out.find("/no/such/folder") != std::string::npos);
   const Said bare = ackboard_try("--payload '{\"order\": 7}' -- python3 worker.py");
   CHECK(bare.status == 2);
-  CHECK(bare.out.find("say how jobs come to it") != std::string::npos);
-  CHECK(bare.out.find("the payload names no payment") != std::string::npos);
+  CHECK(bare.out.find("specify how your consumer receives payments") != std::string::npos);
+  CHECK(bare.out.find("the payload has no payment ID") != std::string::npos);
 }
 
 TEST_CASE("what the provider does only under a fault is not passed over", "[real]") {
@@ -171,12 +198,13 @@ TEST_CASE("a server on another machine is used only where that machine is allowe
     CHECK(said.status == 2);
     return std::regex_replace(said.out, std::regex("\\s+"), " ");
   };
-  CHECK(said_with("--broker amqp://127.1:1 --allow-host other").ends_with("add --allow-host 127.1 "));
-  CHECK(
-      said_with("--database postgres://127.example.com/test").ends_with("add --allow-host 127.example.com "));
-  CHECK(said_with("--broker amqp://127.1:1 --allow-host 127.1").find("no broker at 127.0.0.1:1") !=
-        std::string::npos);
-  CHECK(said_with("--broker amqps://127.0.0.1").find("cannot see through TLS") != std::string::npos);
+  const std::string port = closed_port();
+  CHECK(said_with("--broker amqp://127.1:" + port + " --allow-host other")
+            .ends_with("add --allow-host 127.1 "));
+  CHECK(said_with("--database postgres://127.0.1:" + port + "/test").ends_with("add --allow-host 127.0.1 "));
+  CHECK(contains(said_with("--broker amqp://127.1:" + port + " --allow-host 127.1"),
+                 "cannot connect to the broker at 127.0.0.1:" + port));
+  CHECK(contains(said_with("--broker amqps://127.0.0.1:" + port), "cannot proxy TLS"));
 }
 
 TEST_CASE("what is wrong with a database or a path is named, and not what follows from it", "[real]") {
@@ -186,16 +214,15 @@ TEST_CASE("what is wrong with a database or a path is named, and not what follow
     CHECK(said.status == 2);
     return std::regex_replace(said.out, std::regex("\\s+"), " ");
   };
-  using Catch::Contains;
-  CHECK_THAT(said_with("--database postgres://127.0.0.1/latest -- true"),
-             Contains("does not say that it is for tests"));
-  CHECK_THAT(said_with("--database postgres://127.0.0.1/test?sslmode=require -- true"),
-             Contains("cannot see through TLS"));
-  CHECK_THAT(said_with("--database postgres://127.0.0.1:1/test -- python3 -c \"import os, socket; "
-                       "socket.create_connection(('127.0.0.1', os.environ['PGPORT'])).recv(1)\""),
-             Contains("no database at 127.0.0.1:1"));
-  CHECK_THAT(said_with("-- sh -c 'exec python3 -m http.server --bind 127.0.0.1 $PORT'"),
-             Contains("with status 501"));
+  const std::string server = "127.0.0.1:" + closed_port(), database = "--database postgres://" + server;
+  CHECK(contains(said_with(database + "/latest -- true"), "does not look like a test database"));
+  CHECK(contains(said_with(database + "/test?sslmode=require -- true"), "cannot proxy TLS"));
+  CHECK(contains(
+      said_with(database + "/test -- python3 -c \"import os, socket; "
+                           "socket.create_connection(('127.0.0.1', os.environ['PGPORT'])).recv(1)\""),
+      "cannot connect to the database at " + server));
+  CHECK(contains(said_with("-- sh -c 'exec python3 -m http.server --bind 127.0.0.1 $PORT'"),
+                 "with status 501"));
 }
 
 TEST_CASE("a report has no password", "[real]") {
@@ -203,7 +230,8 @@ TEST_CASE("a report has no password", "[real]") {
   const Said said = ackboard_try(
       "--webhook /webhook --jobs 1 --report github=- --env CACHE=redis://shop:secret@127.0.0.1/0 "
       "--fault 'kill after the charge of job 1' -- python3 examples/webhook_naive.py");
-  CHECK_THAT(said.out, Catch::Contains("redis://shop:***@127.0.0.1/0") && !Catch::Contains("secret"));
+  CHECK(contains(said.out, "redis://shop:***@127.0.0.1/0"));
+  CHECK_FALSE(contains(said.out, "secret"));
 }
 
 TEST_CASE("a report on standard output is all that stands there", "[real]") {
@@ -213,4 +241,21 @@ TEST_CASE("a report on standard output is all that stands there", "[real]") {
                                  "-- python3 examples/webhook_naive.py 2>/dev/null #");
   INFO(said.out);
   CHECK(nlohmann::json::parse(said.out)["status"] == 0);
+}
+
+TEST_CASE("a consumer's output and file name stay text in the log and in reports", "[real]") {
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("=shop.sh")) << R"(printf '::warning::one\n##[warning]two \033[31m\n'; exit 1)";
+  const std::string command = "cd " + folder.file("") +
+                              " && " ACKBOARD_COMMAND
+                              " try --webhook /webhook --report csv=csv -- sh =shop.sh >log 2>&1";
+  const int status = std::system(command.c_str());
+  CHECK(WEXITSTATUS(status) == 2);
+  const std::string log = content(folder.file("log"));
+  INFO(log);
+  CHECK(contains(log, "\n  | ::warning::one\n"));
+  CHECK(contains(log, "warning]two"));
+  CHECK_FALSE(contains(log, "##["));
+  CHECK_FALSE(contains(log, "\033"));
+  CHECK(contains(content(folder.file("csv")), ",'=shop.sh,"));
 }

@@ -77,7 +77,7 @@ TEST_CASE("what a consumer does is told by what was seen and by how it took the 
   };
   CHECK(design_text(seen_as(R"([{"step": "call", "requests": 1}, "ack"])", "")) == "call, ack");
   CHECK(design_text(seen_as(R"([{"step": "call", "key": "business_id"}, "ack"])", "charge-{id}")) ==
-        "call with the key business_id, ack");
+        "call with key business_id, ack");
   // Its record is not seen, but it keeps a repeat from being charged once it is written.
   const Design careful = seen_as(R"(["check", {"step": "call", "requests": 1}, "record", "ack"])", "");
   CHECK(careful.agrees == careful.compared);
@@ -104,7 +104,7 @@ TEST_CASE("a board that cannot show what broke its consumer says so") {
   answer.pairs.emplace_back().name = "twin, then kill";
   answer.pairs.back().outcome = Outcome::lost;
   const std::string summary = scenario_of(design_of(answer).value(), answer, {}).at("summary");
-  CHECK(summary.ends_with("This board does not show what broke it: twin, then kill."));
+  CHECK(summary.ends_with("This board does not reproduce the consumer's failure: twin, then kill."));
 }
 
 TEST_CASE("a consumer that one fault breaks is no board that looks safe") {
@@ -130,7 +130,7 @@ TEST_CASE("a consumer that swallows errors is a board that does, with no step th
       row.outcome = Outcome::lost;
   }
   const Design design = design_of(answer).value();
-  CHECK(design_text(design) == "call with the key business_id, ack; what fails does not come again");
+  CHECK(design_text(design) == "call with key business_id, ack; failed messages are not redelivered");
   CHECK(design.agrees == 11);
   CHECK(with_design(R"({"board": {"w": {}}})", "w", design).value().find(R"("on_failure": "ack")") !=
         std::string::npos);

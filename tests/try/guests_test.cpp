@@ -81,7 +81,7 @@ TEST_CASE("a lease that a dead copy left is waited for, whatever status says so"
     const TrialAnswer answer = run_trial(options);
     INFO(status << ": " << answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
-    CHECK(answer.notes.at(0).find("as a lease makes it") != std::string::npos);
+    CHECK(answer.notes.at(0).find("which suggests a lease") != std::string::npos);
   }
 }
 
@@ -94,6 +94,7 @@ TEST_CASE("a payment that is done but never accepted again is no success", "[rea
   REQUIRE(answer.rows.size() == 1);
   CHECK(answer.rows.front().found.starts_with("payment 1 done, but never accepted"));
   CHECK(answer.rows.front().outcome == Outcome::lost);
+  CHECK(answer.rows.front().harms == std::set{Harm::never_accepted});
 }
 
 TEST_CASE("a process of one fault does not do the work of another", "[real]") {
@@ -200,22 +201,21 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[real]")
   SECTION("which the answer says where there was only one") {
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::holds).size() == 12);
-    CHECK(answer.notes.at(0).find("--replicas 2 tries that") != std::string::npos);
+    CHECK(answer.not_tested.at(0).find("(add --replicas 2)") != std::string::npos);
   }
   options.replicas = 2;
   SECTION("and two book a payment twice") {
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::holds).size() == 12);
     CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
-    CHECK(design_text(design_of(answer).value()) ==
-          "check, call with the key business_id, effect, record, ack");
+    CHECK(design_text(design_of(answer).value()) == "check, call with key business_id, effect, record, ack");
   }
   SECTION("and where no second one starts there is no verdict") {
     options.environment.emplace_back("METRICS_PORT", std::to_string(free_port()));
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::inconclusive) ==
           Names{"replica before the charge", "replica after the charge"});
-    CHECK(answer.notes.at(0).find("say --replicas 1") != std::string::npos);
+    CHECK(answer.notes.at(0).find("add --replicas 1") != std::string::npos);
   }
 }
 
@@ -226,7 +226,7 @@ TEST_CASE("an error of the provider does not prove that nothing was charged", "[
   CHECK(names_of(answer, Outcome::twice) == Names{"fail after the charge"});
   // No board has such a key, and none is made up that breaks for another reason.
   const Design design = design_of(answer).value();
-  CHECK(design_text(design) == "call with the key business_id, ack");
+  CHECK(design_text(design) == "call with key business_id, ack");
   CHECK(design.unshown == "fail after the charge of job 1");
   options.command.back() = "keyed";
   options.fault = "fail after the charge of job 1";
@@ -277,7 +277,7 @@ TEST_CASE("a request that names what the provider has made is of that payment", 
   NEEDS("node --version");
   const TrialAnswer answer = run_trial(webhook_trial({"node", guest_program("endpoint.js"), "two_steps"}));
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
-  CHECK(answer.notes.back().starts_with("Many payments at once broke nothing"));
+  CHECK(answer.notes.back().starts_with("Runs with many payments at once found no failure"));
 }
 
 TEST_CASE("timeouts and timers of a guest are waited for", "[real]") {
@@ -311,7 +311,8 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
   }
   SECTION("an address that is not on this machine") {
     TrialOptions options = webhook_trial({"true"});
-    options.webhook = "http://example.com/webhook";
+    // Ackboard takes 127.1 for a host name.
+    options.webhook = "http://127.1:" + std::to_string(free_port()) + "/webhook";
     CHECK(run_trial(options).end == TrialEnd::bad_input);
   }
   SECTION("a fault that there is not") {
@@ -321,8 +322,8 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::bad_input);
     CHECK(answer.nearest == "kill after the charge of job 1");
-    CHECK(answer.trouble.find("There are, of each job: kill at the delivery, cut at the delivery,") !=
-          std::string::npos);
+    CHECK(answer.trouble.find("Each job has these faults, which `ackboard try --help` explains: kill at the "
+                              "delivery, cut at the delivery,") != std::string::npos);
   }
 }
 

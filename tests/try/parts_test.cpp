@@ -100,7 +100,7 @@ TEST_CASE("the provider can fail where it is asked, and there alone") {
   for (const TrialFault& fault : single_faults({{MomentKind::requested, 2, 1}, {MomentKind::charged, 2, 1}}))
     names.push_back(fault_sentence({fault}, Transport::queue));
   CHECK(names.size() == 7);
-  CHECK(names.at(2) == "Answered with an error when it asked to charge payment 2");
+  CHECK(names.at(2) == "Your consumer received an error when it requested the charge for payment 2");
 }
 
 TEST_CASE("the provider has the objects of its own event, and no others of that id") {

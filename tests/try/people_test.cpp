@@ -250,7 +250,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
   CHECK(answer.rows.at(0).found == "payment 1 still waits for its retry");
-  CHECK(answer.notes.at(0).starts_with("Messages of this trial are left in retry_with_new_key.retry"));
+  CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in retry_with_new_key.retry"));
 }
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq][real]") {
@@ -265,7 +265,7 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
     options.command = {"sleep", "100"};
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(answer.trouble.find("it never read from a queue at AMQP_URL") != std::string::npos);
+    CHECK(answer.trouble.find("the worker never read from a queue at AMQP_URL") != std::string::npos);
   }
   SECTION("somebody's message lies in its queue, and stays there") {
     REQUIRE(
@@ -275,7 +275,7 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
     options.command = {python_with_pika(), guest_program("worker.py"), "keyed"};
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::bad_input);
-    CHECK(answer.trouble.find("the queue payments is not empty (messages in it: 1)") == 0);
+    CHECK(answer.trouble.find("the queue payments is not empty: it has 1 message.") == 0);
     CHECK(std::system((look + "assert c.basic_get('payments')[2] == b'mine'\"").c_str()) == 0);
   }
   SECTION("another trial has its queue") {
@@ -285,14 +285,14 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
                                    "r");
     CHECK(std::fgetc(other) == '\n');
     options.command = {"true"};
-    CHECK(run_trial(options).trouble.find("another trial uses the queue payments") == 0);
+    CHECK(run_trial(options).trouble.find("another trial is using the queue payments") == 0);
     pclose(other);
   }
   SECTION("it is wrong without any fault") {
     options.command = {python_with_pika(), guest_program("worker.py"), "charge_twice"};
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(answer.trouble == "Without any fault payment 1 was charged twice, not once.");
+    CHECK(answer.trouble == "even without a fault, payment 1 was charged twice (expected once)");
   }
 }
 

@@ -67,7 +67,7 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     options.fault = "kill after the charge of job 1";
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
-    CHECK(design_text(design_of(answer).value()) == "call with the key message_id, ack");
+    CHECK(design_text(design_of(answer).value()) == "call with key message_id, ack");
   }
   SECTION("is started again when it gave up waiting for its turn") {
     options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
@@ -195,7 +195,7 @@ TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq
     CHECK(found_after("kill after the charge of job 2") == "payment 3 never charged");
     const std::optional<Design> design = design_of(answer);
     REQUIRE(design.has_value());
-    CHECK(design_text(*design) == "call with the key business_id, with automatic acknowledgments");
+    CHECK(design_text(*design) == "call with key business_id, with auto-ack");
     CHECK(design->compared == 9);  // each death
     CHECK(design->agrees == 9);
   }

@@ -1,0 +1,106 @@
+// The verdict and the advice for given results, without any process.
+#include "try/verdict.hpp"
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tests/catch.hpp"
+#include "try/advice.hpp"
+
+namespace ackboard::trial::verdict_test {
+
+TrialRow run_of(FaultAction action, MomentKind kind, Outcome outcome = Outcome::holds,
+                std::set<Harm> harms = {}) {
+  TrialRow row;
+  row.faults = {{action, {kind, 1, 1}}};
+  row.name = fault_name(row.faults, Transport::webhook);
+  row.outcome = outcome;
+  row.harms = std::move(harms);
+  return row;
+}
+
+// A trial of two faults that both pass.
+TrialAnswer passing_trial() {
+  TrialAnswer answer;
+  answer.rows = {run_of(FaultAction::twin, MomentKind::requested),
+                 run_of(FaultAction::kill, MomentKind::charged)};
+  answer.faults = 2;
+  return answer;
+}
+
+TEST_CASE("only a complete trial in which every fault was judged is a PASS") {
+  TrialAnswer answer = passing_trial();
+  CHECK(verdict_line(answer) == "PASS: each payment was processed exactly once under all 2 single faults.");
+  CHECK(advice_for(answer).empty());
+  SECTION("faults remain") {
+    answer.end = TrialEnd::budget_ended;
+    answer.faults = 12;
+    CHECK(verdict_line(answer) == "INCONCLUSIVE: the time budget ran out after 2 of 12 faults.");
+  }
+  SECTION("only the concurrent runs remain") {
+    answer.end = TrialEnd::interrupted;
+    CHECK(verdict_line(answer) == "INCONCLUSIVE: the trial was interrupted before the last run finished.");
+  }
+  SECTION("two handlers shared a transaction") {
+    answer.shares_transactions = true;
+    CHECK(verdict_line(answer).starts_with("INCONCLUSIVE: "));
+    CHECK(advice_for(answer).at(0).starts_with("Give each handler its own connection"));
+  }
+  SECTION("a run is inconclusive") {
+    answer.rows.back().outcome = Outcome::inconclusive;
+    for (const Doubt doubt : {Doubt::not_hit, Doubt::put_off, Doubt::still_waits, Doubt::other_call}) {
+      answer.rows.back().doubt = doubt;
+      CHECK(verdict_line(answer).starts_with("INCONCLUSIVE: "));
+      CHECK(decisive_run(answer) == &answer.rows.back());
+      CHECK(advice_for(answer).size() == (doubt == Doubt::not_hit ? 0U : 1U));
+    }
+  }
+}
+
+TEST_CASE("a FAIL names each harm, and explains a crash before a race") {
+  TrialAnswer answer = passing_trial();
+  answer.rows = {run_of(FaultAction::twin, MomentKind::requested, Outcome::twice, {Harm::duplicate_charge}),
+                 run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {Harm::missing_effect})};
+  CHECK(verdict_line(answer) == "FAIL: 2 of 2 single faults cause a duplicate charge or a missing effect.");
+  CHECK(first_failure(answer) == &answer.rows.back());
+}
+
+TEST_CASE("a pair or a concurrent run fails a trial whose single faults pass") {
+  TrialAnswer answer = passing_trial();
+  TrialRow failed = run_of(FaultAction::twin, MomentKind::requested, Outcome::lost, {Harm::missing_charge});
+  answer.crowd = failed;
+  CHECK(verdict_line(answer) ==
+        "FAIL: many payments at once cause a missing charge, although no single fault does.");
+  failed.faults.push_back({FaultAction::kill, failed.faults.front().moment});
+  answer.pairs = {failed};
+  CHECK(verdict_line(answer) ==
+        "FAIL: 1 of 1 fault pair causes a missing charge, although no single fault does.");
+  CHECK(advice_for(answer).at(0).starts_with("Do not accept a duplicate while the first copy"));
+}
+
+TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
+  const std::vector<std::pair<Harm, std::string>> expected{
+      {Harm::duplicate_charge, "Send an Idempotency-Key"},
+      {Harm::duplicate_effect, "Insert the payment ID"},
+      {Harm::missing_charge, "Respond with 2xx only"},
+      {Harm::missing_effect, "Respond with 2xx only"},
+      {Harm::missing_message, "Write the message to an outbox"},
+      {Harm::reversed_charge, "Do not refund"},
+      {Harm::never_accepted, "Respond with 2xx only"},
+      {Harm::no_recovery, "Find out why"}};
+  for (const auto& [harm, start] : expected) {
+    TrialAnswer answer = passing_trial();
+    TrialRow& row = answer.rows.back() =
+        run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {harm});
+    row.found = "payment 1 sent to /v1/never 4 times";
+    row.lacks_only_messages = harm == Harm::missing_message;
+    const std::vector<std::string> advice = advice_for(answer);
+    INFO(start);
+    REQUIRE(advice.size() == 1);
+    CHECK(advice.front().starts_with(start));
+  }
+}
+
+}  // namespace ackboard::trial::verdict_test

@@ -1,0 +1,166 @@
+#include "try/verdict.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "levels/text/unit_text.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool has_failed(const TrialRow& row) { return is_break(row.outcome); }
+
+bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
+  return answer.crowd && &row == &*answer.crowd;
+}
+
+// Whether the consumer calls several of the provider's paths, which need not all be charges.
+bool has_several_operations(const TrialAnswer& answer) {
+  std::set<std::string> operations;
+  for (const Sight& sight : answer.sights) {
+    if (sight.kind == MomentKind::requested) operations.insert(sight.operation);
+  }
+  return operations.size() > 1;
+}
+
+// "a duplicate charge or a lost message", for all failed runs in `rows`.
+std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
+  const bool is_charge = !has_several_operations(answer);
+  const std::array<std::pair<Harm, std::string_view>, 7> phrases{{
+      {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
+      {Harm::duplicate_effect, "a duplicate effect"},
+      {Harm::missing_charge, is_charge ? "a missing charge" : "a missing operation at the provider"},
+      {Harm::missing_effect, "a missing effect"},
+      {Harm::missing_message, "a lost message"},
+      {Harm::reversed_charge, "a reversed charge"},
+      {Harm::never_accepted, "endless redelivery"},
+  }};
+  std::vector<std::string_view> words;
+  for (const auto& entry : phrases) {
+    const auto has_it = [&](const TrialRow& row) {
+      return has_failed(row) && row.harms.contains(entry.first);
+    };
+    if (std::any_of(rows.begin(), rows.end(), has_it)) words.push_back(entry.second);
+  }
+  std::string text;
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    if (at > 0) text += at + 1 == words.size() ? " or " : ", ";
+    text += words[at];
+  }
+  return text;
+}
+
+// "6 of 12 single faults cause a duplicate charge".
+std::string failure_count(const TrialAnswer& answer, const std::vector<TrialRow>& rows,
+                          std::string_view noun) {
+  const auto failed = std::count_if(rows.begin(), rows.end(), has_failed);
+  return std::to_string(failed) + " of " + counted(rows.size(), noun) +
+         (failed == 1 ? " causes " : " cause ") + harm_text(answer, rows);
+}
+
+std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
+  if (is_crowd_run(answer, first))
+    return "many payments at once cause " + harm_text(answer, {first}) + ", although no single fault does";
+  const bool is_pair = first.faults.size() > 1;
+  if (answer.is_one_fault)
+    return (is_pair ? "this pair of faults causes " : "this fault causes ") + harm_text(answer, {first});
+  if (is_pair) return failure_count(answer, answer.pairs, "fault pair") + ", although no single fault does";
+  return failure_count(answer, answer.rows, "single fault");
+}
+
+// Why a trial without a failure is not a pass. Empty if it is one.
+std::string doubt_summary(const TrialAnswer& answer) {
+  if (const TrialRow* const row = decisive_run(answer)) {
+    const std::vector<const TrialRow*> runs = runs_of(answer);
+    const auto alike = std::count_if(runs.begin(), runs.end(), [&](const TrialRow* each) {
+      return each->outcome == Outcome::inconclusive && each->doubt == row->doubt;
+    });
+    const std::string share = std::to_string(alike) + " of " + counted(runs.size(), "fault");
+    switch (row->doubt) {
+      case Doubt::put_off:
+        return "after " + share + ", your consumer still rejects a payment";
+      case Doubt::still_waits:
+        return "after " + share + ", a payment is still waiting for its retry";
+      case Doubt::other_call:
+        return "after " + share + ", your consumer sent the provider a request that Ackboard cannot judge";
+      case Doubt::not_hit:
+        return share + " could not be injected";
+    }
+  }
+  if (answer.shares_transactions) return "no fault caused a failure, but two handlers shared one transaction";
+  return why_incomplete(answer);
+}
+
+}  // namespace
+
+std::vector<const TrialRow*> runs_of(const TrialAnswer& answer) {
+  std::vector<const TrialRow*> runs;
+  runs.reserve(answer.rows.size() + answer.pairs.size() + 1);
+  for (const TrialRow& row : answer.rows) runs.push_back(&row);
+  for (const TrialRow& row : answer.pairs) runs.push_back(&row);
+  if (answer.crowd) runs.push_back(&*answer.crowd);
+  return runs;
+}
+
+const TrialRow* first_failure(const TrialAnswer& answer) {
+  for (const TrialRow& row : answer.rows) {
+    if (has_failed(row) && !makes_copy(row.faults.front().action)) return &row;
+  }
+  for (const TrialRow* const row : runs_of(answer)) {
+    if (has_failed(*row)) return row;
+  }
+  return nullptr;
+}
+
+const TrialRow* decisive_run(const TrialAnswer& answer) {
+  if (const TrialRow* const row = first_failure(answer)) return row;
+  for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::not_hit}) {
+    for (const TrialRow* const row : runs_of(answer)) {
+      if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
+    }
+  }
+  return nullptr;
+}
+
+std::string verdict_line(const TrialAnswer& answer) {
+  if (const TrialRow* const row = first_failure(answer))
+    return "FAIL: " + failure_summary(answer, *row) + ".";
+  if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
+  const std::string pass = "PASS: each payment was processed exactly once under ";
+  if (answer.is_one_fault) return pass + (answer.pairs.empty() ? "this fault." : "this pair of faults.");
+  const std::string pairs = answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair");
+  return pass + "all " + counted(answer.rows.size(), "single fault") + pairs + ".";
+}
+
+std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
+  return is_crowd_run(answer, row) ? kCrowdName : row.name;
+}
+
+std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
+  if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::not_hit)
+    return "Ackboard could not inject this fault.";
+  if (!is_crowd_run(answer, row)) return fault_sentence(row.faults, answer.transport) + ".";
+  if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
+  if (answer.transport == Transport::webhook)
+    return "Your consumer received each event several times at once.";
+  if (row.faults.empty()) return "Your consumer received many payments at once.";
+  const bool is_kill = row.faults.front().action == FaultAction::kill;
+  return std::string(is_kill ? "Your consumer was killed" : "Your consumer lost a connection") +
+         " while it processed many payments at once.";
+}
+
+std::string why_incomplete(const TrialAnswer& answer) {
+  const std::size_t tried = answer.rows.size() + answer.pairs.size();
+  if (answer.end == TrialEnd::tried && tried >= answer.faults) return "";
+  const std::string why = answer.end == TrialEnd::budget_ended  ? "the time budget ran out"
+                          : answer.end == TrialEnd::interrupted ? "the trial was interrupted"
+                                                                : "the trial stopped";
+  if (tried == 0) return why + " before the first fault was tested";
+  if (tried >= answer.faults) return why + " before the last run finished";
+  return why + " after " + std::to_string(tried) + " of " + counted(answer.faults, "fault");
+}
+
+}  // namespace ackboard::trial

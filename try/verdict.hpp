@@ -1,0 +1,36 @@
+// The result of a trial in words: PASS, FAIL or INCONCLUSIVE, and the run that explains it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Names the concurrent run in reports, where scripts read it.
+inline constexpr const char* kCrowdName = "many payments at once";
+
+// Every judged run: single faults, then pairs, then the concurrent run if it failed.
+std::vector<const TrialRow*> runs_of(const TrialAnswer& answer);
+
+// The failure that is easiest to understand: a crash or a connection reset, else a race, else a pair, else
+// the concurrent run. Returns nullptr if nothing failed.
+const TrialRow* first_failure(const TrialAnswer& answer);
+
+// The run behind a verdict other than PASS: the first failure, or else an inconclusive run. May be nullptr.
+const TrialRow* decisive_run(const TrialAnswer& answer);
+
+// "FAIL: 6 of 12 single faults cause a duplicate charge." It is PASS only if the trial ran to its end.
+std::string verdict_line(const TrialAnswer& answer);
+
+// The name that --fault accepts, or kCrowdName.
+std::string run_name(const TrialAnswer& answer, const TrialRow& row);
+
+// What was done to the consumer in this run: "Your consumer was killed after ... arrived."
+std::string cause_of(const TrialAnswer& answer, const TrialRow& row);
+
+// "the time budget ran out after 2 of 12 faults". Empty if the trial ran to its end.
+std::string why_incomplete(const TrialAnswer& answer);
+
+}  // namespace ackboard::trial
