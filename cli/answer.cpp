@@ -53,35 +53,46 @@ std::string table_text(const AnswerResult& result, const Style& style) {
 
 std::string changes_text(const AnswerResult& result, const Style& style) {
   const std::vector<std::string> words = change_words(*result.level, result.answer.changes);
-  if (words.empty()) return paragraph("", "Nothing was changed.", style.columns);
-  std::string text;
+  if (words.empty()) return paragraph("", "You changed nothing.", style.columns);
+  std::string text = "Your changes:\n";
   for (const std::string& each : words) text += paragraph("  ", printable(each), style.columns);
   return text;
 }
 
 std::string goals_words(const AnswerResult& result) {
-  if (!result.judgement.report.met) return "a goal is missed";
-  if (result.judgement.stars[Star::goals]) return "all goals are met";
+  if (!result.judgement.report.met) return "Your board fails a goal";
+  if (result.judgement.stars[Star::goals]) return "Your board meets all goals";
   std::string words = dodged_words(*result.answer.variant, result.judgement.dodged);
   words.pop_back();  // its point
   return words;
 }
 
+std::uint64_t single_faults_tried(const SearchResult& result) {
+  return result.depths.size() > 1 ? result.depths[1].schedules : 0;
+}
+
 std::string faults_words(const AnswerResult& result) {
   const VariantSearch* faults = result.faults();
-  return faults == nullptr ? "needs the first star" : "your board " + verdict_words(*faults, result.search);
+  if (faults == nullptr) return "Not tested, because this star needs the first one";
+  if (!faults->broken.empty()) return "One additional fault violates a goal";
+  if (!holds(faults->result)) return "The fault search did not finish";
+  return "Your board meets them under all " + number_text(single_faults_tried(faults->result)) +
+         " single faults";
 }
 
 std::string par_words(const AnswerResult& result) {
   const Judgement& judgement = result.judgement;
   const Par& par = result.level->lesson.par;
   std::string text =
-      par.steps ? counted(judgement.steps, "step") + " (par: " + std::to_string(*par.steps) + ')' : "";
+      par.steps ? counted(judgement.steps, "step") + " (goal: at most " + std::to_string(*par.steps) + ')'
+                : "";
   for (const Goal& goal : par.goals) {
     text += (text.empty() ? "" : "; ") + std::string(goal.measure->label) + ": " +
             measure_text(goal, judged(goal, judgement.report).value) + " (goal: " + goal_phrase(goal) + ')';
   }
-  return judgement.stars[Star::faults] ? text : text + ", and it needs the stars before it";
+  if (result.level->lesson.is_first_format)
+    return judgement.stars[Star::goals] ? text : text + ". This star needs the first one";
+  return judgement.stars[Star::faults] ? text : text + ". This star needs the first two";
 }
 
 std::string star_text(const AnswerResult& result, Star star, const std::string& words, const Style& style) {
@@ -99,12 +110,25 @@ std::string broken_text(const BrokenGoal& broken, const AnswerResult& result, co
   return text;
 }
 
+// Matches the exit status.
+std::string answer_verdict(const Judgement& judgement) {
+  if (interrupted()) return "INTERRUPTED";
+  if (!judgement.report.met) return "FAIL";
+  return judgement.dodged.empty() ? "PASS" : "INCONCLUSIVE";
+}
+
 }  // namespace
 
 std::string answer_text(const AnswerResult& result, const Style& style) {
-  std::string text = inked(style, Ink::bold, result.level->lesson.title) + " (" + result.level->name + ")\n" +
-                     changes_text(result, style) + "\n" + table_text(result, style) + "\n";
-  text += counted(result.judgement.stars.count(), "star") + " of " + std::to_string(kStars) + ":\n";
+  const Level& level = *result.level;
+  const std::size_t stars = result.judgement.stars.count();
+  std::string text =
+      inked(style, Ink::bold,
+            paragraph("",
+                      answer_verdict(result.judgement) + ": " + counted(stars, "star") + " of " +
+                          std::to_string(kStars) + " on " + (level.is_retired ? "the retired level " : "") +
+                          level.lesson.title + " (" + level.name + ").",
+                      style.columns));
   text += star_text(result, Star::goals, goals_words(result), style);
   text += star_text(result, Star::faults, faults_words(result), style);
   text += star_text(result, Star::par, par_words(result), style);
@@ -112,6 +136,8 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
   if (const VariantSearch* faults = result.faults()) {
     for (const BrokenGoal& broken : faults->broken) text += broken_text(broken, result, style);
   }
+  text += "\n" + changes_text(result, style) + "\n" + table_text(result, style);
+  if (stars < kStars) text += "\nFor a hint: ackboard levels show " + level.name + " --hint 1\n";
   return text;
 }
 
@@ -133,8 +159,7 @@ Json broken_json(const BrokenGoal& broken) {
 Json faults_json(const VariantSearch& search) {
   Json breaks = Json::array();
   for (const BrokenGoal& broken : search.broken) breaks.push_back(broken_json(broken));
-  const bool tried = search.result.depths.size() > 1;
-  return {{"schedules", tried ? search.result.depths[1].schedules : 0},
+  return {{"schedules", single_faults_tried(search.result)},
           {"exhausted", search.result.exhausted},
           {"breaks", std::move(breaks)}};
 }
@@ -153,7 +178,8 @@ Json answer_json(const AnswerResult& result) {
   const VariantSearch* faults = result.faults();
   return {{"schema_version", kSchemaVersion},
           {"engine", kEngine},
-          {"level", result.level->name},
+          {"level", result.level->original_name},
+          {"retired", result.level->is_retired},
           {"code", board_code(*result.level, result.answer.changes)},
           {"changes", change_words(*result.level, result.answer.changes)},
           {"met", judgement.report.met},

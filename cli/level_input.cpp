@@ -1,5 +1,6 @@
 #include "cli/level_input.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <ostream>
 #include <stdexcept>
@@ -11,23 +12,24 @@
 #include "cli/problems.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/retired.hpp"
 #include "levels/text/quoted_text.hpp"
 
 namespace ackboard {
 
 CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& help) {
   return app.add_option("--level", level, help)
-      ->type_name("NAME-OR-PLACE")
+      ->type_name("NAME|NUMBER")
       ->check(not_empty("it names no level"));
 }
 
-std::optional<std::size_t> chosen_level(const std::string& level, Format format, Console& console) {
-  const std::optional<std::size_t> at = find_level(level);
-  if (!at) {
-    report_bad_input("there is no level " + level + "; ackboard levels list names them", nearest_level(level),
-                     format, console);
+std::vector<Level> chosen_levels(const std::string& level, Format format, Console& console) {
+  std::vector<Level> levels = levels_known_as(level);
+  if (levels.empty()) {
+    report_bad_input("there is no level " + level + "; run ackboard levels list to see them",
+                     nearest_level(level), format, console);
   }
-  return at;
+  return levels;
 }
 
 Level built_in_level(std::size_t at) {
@@ -62,10 +64,11 @@ void note_unused(const std::string& text, const Level& level, Console& console) 
   const Node* seed = parsed.root->find("seed");
   if (seed != nullptr && seed->text != std::to_string(level.seed)) unused.push_back("seed");
   const Node* name = parsed.root->find("name");
-  if (name != nullptr && name->text != level.name) unused.push_back("name");
+  if (name != nullptr && name->text != level.name && name->text != level.original_name)
+    unused.push_back("name");
   if (unused.empty()) return;
-  console.error << "note: the " << listed(unused) << " of the file " << (unused.size() == 1 ? "is" : "are")
-                << " not used; the level has its own\n";
+  console.error << "note: the " << listed(unused) << " in the file " << (unused.size() == 1 ? "is" : "are")
+                << " ignored; the level sets its own\n";
 }
 
 std::optional<AnswerInput> read_code(const std::string& code, const std::string& level, Format format,
@@ -76,10 +79,18 @@ std::optional<AnswerInput> read_code(const std::string& code, const std::string&
     return std::nullopt;
   }
   if (!level.empty()) {
-    const std::optional<std::size_t> at = chosen_level(level, format, console);
-    if (!at) return std::nullopt;
-    if (built_in_level(*at).name != decoded.level->name) {
-      report_bad_input("the code is a board of the level " + decoded.level->name, "", format, console);
+    const std::vector<Level> levels = chosen_levels(level, format, console);
+    if (levels.empty()) return std::nullopt;
+    // A code without changes fits every level that ever had its name.
+    const auto meant = std::find_if(levels.begin(), levels.end(), [&](const Level& each) {
+      return each.name == decoded.level->name ||
+             (decoded.changes.empty() && each.original_name == decoded.level->name);
+    });
+    if (meant != levels.end()) {
+      decoded.level = *meant;
+    } else {
+      report_bad_input("the code belongs to the level " + decoded.level->name + ", not to " + level, "",
+                       format, console);
       return std::nullopt;
     }
   }
@@ -92,18 +103,35 @@ std::optional<AnswerInput> read_code(const std::string& code, const std::string&
   return AnswerInput{std::move(*decoded.level), std::move(answer), true};
 }
 
+// Reads the text as an answer to the first level that accepts it. If none does, the problems are those of the
+// first level with the same parts, or else of the first level.
+AnswerInput answer_to_one_of(const std::vector<Level>& levels, const std::string& text) {
+  for (const Level& level : levels) {
+    ReadAnswer answer = read_answer(level, text);
+    if (answer.variant) return {level, std::move(answer), false};
+  }
+  const ParsedDocument parsed = parse_document(text);
+  const Node* board = parsed.root ? parsed.root->find("board") : nullptr;
+  const auto alike = std::find_if(levels.begin(), levels.end(), [&](const Level& level) {
+    return board != nullptr && has_parts_of(level, *board);
+  });
+  const Level& level = alike != levels.end() ? *alike : levels.front();
+  return {level, read_answer(level, text), false};
+}
+
 std::optional<AnswerInput> read_file(const std::string& file, const std::string& level, Format format,
                                      Console& console) {
   if (level.empty()) {
-    report_bad_input("--level is missing: say which level the board is for", "", format, console);
+    report_bad_input("--level is missing: a board file needs the name or number of its level", "", format,
+                     console);
     return std::nullopt;
   }
-  const std::optional<std::size_t> at = chosen_level(level, format, console);
-  if (!at) return std::nullopt;
-  AnswerInput input{built_in_level(*at), {}, false};
+  const std::vector<Level> levels = chosen_levels(level, format, console);
+  if (levels.empty()) return std::nullopt;
   const Input read = read_input(file, console);
+  AnswerInput input;
   if (read.text) {
-    input.answer = read_answer(input.level, *read.text);
+    input = answer_to_one_of(levels, *read.text);
   } else {
     input.answer.problems.push_back({{}, "", "The file cannot be read: " + read.fault + ".", ""});
   }
@@ -124,7 +152,7 @@ std::string without_blanks_around(const std::string& text) {
 
 void report_neither(const std::string& board, Format format, Console& console) {
   const std::string sentence =
-      "There is no such file, and it is no code: a board's code begins with " + in_quotes(kCodeStart) + ".";
+      "This is neither an existing file nor a board code. A code begins with " + in_quotes(kCodeStart) + ".";
   report_problems(board, board, "", {{{}, "", sentence, ""}}, format, console);
 }
 

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "cli/terminal.hpp"
 #include "levels/level/judge.hpp"
@@ -12,11 +13,11 @@
 
 namespace ackboard {
 
-// --level NAME-OR-PLACE. `level` must outlive the parsing.
+// --level NAME|NUMBER. `level` must outlive the parsing.
 CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& help);
 
-// Its index in level_files(); nothing, after a report, if there is none.
-std::optional<std::size_t> chosen_level(const std::string& level, Format format, Console& console);
+// The levels that `level` may mean, as levels_known_as() gives them. Reports an error if there is none.
+std::vector<Level> chosen_levels(const std::string& level, Format format, Console& console);
 
 // The built-in level at that index, which a test has read.
 Level built_in_level(std::size_t at);
@@ -31,8 +32,8 @@ struct AnswerInput {
   bool is_code = false;  // it was given as a code
 };
 
-// `level` may be empty for a code, which names its level; a code may have blanks around it. Nothing after a
-// report of what is wrong.
+// `level` may be empty for a code, which names its level; a code may have blanks around it. The board goes to
+// the first of chosen_levels() that accepts it. Nothing after a report of what is wrong.
 std::optional<AnswerInput> read_answer_input(const std::string& board, const std::string& level,
                                              Format format, Console& console);
 

@@ -1,5 +1,9 @@
 #include "cli/level_output.hpp"
 
+#include <algorithm>
+#include <optional>
+
+#include "cli/problems.hpp"
 #include "levels/counterexample/counterexample.hpp"
 #include "levels/document/document.hpp"
 #include "levels/document/spot.hpp"
@@ -55,10 +59,10 @@ std::string goals_words(const std::vector<Goal>& goals) {
 std::string choices_words(const Prediction& prediction) {
   std::string text;
   for (const std::int64_t& choice : prediction.choices) {
-    text += text.empty() ? "" : &choice == &prediction.choices.back() ? " or " : ", ";
+    text += text.empty() ? " " : &choice == &prediction.choices.back() ? " or " : ", ";
     text += measure_text(*prediction.measure, choice);
   }
-  return text;
+  return text.empty() ? text : text + '?';
 }
 
 // "1 to 8", "true or false", "of the steps begin, record": what a rule allows.
@@ -66,6 +70,7 @@ std::string allowed_words(const ChangeRule& rule) {
   if (!rule.steps.empty()) {
     return "any order of the steps " + words_of(*rule.spec, Handler{{}, rule.steps});
   }
+  if (rule.is_range) return range_words(rule).empty() ? "any value" : range_words(rule);
   std::string text;
   for (const Value& value : rule.one_of) {
     const bool is_last = &value == &rule.one_of.back();
@@ -101,9 +106,10 @@ std::string stars_text(const Level& level, const Style& style) {
   for (const FaultKind* kind : level.lesson.fault_kinds)
     kinds += (kinds.empty() ? "" : ", ") + std::string(kind->name);
   const Par& par = level.lesson.par;
-  text += paragraph("  1  ", goals_words(level.untouched.goals) + '.', style.columns);
-  text += paragraph("  2  ", "The same under every single fault besides: " + kinds + '.', style.columns);
-  std::string besides = par.steps ? "At most " + counted(*par.steps, "step") + " of the handler" : "";
+  text += paragraph("  1  ", "Meet the goals. " + goals_words(level.untouched.goals) + '.', style.columns);
+  text += paragraph("  2  ", "Meet them under any one additional fault of these kinds: " + kinds + '.',
+                    style.columns);
+  std::string besides = par.steps ? "At most " + counted(*par.steps, "step") + " in the handlers" : "";
   if (!par.goals.empty()) besides += (besides.empty() ? "" : "; ") + goals_words(par.goals);
   text += paragraph("  3  ", besides + '.', style.columns);
   return text;
@@ -120,13 +126,13 @@ std::string solution_text(const Level& level, const Style& style) {
           paragraph("  Source: ", debrief.source + '.', style.columns);
   if (const auto& prediction = level.lesson.prediction) {
     const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
-    text += heading("The right answer", style) +
+    text += heading("Answer to the question", style) +
             paragraph("  ",
-                      measure_text(*prediction->measure, value_in(report, *prediction->measure)) + ". " +
-                          because_words(*prediction, report),
+                      measure_text(*prediction->measure, value_in(report, *prediction->measure)) + '.' +
+                          (prediction->because.empty() ? "" : ' ' + because_words(*prediction, report)),
                       style.columns);
   }
-  text += heading("What people try", style);
+  text += heading("Common attempts", style);
   for (std::size_t at = 0; at < level.answers.size(); ++at) {
     text += paragraph("  ", level.answers[at].label + ": " + level.lesson.answers[at].why, style.columns);
   }
@@ -147,20 +153,23 @@ std::vector<std::string> change_words(const Level& level, const Changes& changes
 }
 
 std::string board_file_text(const Level& level, const Variant& board) {
-  return document_text(variant_file(board, level.name, level.summary, level.seed));
+  return document_text(variant_file(board, level.original_name, level.summary, level.seed));
 }
 
-std::string level_text(const Level& level, std::size_t place, const LevelParts& parts, const Style& style) {
+std::string level_text(const Level& level, const LevelParts& parts, const Style& style) {
   const Lesson& lesson = level.lesson;
-  std::string text = std::to_string(place) + "  " + inked(style, Ink::bold, lesson.title) + " (" +
-                     level.name + "), chapter " + std::string(chapter_of(place - 1).title) + "\n\n" +
-                     paragraph("", inked(style, Ink::bold, lesson.task), style.columns) +
-                     paragraph("", lesson.story, style.columns);
+  const std::optional<std::size_t> at = find_level(level.name);
+  const std::string title = inked(style, Ink::bold, lesson.title) + " (" + level.name + "), ";
+  std::string text =
+      at ? std::to_string(*at + 1) + "  " + title + "chapter " + std::string(chapter_of(*at).title)
+         : title + "retired";
+  text += "\n\n";
+  if (!lesson.is_first_format) text += paragraph("", inked(style, Ink::bold, lesson.task), style.columns);
+  text += paragraph("", lesson.story, style.columns);
   text += heading("Board", style) + board_text(level) + rules_text(level, style) + stars_text(level, style);
   if (lesson.prediction)
     text += heading("Before you run it", style) +
-            paragraph("  ", lesson.prediction->question + ' ' + choices_words(*lesson.prediction) + '?',
-                      style.columns);
+            paragraph("  ", lesson.prediction->question + choices_words(*lesson.prediction), style.columns);
   if (parts.hint > 0) {
     text += heading("Hint " + std::to_string(parts.hint), style) +
             paragraph("  ", lesson.hints[parts.hint - 1], style.columns);
@@ -204,14 +213,19 @@ Json prediction_json(const Level& level, const Prediction& prediction, bool answ
 
 Json par_json(const Par& par) {
   Json goals = Json::object();
-  for (const Goal& goal : par.goals) goals[std::string(goal.measure->name)] = goal.text;
-  return {{"steps", par.steps ? Json(*par.steps) : Json()}, {"goals", std::move(goals)}};
+  std::optional<std::int64_t> cost;
+  for (const Goal& goal : par.goals) {
+    goals[std::string(goal.measure->name)] = goal.text;
+    if (goal.measure->name == "monthly_cost") cost = goal.most;
+  }
+  return {{"monthly_cost", amount_json(Unit::money, cost)},
+          {"steps", par.steps ? Json(*par.steps) : Json()},
+          {"goals", std::move(goals)}};
 }
 
 void add_solution(const Level& level, Json& json) {
   const Debrief& debrief = level.lesson.debrief;
   json["solution"] = scenario_of(level, level.solution);
-  json["idea"] = level.lesson.idea;
   json["debrief"] = {{"why", debrief.why}, {"where", debrief.where}, {"source", debrief.source}};
   Json& answers = json["answers"] = Json::array();
   for (std::size_t at = 0; at < level.answers.size(); ++at) {
@@ -223,19 +237,26 @@ void add_solution(const Level& level, Json& json) {
 
 }  // namespace
 
-Json level_json(const Level& level, std::size_t place, const LevelParts& parts) {
+Json level_head_json(const Level& level) {
+  const std::optional<std::size_t> at = find_level(level.name);
+  return {{"place", at ? Json(*at + 1) : Json()},
+          {"name", level.name},
+          {"chapter", at ? Json(chapter_of(*at).title) : Json()},
+          {"title", level.lesson.title},
+          {"task", level.lesson.task},
+          {"idea", level.lesson.idea},
+          {"retired", level.is_retired}};
+}
+
+Json level_json(const Level& level, const LevelParts& parts) {
   const Lesson& lesson = level.lesson;
-  Json json = {{"schema_version", kSchemaVersion},
-               {"place", place},
-               {"name", level.name},
-               {"title", lesson.title},
-               {"chapter", chapter_of(place - 1).title},
-               {"task", lesson.task},
-               {"story", lesson.story},
-               {"may_change", rules_json(level)},
-               {"fault_kinds", kinds_json(level)},
-               {"par", par_json(lesson.par)},
-               {"scenario", scenario_of(level, level.untouched)}};
+  Json json = {{"schema_version", kSchemaVersion}};
+  json.update(level_head_json(level));
+  json["story"] = lesson.story;
+  json["may_change"] = rules_json(level);
+  json["fault_kinds"] = kinds_json(level);
+  json["par"] = par_json(lesson.par);
+  json["scenario"] = scenario_of(level, level.untouched);
   if (lesson.prediction) {
     json["prediction"] = prediction_json(level, *lesson.prediction, parts.solution);
   }
@@ -246,29 +267,63 @@ Json level_json(const Level& level, std::size_t place, const LevelParts& parts) 
 
 namespace {
 
-std::string effort_of(const Proof& proof) {
-  return counted(proof.claims.size(), "claim") + ", " + number_text(proof.runs) +
-         (proof.runs == 1 ? " run, " : " runs, ") + number_text(proof.schedules) + " single faults";
+// A retired level cannot be edited, so advice about it would be of no use.
+std::vector<Problem> advice_on(const Level& level) {
+  return level.is_retired ? std::vector<Problem>() : level.lesson.advice;
 }
 
-std::string claim_text(const Claim& claim, const Style& style) {
-  const std::string words = claim.holds ? claim.words : claim.words + ". " + claim.objection;
-  return inked(style, claim.holds ? Ink::plain : Ink::red,
-               paragraph(claim.holds ? "      ok    " : "      FAILS ", words, style.columns));
+std::string proofs_verdict(const std::vector<Level>& levels, const std::vector<Proof>& proofs,
+                           const Style& style) {
+  std::size_t checks = 0, failed = 0;
+  std::uint64_t runs = 0, faults = 0;
+  for (const Proof& proof : proofs) {
+    checks += proof.claims.size();
+    for (const Claim& claim : proof.claims) failed += claim.holds ? 0U : 1U;
+    runs += proof.runs;
+    faults += proof.schedules;
+  }
+  const bool is_complete = proofs.size() == levels.size() && !proofs.back().stopped;
+  const std::string subject =
+      levels.size() == 1 ? "the level " + printable(levels.front().name) : counted(levels.size(), "level");
+  const std::string verdict =
+      failed > 0 ? "FAIL: " + subject + " failed " + number_text(failed) + " of " + counted(checks, "check")
+      : is_complete ? "PASS: " + subject + " passed all " + counted(checks, "check")
+                    : "INTERRUPTED: " + subject + " passed " + counted(checks, "check") + " so far";
+  return inked(style, failed == 0 && is_complete ? Ink::green : Ink::red,
+               paragraph("",
+                         verdict + " (" + number_text(runs) + (runs == 1 ? " run" : " runs") + ", " +
+                             number_text(faults) + " single faults" + ").",
+                         style.columns));
+}
+
+std::string findings_text(const Level& level, const Proof& proof, const Style& style) {
+  std::string text;
+  for (const Claim& claim : proof.claims) {
+    if (claim.holds) continue;
+    text +=
+        inked(style, Ink::red, paragraph("  FAIL    ", claim.words + ". " + claim.objection, style.columns));
+  }
+  for (const Problem& advice : advice_on(level)) {
+    text += paragraph(
+        "  advice  ",
+        printable("line " + std::to_string(advice.place.line) + ", " + advice.path + ": " + advice.message),
+        style.columns);
+  }
+  return text;
 }
 
 }  // namespace
 
-std::string proof_text(const Level& level, const Proof& proof, bool in_full, const Style& style) {
-  const std::optional<std::size_t> at = find_level(level.name);
-  const std::string place = at ? std::to_string(*at + 1) : "-";
-  const std::string verdict = proof.stopped ? "stopped" : proof.holds() ? "ok" : "FAILED";
-  std::string text =
-      inked(style, proof.holds() ? Ink::green : Ink::red,
-            paragraph(padded(place, 4), level.name + ": " + verdict + " (" + effort_of(proof) + ")",
-                      style.columns));
-  for (const Claim& claim : proof.claims) {
-    if (in_full || !claim.holds) text += claim_text(claim, style);
+std::string proofs_text(const std::vector<Level>& levels, const std::vector<Proof>& proofs,
+                        const Style& style) {
+  std::string text = proofs_verdict(levels, proofs, style);
+  for (std::size_t at = 0; at < proofs.size(); ++at) {
+    const std::string findings = findings_text(levels[at], proofs[at], style);
+    if (!findings.empty()) text += (levels.size() > 1 ? heading(levels[at].name, style) : "") + findings;
+  }
+  if (levels.size() > 1) return text;
+  for (const Claim& claim : proofs.front().claims) {
+    if (claim.holds) text += paragraph("  ok      ", claim.words, style.columns);
   }
   return text;
 }
@@ -285,7 +340,8 @@ Json proof_json(const Level& level, const Proof& proof) {
           {"stopped", proof.stopped},
           {"runs", proof.runs},
           {"schedules", proof.schedules},
-          {"claims", std::move(claims)}};
+          {"claims", std::move(claims)},
+          {"advice", notes_json(advice_on(level))}};
 }
 
 }  // namespace ackboard

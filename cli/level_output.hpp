@@ -18,7 +18,11 @@ struct LevelParts {
   bool solution = false;
 };
 
-std::string level_text(const Level& level, std::size_t place, const LevelParts& parts, const Style& style);
+// The name, number, chapter, title, task and idea of a built-in level. A retired one has no number or
+// chapter.
+Json level_head_json(const Level& level);
+
+std::string level_text(const Level& level, const LevelParts& parts, const Style& style);
 
 // A board of the level as a scenario file, which can be run, changed and judged.
 std::string board_file_text(const Level& level, const Variant& board);
@@ -27,10 +31,12 @@ std::string board_file_text(const Level& level, const Variant& board);
 std::vector<std::string> change_words(const Level& level, const Changes& changes);
 
 // The board and the goals are a scenario of their own, which can be written to a file and run.
-Json level_json(const Level& level, std::size_t place, const LevelParts& parts);
+Json level_json(const Level& level, const LevelParts& parts);
 
-// One line, and below it what failed; with `in_full` all that was claimed.
-std::string proof_text(const Level& level, const Proof& proof, bool in_full, const Style& style);
+// The verdict on all proofs, then failed checks and advice. Passed checks are listed only for a single level.
+// proofs[n] is of levels[n]; an interrupt may have left the last levels without one.
+std::string proofs_text(const std::vector<Level>& levels, const std::vector<Proof>& proofs,
+                        const Style& style);
 
 Json proof_json(const Level& level, const Proof& proof);
 

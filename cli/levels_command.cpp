@@ -19,6 +19,7 @@
 #include "levels/level/board_code.hpp"
 #include "levels/level/census.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/retired.hpp"
 #include "levels/text/unit_text.hpp"
 
 namespace ackboard {
@@ -27,15 +28,11 @@ namespace {
 // ---- list ----
 
 ExitStatus list_as_json(Console& console) {
-  Json json = {{"schema_version", kSchemaVersion}, {"levels", Json::array()}};
-  for (std::size_t at = 0; at < level_files().size(); ++at) {
-    const Level level = built_in_level(at);
-    json["levels"].push_back({{"place", at + 1},
-                              {"name", level.name},
-                              {"chapter", chapter_of(at).title},
-                              {"title", level.lesson.title},
-                              {"task", level.lesson.task}});
-  }
+  Json json = {{"schema_version", kSchemaVersion}, {"levels", Json::array()}, {"retired", Json::array()}};
+  for (std::size_t at = 0; at < level_files().size(); ++at)
+    json["levels"].push_back(level_head_json(built_in_level(at)));
+  for (const RetiredLevelFile& file : retired_level_files())
+    json["retired"].push_back(level_head_json(read_retired_level(file)));
   write_json(console.out, json);
   return ExitStatus::all_met;
 }
@@ -52,6 +49,11 @@ ExitStatus list_as_text(Console& console) {
                              level.lesson.title + " (" + level.name + ")", style.columns)
                 << paragraph("    ", level.lesson.task, style.columns);
   }
+  std::vector<std::string> retired;
+  for (const RetiredLevelFile& file : retired_level_files()) retired.emplace_back(file.name);
+  console.out << "\n"
+              << paragraph("", "Retired levels, which still open by name: " + listed(retired) + '.',
+                           style.columns);
   return ExitStatus::all_met;
 }
 
@@ -75,15 +77,15 @@ CommandAction declare_levels_list(CLI::App& app) {
 }  // namespace
 
 ExitStatus show_level(const ShowArguments& arguments, Console& console) {
-  const std::optional<std::size_t> at = chosen_level(arguments.level, arguments.format, console);
-  if (!at) return ExitStatus::bad_input;
-  const Level level = built_in_level(*at);
+  const std::vector<Level> levels = chosen_levels(arguments.level, arguments.format, console);
+  if (levels.empty()) return ExitStatus::bad_input;
+  const Level& level = levels.front();
   if (arguments.scenario) {
     console.out << board_file_text(level, level.untouched);
   } else if (arguments.format == Format::json) {
-    write_json(console.out, level_json(level, *at + 1, arguments.parts));
+    write_json(console.out, level_json(level, arguments.parts));
   } else {
-    console.out << level_text(level, *at + 1, arguments.parts, console.out_style);
+    console.out << level_text(level, arguments.parts, console.out_style);
   }
   return ExitStatus::all_met;
 }
@@ -92,14 +94,15 @@ namespace {
 
 CommandAction declare_levels_show(CLI::App& app) {
   const auto arguments = std::make_shared<ShowArguments>();
-  CLI::Option* level =
-      add_level(app, arguments->level, "Which one: its name or its place in the list; 1 if not given");
-  app.add_option("LEVEL", arguments->level, "The same, without --level")->type_name("")->excludes(level);
-  app.add_option("--hint", arguments->parts.hint, "Also show this hint: a nudge, the place, the answer")
+  CLI::Option* level = add_level(app, arguments->level, "The level to show (default: 1)");
+  app.add_option("LEVEL", arguments->level, "Short form of --level")->type_name("")->excludes(level);
+  app.add_option("--hint", arguments->parts.hint,
+                 "Also show a hint: 1 asks a question, 2 says where to look, 3 gives the answer")
       ->check(CLI::Range(std::size_t{1}, kHints).description(""))
       ->type_name("1|2|3");
-  app.add_flag("--solution", arguments->parts.solution, "Also show the solution, and why it works");
-  app.add_flag("--scenario", arguments->scenario, "Write the board as a scenario file, to change it");
+  app.add_flag("--solution", arguments->parts.solution, "Also show the solution and why it works");
+  app.add_flag("--scenario", arguments->scenario,
+               "Print only the starting board, as a scenario file that you can edit");
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(
       "Examples:\n"
@@ -137,8 +140,8 @@ std::vector<Level> levels_to_check(const LevelsCheckArguments& arguments, Consol
     if (auto level = read_level_file(arguments.file, arguments.format, console))
       levels.push_back(std::move(*level));
   } else if (!arguments.level.empty()) {
-    const auto at = chosen_level(arguments.level, arguments.format, console);
-    if (at) levels.push_back(built_in_level(*at));
+    levels = chosen_levels(arguments.level, arguments.format, console);
+    if (!levels.empty()) levels.resize(1);
   } else {
     for (std::size_t at = 0; at < level_files().size(); ++at) levels.push_back(built_in_level(at));
   }
@@ -154,21 +157,20 @@ ExitStatus check_levels(const LevelsCheckArguments& arguments, Console& console)
   options.judge.threads = arguments.threads;
   options.judge.stop = interrupted;
   options.judge.keep_going = [](const RunProgress&) { return !interrupted(); };
-  Json proofs = Json::array();
+  std::vector<Proof> proofs;
+  Json reports = Json::array();
   bool all_hold = true;
   for (const Level& level : levels) {
-    const Proof proof = prove_in_its_place(level, options);
-    all_hold = all_hold && proof.holds();
-    if (arguments.format == Format::json) {
-      proofs.push_back(proof_json(level, proof));
-    } else {
-      console.out << proof_text(level, proof, levels.size() == 1, console.out_style) << std::flush;
-    }
+    proofs.push_back(prove_in_its_place(level, options));
+    reports.push_back(proof_json(level, proofs.back()));
+    all_hold = all_hold && proofs.back().holds();
     if (interrupted()) break;
   }
   if (arguments.format == Format::json) {
     write_json(console.out,
-               {{"schema_version", kSchemaVersion}, {"engine", kEngine}, {"levels", std::move(proofs)}});
+               {{"schema_version", kSchemaVersion}, {"engine", kEngine}, {"levels", std::move(reports)}});
+  } else {
+    console.out << proofs_text(levels, proofs, console.out_style);
   }
   if (interrupted()) return ExitStatus::interrupted;
   return all_hold ? ExitStatus::all_met : ExitStatus::goal_missed;
@@ -177,22 +179,23 @@ ExitStatus check_levels(const LevelsCheckArguments& arguments, Console& console)
 CommandAction declare_levels_check(CLI::App& app) {
   const auto arguments = std::make_shared<LevelsCheckArguments>();
   CLI::Option* file =
-      app.add_option("FILE", arguments->file, "Prove the level of this file, which need not be built in")
+      app.add_option("FILE", arguments->file, "Validate this level file instead of the built-in levels")
           ->check(not_empty("it names no file"))
           ->type_name("");
-  add_level(app, arguments->level, "Only this level: its name or its place in the list")->excludes(file);
+  add_level(app, arguments->level, "The level to validate, or to grade --board against")->excludes(file);
   app.add_option("--board", arguments->board,
-                 "Judge this board: a scenario file, - for standard input, or a code")
+                 "Grade this board: a scenario file, - for standard input, or a code")
       ->check(not_empty("it names no board"))
       ->type_name("FILE|CODE")
       ->excludes(file);
-  app.add_option("--threads", arguments->threads, "Threads that try faults; 1 if not given")
+  app.add_option("--threads", arguments->threads, "Number of threads for the fault search (default: 1)")
       ->check(CLI::Range(1, 256).description(""))
       ->type_name("N");
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(
-      "Exit status: 0 the board meets the goals, or all that is to be proved of the levels holds; 1 not so;\n"
-      "2 to 130 see ackboard --help.\n\n"
+      "With --board, the exit status is 0 if the board meets the goals (at least one star), 1 if it\n"
+      "does not, and 3 if it avoids a fault of the level. Without --board, it is 0 if every check of\n"
+      "the levels passes and 1 otherwise. See ackboard --help for other statuses.\n\n"
       "Examples:\n"
       "  ackboard levels check\n"
       "  ackboard levels check levels/data/two-hands.json\n"
@@ -214,10 +217,12 @@ const std::filesystem::path kCensusFile = "levels/data/census.json";
 
 std::string census_words(std::size_t place, const Level& level, const Census& census, const Style& style) {
   const std::string margin = padded(std::to_string(place + 1), 4);
-  if (census.counts.empty()) return paragraph(margin, level.name + ": too many boards to try", style.columns);
+  if (census.counts.empty())
+    return paragraph(margin, level.name + ": not counted, because it allows too many boards", style.columns);
   std::uint64_t all = 0;
   for (const CensusCount& count : census.counts) all += count.boards;
-  std::string text = paragraph(margin, level.name + ": " + number_text(all) + " boards hold", style.columns);
+  std::string text = paragraph(
+      margin, level.name + ": " + number_text(all) + " boards win the first two stars", style.columns);
   for (const CensusCount& count : census.counts) {
     text += "      " + padded(rounded_text(Quantity::money, count.monthly_cost_micro_usd), 12) +
             padded(counted(count.steps, "step"), 10) + number_text(count.boards) + '\n';
@@ -234,13 +239,17 @@ std::string write_censuses(Censuses& censuses) {
 ExitStatus take_censuses(const CensusArguments& arguments, Console& console) {
   std::optional<std::size_t> only;
   if (!arguments.level.empty()) {
-    only = chosen_level(arguments.level, Format::text, console);
-    if (!only) return ExitStatus::bad_input;
+    if (chosen_levels(arguments.level, Format::text, console).empty()) return ExitStatus::bad_input;
+    only = find_level(arguments.level);
+    if (!only)
+      return report_bad_input("the level " + arguments.level + " is retired and has no census", "",
+                              Format::text, console);
   }
   const std::optional<std::string> known = read_whole_file(kCensusFile);
   if (arguments.write && !known) {
-    return report_bad_input("there is no " + kCensusFile.string() + " here; --write is for a checkout", "",
-                            Format::text, console);
+    return report_bad_input(
+        "there is no " + kCensusFile.string() + " here; run --write in the root of a checkout", "",
+        Format::text, console);
   }
   Censuses censuses = arguments.write ? read_censuses(*known) : Censuses();
   const InterruptWatch watch;
@@ -266,14 +275,14 @@ ExitStatus take_censuses(const CensusArguments& arguments, Console& console) {
 
 CommandAction declare_levels_census(CLI::App& app) {
   const auto arguments = std::make_shared<CensusArguments>();
-  add_level(app, arguments->level, "Only this level: its name or its place in the list");
+  add_level(app, arguments->level, "Count only this level");
   app.add_flag("--write", arguments->write,
-               "Keep the counts in levels/data/census.json, and count only levels that have changed");
-  app.add_option("--threads", arguments->threads, "Threads that try boards; 1 if not given")
+               "Save the counts to levels/data/census.json, skipping unchanged levels");
+  app.add_option("--threads", arguments->threads, "Number of threads (default: 1)")
       ->check(CLI::Range(1, 256).description(""))
       ->type_name("N");
   app.footer(
-      "It tries every board that a level allows, which takes minutes.\n\n"
+      "The census simulates every board that a level allows, which takes minutes.\n\n"
       "Examples:\n"
       "  ackboard levels census --level 2\n"
       "  ackboard levels census --write --threads 2");
@@ -296,7 +305,8 @@ ExitStatus translate(const CodeArguments& arguments, Console& console) {
   if (arguments.format == Format::json) {
     write_json(console.out,
                {{"schema_version", kSchemaVersion},
-                {"level", input->level.name},
+                {"level", input->level.original_name},
+                {"retired", input->level.is_retired},
                 {"code", code},
                 {"changes", change_words(input->level, input->answer.changes)},
                 {"scenario", Json::parse(board_file_text(input->level, *input->answer.variant))}});
@@ -310,11 +320,11 @@ ExitStatus translate(const CodeArguments& arguments, Console& console) {
 
 CommandAction declare_levels_code(CLI::App& app) {
   const auto arguments = std::make_shared<CodeArguments>();
-  app.add_option("FILE|CODE", arguments->board, "A board to write as a code, or a code to write as a board")
+  app.add_option("FILE|CODE", arguments->board, "A scenario file to encode, or a code to decode")
       ->required()
       ->check(not_empty("it names no board"))
       ->type_name("");
-  add_level(app, arguments->level, "Of a file: which level its board is for");
+  add_level(app, arguments->level, "The level that the file answers (a code names its own level)");
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(
       "Examples:\n"
@@ -332,12 +342,14 @@ CommandAction declare_levels(CLI::App& app) {
     actions->emplace_back(subcommand, declare_one(*subcommand));
   };
   add("list", "List the levels in the order of play", declare_levels_list);
-  add("show", "Show a level: its story, its board, what may be changed and what counts", declare_levels_show);
-  add("check", "Prove that the levels are good ones, or judge a board", declare_levels_check);
-  add("census", "Count the boards that hold, by cost and steps", declare_levels_census);
-  add("code", "Write a board as a short code, or a code as a board", declare_levels_code);
+  add("show", "Show a level's story, starting board, allowed changes and stars", declare_levels_show);
+  add("check", "Grade a board (--board), or validate levels", declare_levels_check);
+  add("census", "Count a level's solutions by cost and number of steps", declare_levels_census);
+  add("code", "Convert a board to a short shareable code, or back", declare_levels_code);
   app.require_subcommand(1);
   app.footer(
+      "A level is an exercise: a board (a system design) that fails its goals, and a list of what you\n"
+      "may change to fix it. A solution wins up to three stars.\n\n"
       "Examples:\n"
       "  ackboard levels list\n"
       "  ackboard levels show --level 1 --hint 1\n"
@@ -354,6 +366,6 @@ CommandAction declare_levels(CLI::App& app) {
 }  // namespace
 
 extern const Command levels_command;
-const Command levels_command{"levels", "List, show and check the levels, and judge answers", declare_levels};
+const Command levels_command{"levels", "List and show the exercises, and grade answers", declare_levels};
 
 }  // namespace ackboard

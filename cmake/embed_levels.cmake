@@ -3,7 +3,8 @@
 #   cmake -D FOLDER=levels/data -D OUTPUT=level_files.cpp -P embed_levels.cmake
 #
 # levels.txt in that folder lists the names of the levels, one a line, in the order of play. "# Chapter: TITLE" begins a
-# chapter; another "#" begins a comment.
+# chapter. After "# Retired:" a line is "NAME ORIGINAL-NAME ORIGINAL-PLACE" of a file in ../retired. Another "#" begins a
+# comment.
 file(STRINGS "${FOLDER}/levels.txt" lines)
 set(arrays "")
 set(rows "")
@@ -11,6 +12,8 @@ set(chapters "")
 set(chapter "")
 set(first 0)
 set(number 0)
+set(retired_rows "")
+set(is_retired OFF)
 
 # Bytes as numbers: string literals have a largest length, and the text may hold anything.
 macro(add_text array file)
@@ -40,9 +43,21 @@ foreach(line IN LISTS lines)
     set(first ${number})
     continue()
   endif()
+  if(line MATCHES "^# Retired:")
+    set(is_retired ON)
+  endif()
   string(REGEX REPLACE "#.*" "" name "${line}")
   string(STRIP "${name}" name)
   if(name STREQUAL "")
+    continue()
+  endif()
+  if(is_retired)
+    if(NOT name MATCHES "^([^ ]+) +([^ ]+) +([0-9]+)$")
+      message(FATAL_ERROR "levels.txt has the retired level \"${name}\"; expected NAME ORIGINAL-NAME ORIGINAL-PLACE.")
+    endif()
+    string(MAKE_C_IDENTIFIER "kRetired_${CMAKE_MATCH_1}" array)
+    string(APPEND retired_rows "      {\"${CMAKE_MATCH_1}\", \"${CMAKE_MATCH_2}\", ${CMAKE_MATCH_3}, text_of(${array})},\n")
+    add_text("${array}" "${FOLDER}/../retired/${CMAKE_MATCH_1}.json")
     continue()
   endif()
   if(NOT EXISTS "${FOLDER}/${name}.json")
@@ -56,11 +71,10 @@ foreach(line IN LISTS lines)
   math(EXPR number "${number} + 1")
 endforeach()
 end_chapter()
-add_text(kCensus "${FOLDER}/census.json")
 file(WRITE "${OUTPUT}.new"
 "// Written by cmake/embed_levels.cmake from ${number} files; do not edit it.
-#include \"levels/level/census.hpp\"
 #include \"levels/level/level.hpp\"
+#include \"levels/level/retired.hpp\"
 
 namespace ackboard {
 namespace {
@@ -79,7 +93,11 @@ ${rows}  };
   return files;
 }
 
-std::string_view census_file() { return text_of(kCensus); }
+std::span<const RetiredLevelFile> retired_level_files() {
+  static const RetiredLevelFile files[] = {
+${retired_rows}  };
+  return files;
+}
 
 std::span<const Chapter> chapters() {
   static constexpr Chapter all[] = {

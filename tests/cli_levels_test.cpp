@@ -97,22 +97,22 @@ TEST_CASE("the board of a level is a scenario that can be run and judged") {
   CHECK(ackboard_says({"run", "-"}, board).status == 1);
   const Answer answer = levels({"check", "--level", "3", "--board", "-"}, board);
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "Nothing was changed."));
+  CHECK(says(answer.out, "You changed nothing."));
 }
 
 TEST_CASE("a right board wins three stars, and the status says so") {
   const Answer answer = levels({"check", "--level", "1", "--board", "-"}, solution_of(0));
   INFO(answer.out << answer.error);
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "3 stars of 3:"));
-  CHECK(says(answer.out, "holds under all"));
-  CHECK(says(answer.out, "(par: 3)"));
+  CHECK(answer.out.starts_with("PASS: 3 stars of 3 on Delivered twice"));
+  CHECK(says(answer.out, "meets them under all"));
+  CHECK(says(answer.out, "3 steps (goal: at most 3)"));
 }
 
 TEST_CASE("a board that misses is told why") {
   const Answer answer = levels({"check", "--level", "1", "--board", "-"}, board_of("1"));
   CHECK(answer.status == 1);
-  CHECK(says(answer.out, "0 stars of 3:"));
+  CHECK(answer.out.starts_with("FAIL: 0 stars of 3"));
   const auto json = nlohmann::json::parse(
       levels({"check", "--level", "1", "--board", "-", "--format", "json"}, board_of("1")).out);
   CHECK(json["met"] == false);
@@ -133,8 +133,12 @@ TEST_CASE("a board that meets the goals and breaks under a fault is shown the fa
     const Answer answer =
         levels({"check", "--level", level.name, "--board", "-"}, board_file_text(level, board));
     CHECK(answer.status == 0);
-    CHECK(says(answer.out, "breaks under a single fault"));
-    CHECK(says(answer.out, "after one fault:"));
+    CHECK(says(answer.out, "One additional fault violates a goal"));
+    const auto json =
+        nlohmann::json::parse(levels({"check", "--level", level.name, "--board", "-", "--format", "json"},
+                                     board_file_text(level, board))
+                                  .out);
+    CHECK(says(answer.out, json["faults"]["breaks"][0]["faults"][0].get<std::string>()));
     return;
   }
   FAIL("no answer loses the star for faults");
@@ -174,14 +178,14 @@ TEST_CASE("a seed or a name that is not the level's is noted as unused") {
   CHECK(levels({"check", "--level", "1", "--board", "-"}, board_of("1")).error.empty());
   const Answer other = levels({"check", "--level", "1", "--board", "-"},
                               board_of("1", in_quotes(level_files()[0].name), "\"mine\""));
-  CHECK(says(other.error, "the name of the file is not used; the level has its own"));
+  CHECK(says(other.error, "the name in the file is ignored; the level sets its own"));
 }
 
 TEST_CASE("what is no code and no file is told to be neither") {
   for (const std::string board : {"B1_abc", "AB_abc", "AB1-abc", "x.json", " "}) {
     CAPTURE(board);
-    CHECK(says(levels({"code", board}).error, "There is no such file, and it is no code"));
-    CHECK(says(levels({"check", "--level", "1", "--board", board}).error, "and it is no code"));
+    CHECK(says(levels({"code", board}).error, "neither an existing file nor a board code"));
+    CHECK(says(levels({"check", "--level", "1", "--board", board}).error, "nor a board code"));
   }
 }
 
@@ -198,7 +202,7 @@ TEST_CASE("a board travels as a code") {
   CHECK(levels({"check", "--level", std::string(level_files()[0].name), "--board", code}).status == 0);
   const Answer elsewhere = levels({"check", "--level", "2", "--board", code});
   CHECK(elsewhere.status == 2);
-  CHECK(says(elsewhere.error, "the code is a board of the level " + std::string(level_files()[0].name)));
+  CHECK(says(elsewhere.error, "the code belongs to the level " + std::string(level_files()[0].name)));
   CHECK(levels({"code", code + "A"}).status == 2);
   CHECK(says(levels({"code", code.substr(0, 20)}).error, "The code is damaged"));
   CHECK(nlohmann::json::parse(levels({"code", code, "--format", "json"}).out)["code"] == code);
@@ -208,7 +212,7 @@ TEST_CASE("levels check proves the level of a file, and lists what it proved") {
   const Answer answer = levels({"check", "-"}, std::string(kSoundLevel));
   INFO(answer.out);
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "- sound: ok ("));
+  CHECK(answer.out.starts_with("PASS: the level sound passed all "));
   CHECK(says(answer.out, "ok the untouched board misses a goal"));
   CHECK(says(answer.out, "ok \"record-first\" loses the star for faults"));
   CHECK(says(answer.out, "ok without \"board.payments.handler: record added\" the solution loses a star"));
@@ -225,6 +229,55 @@ TEST_CASE("a level file that is no level is told what is wrong") {
   CHECK(says(answer.error, "\"task\" is missing"));
   CHECK(levels({"check", "no-such-file.json"}).status == 2);
   CHECK(levels({"check", "no-such-file.json", "--level", "1"}).status == 2);
+}
+
+TEST_CASE("a failed check comes first, and names what was found") {
+  const Answer answer = levels({"check", "-"}, sound_level_with("[0, 32, 8]", "[0, 1, 8]"));
+  CHECK(answer.status == 1);
+  CHECK(answer.out.starts_with("FAIL: the level sound failed 1 of "));
+  CHECK(answer.out.find("The right answer, 32,") < answer.out.find("  ok "));
+}
+
+TEST_CASE("a level file of the first release passes its checks, with advice on style") {
+  const std::string file = source_path("tests/compat/403294a/in/old-level.json");
+  const Answer answer = levels({"check", file});
+  CHECK(answer.status == 0);
+  CHECK(says(answer.out, "advice line 24, level.story: Expected at most 30 words"));
+  CHECK(says(answer.out, "\"task\" is missing"));
+  const auto json = nlohmann::json::parse(levels({"check", file, "--format", "json"}).out);
+  CHECK(json["levels"][0]["advice"][0]["path"] == "level");
+  const Answer wrong =
+      levels({"check", "-"}, sound_level_with("\"steps\": 5", "\"steps\": 4", file_text(file)));
+  CHECK(wrong.status == 1);
+  CHECK(says(wrong.out, "It is above par."));
+}
+
+TEST_CASE("an answer to a retired level is reported as such, and so are its errors") {
+  const std::string board = file_text(source_path("tests/compat/403294a/in/old-answer.json"));
+  const std::vector<std::string> check{"check", "--level", "delivered-twice", "--board", "-"};
+  CHECK(says(levels(check, board).out,
+             "PASS: 3 stars of 3 on the retired level Delivered twice (delivered-twice-v1)"));
+  const Answer wrong = levels(check, sound_level_with("\"prefetch\": 3", "\"prefetch\": 11", board));
+  CHECK(wrong.status == 2);
+  CHECK(says(wrong.error, "board.payments.prefetch: This level allows 1 to 10."));
+  CHECK_FALSE(says(wrong.error, "no part named"));
+  CHECK(levels({"check", "--level", "poison", "--board", "-"}, board).status == 2);
+  const auto is_retired = [](const std::string& given) {
+    return nlohmann::json::parse(
+               levels({"check", "--level", "1", "--board", "-", "--format", "json"}, given).out)
+        .at("retired")
+        .get<bool>();
+  };
+  CHECK(is_retired(board));
+  CHECK_FALSE(is_retired(solution_of(0)));
+}
+
+TEST_CASE("a reused name shows the current level, and the retired one has a name of its own") {
+  CHECK(says(levels({"show", "poison"}).out, "(poison), chapter"));
+  CHECK(says(levels({"show", "poison-v1"}).out, "(poison-v1), retired"));
+  CHECK(says(levels({"list"}).out, "poison-v1"));
+  CHECK(says(levels({"show", "the-other-ordre"}).error, "the-other-order"));
+  CHECK(levels({"census", "--level", "poison-v1"}).status == 2);
 }
 
 TEST_CASE("levels check proves one built-in level with its neighbours") {

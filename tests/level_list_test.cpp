@@ -5,15 +5,18 @@
 #include <set>
 #include <string>
 
+#include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/proof.hpp"
+#include "levels/level/retired.hpp"
 #include "tests/catch.hpp"
 
 namespace ackboard::level_list_test {
 namespace {
 
-std::set<std::string> files_in_the_folder() {
+std::set<std::string> files_in(const char* path) {
   std::set<std::string> names;
-  const auto folder = std::filesystem::path(ACKBOARD_SOURCE_DIR) / "levels/data";
+  const auto folder = std::filesystem::path(ACKBOARD_SOURCE_DIR) / path;
   for (const auto& file : std::filesystem::directory_iterator(folder)) {
     const std::string name = file.path().stem().string();
     if (file.path().extension() == ".json" && name != "census") names.insert(name);
@@ -27,7 +30,13 @@ TEST_CASE("every level file stands in the list, once") {
   INFO("Add a line to levels/data/levels.txt.");
   std::set<std::string> listed;
   for (const LevelFile& file : level_files()) CHECK(listed.insert(std::string(file.name)).second);
-  CHECK(listed == files_in_the_folder());
+  CHECK(listed == files_in("levels/data"));
+  std::set<std::string> retired;
+  for (const RetiredLevelFile& file : retired_level_files()) {
+    CHECK(listed.insert(std::string(file.name)).second);
+    retired.emplace(file.name);
+  }
+  CHECK(retired == files_in("levels/retired"));
 }
 
 TEST_CASE("every level is valid, and is named as its file") {
@@ -37,7 +46,32 @@ TEST_CASE("every level is valid, and is named as its file") {
     for (const Problem& problem : read.problems) INFO(place_text(problem.place) << ": " << problem.message);
     REQUIRE(read.level);
     CHECK(read.level->name == file.name);
+    for (const Problem& advice : read.level->lesson.advice) FAIL_CHECK(advice.path << ": " << advice.message);
     CHECK(find_level(file.name) == find_level(std::to_string(*find_level(file.name) + 1)));
+  }
+}
+
+TEST_CASE("every retired level passes its checks, and its codes lead back to it") {
+  for (const RetiredLevelFile& file : retired_level_files()) {
+    INFO(file.name);
+    const Level level = read_retired_level(file);
+    CHECK(level.original_name == file.original_name);
+    const Changes solution = changes_between(level, level.solution.board);
+    for (const Changes& changes : {Changes(), solution}) {
+      const DecodedBoard decoded = decode_board(board_code(level, changes));
+      REQUIRE(decoded.level);
+      CHECK(decoded.level->name == file.name);
+      CHECK(decoded.changes == changes);
+    }
+    // The player's buttons can reach the solution.
+    for (const Change& change : solution) {
+      const ChangeRule& rule = level.lesson.may_change[change.rule];
+      if (rule.is_range) CHECK(std::count(rule.one_of.begin(), rule.one_of.end(), change.value) == 1);
+    }
+    if (level.untouched.board.jobs > 100) continue;  // its fault search takes long; tests/compat runs it
+    for (const Claim& claim : prove(level, {}).claims) {
+      if (!claim.holds) FAIL_CHECK(claim.words << ": " << claim.objection);
+    }
   }
 }
 

@@ -41,12 +41,13 @@ TEST_CASE("a level that is won as it is found is no level") {
 
 TEST_CASE("a value that cannot be chosen again is found") {
   CHECK(failed(sound_level_with("[1, 2, 4, 8]", "[1, 2, 8]")) ==
-        "what the player finds can be chosen again: board.payments.workers: This level allows 1, 2 or 8.\n");
+        "the starting values are among the allowed values: board.payments.workers: This level allows 1, 2 or "
+        "8.\n");
 }
 
 TEST_CASE("a prediction that nobody can get right is found") {
   CHECK(failed(sound_level_with("[0, 32, 8]", "[0, 31, 8]")) ==
-        "the prediction can be right: Right is 32, which is no choice.\n");
+        "the question offers the right answer: The right answer, 32, is not among the choices.\n");
 }
 
 TEST_CASE("a solution above par wins two stars only") {
@@ -92,8 +93,8 @@ TEST_CASE("a level whose stars are all won at once is found") {
   text = sound_level_with("\"long-lease\": {\"board\"", "\"long-lease\": {\"expect\": \"miss\", \"board\"",
                           text);
   CHECK(has(failed(text),
-            "an answer wins the star for goals and loses another: None loses the star for "
-            "faults, and none that for par.\n"));
+            "an answer wins the star for goals and loses another: No answer loses the star for faults or for "
+            "par.\n"));
 }
 
 TEST_CASE("a level that one setting solves is found, with the setting") {

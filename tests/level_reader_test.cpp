@@ -1,6 +1,7 @@
 // What can be wrong with a level file, each with its place.
 #include <string>
 
+#include "levels/level/changes.hpp"
 #include "tests/level_samples.hpp"
 
 namespace ackboard::level_reader_test {
@@ -61,6 +62,16 @@ std::string spoilt(std::string_view from, std::string_view to) {
   CHECK(read.level.has_value() == read.problems.empty());
   return told(read.problems);
 }
+
+// The same for a change that leaves the level valid.
+Lesson lesson_with(std::string_view from, std::string_view to) {
+  const LevelResult read = read_level(sound_level_with(from, to, std::string(kLevel)));
+  INFO(told(read.problems));
+  REQUIRE(read.level);
+  return read.level->lesson;
+}
+
+std::string advised(std::string_view from, std::string_view to) { return told(lesson_with(from, to).advice); }
 
 }  // namespace
 
@@ -129,20 +140,20 @@ TEST_CASE("names that a level does not know are told with the nearest right one"
         "\"broker\" or \"payments\". -> broker\n");
 }
 
-TEST_CASE("the texts of a level fit where they are shown") {
+TEST_CASE("a text that does not fit where it is shown gets advice") {
   const std::string title(24, 'x'), task = std::string(55, 'x') + '.';
-  CHECK(spoilt("\"Sample\"", '"' + title + '"').empty());
-  CHECK(spoilt("\"Sample\"", "\"\xC3\xA9" + title + '"') ==
+  CHECK(advised("\"Sample\"", '"' + title + '"').empty());
+  CHECK(advised("\"Sample\"", "\"\xC3\xA9" + title + '"') ==
         "16:14 level.title: Expected at most 24 characters, found 25.\n");
-  CHECK(spoilt("A task.", task).empty());
-  CHECK(spoilt("A task.", "x" + task) == "17:13 level.task: Expected at most 56 characters, found 57.\n");
-  CHECK(spoilt("A task.", "Be done in 1.5 s. Now!") ==
+  CHECK(advised("A task.", task).empty());
+  CHECK(advised("A task.", "x" + task) == "17:13 level.task: Expected at most 56 characters, found 57.\n");
+  CHECK(advised("A task.", "Be done in 1.5 s. Now!") ==
         "17:13 level.task: Expected at most 1 sentence, found 2.\n");
   std::string words;
   for (int word = 0; word < 30; ++word) words += " word";
-  CHECK(spoilt("A story.", words).empty());
-  CHECK(spoilt("A story.", words + " more") == "18:14 level.story: Expected at most 30 words, found 31.\n");
-  CHECK(spoilt("A story.", "One. Two. Three") ==
+  CHECK(advised("A story.", words).empty());
+  CHECK(advised("A story.", words + " more") == "18:14 level.story: Expected at most 30 words, found 31.\n");
+  CHECK(advised("A story.", "One. Two. Three") ==
         "18:14 level.story: Expected at most 2 sentences, found 3.\n");
 }
 
@@ -151,19 +162,34 @@ TEST_CASE("a parameter is chosen from a short list that grows") {
   CHECK(spoilt("[1, 2, 10]", "[0, 2, 10]") ==
         "22:46 level.may_change.board.payments.prefetch.one_of.0: Expected 1 to 1000000 or \"unlimited\", "
         "found 0.\n");
-  CHECK(spoilt("[1, 2, 10]", "[2, 1]") ==
+  CHECK(advised("[1, 2, 10]", "[2, 1]") ==
         "22:49 level.may_change.board.payments.prefetch.one_of.1: Expected the smaller amounts first.\n");
-  CHECK(spoilt("[1, 2, 10]", "[1, 1]") ==
+  CHECK(advised("[1, 2, 10]", "[1, 1]") ==
         "22:49 level.may_change.board.payments.prefetch.one_of.1: This value is listed already.\n");
   CHECK(spoilt("[1, 2, 10]", "[1]") == path + ": Expected 2 to 8 values to choose from, found 1.\n");
-  CHECK(spoilt("[1, 2, 10]", "[1, 2, 3, 4, 5, 6, 7, 8, 9]") ==
+  CHECK(advised("[1, 2, 10]", "[1, 2, 3, 4, 5, 6, 7, 8, 9]") ==
         path + ": Expected 2 to 8 values to choose from, found 9.\n");
-  CHECK(
-      spoilt("{\"one_of\": [1, 2, 10]}", "{}") ==
-      "22:34 level.may_change.board.payments.prefetch: \"one_of\" is missing; expected the values to choose "
-      "from.\n");
-  CHECK(spoilt("\"one_of\"", "\"most\"").find("The name \"most\" is unknown here; expected \"one_of\".") !=
-        std::string::npos);
+}
+
+TEST_CASE("a parameter may be allowed a range, of which the player is offered a sample") {
+  constexpr std::string_view kRule = R"({"one_of": [1, 2, 10]})";
+  const ChangeRule rule = lesson_with(kRule, R"({"least": 2, "most": 60})").may_change[1];
+  std::vector<std::int64_t> offered;
+  for (const Value& value : rule.one_of) offered.push_back(*amount_of(value));
+  CHECK(offered == std::vector<std::int64_t>{2, 3, 4, 5, 6, 7, 8, 9, 10, 20, 50, 60});
+  CHECK(refusal(rule, std::int64_t{37}).empty());
+  CHECK(refusal(rule, std::int64_t{1}) == "This level allows 2 to 60.");
+  CHECK(refusal(rule, std::int64_t{61}) == "This level allows 2 to 60.");
+  CHECK(refusal(lesson_with(kRule, "{}").may_change[1], std::int64_t{5000}).empty());
+  CHECK(spoilt(kRule, R"({"least": 3, "most": 2})").ends_with("\"least\" is above \"most\".\n"));
+  CHECK(spoilt(kRule, R"({"least": 1, "one_of": [1, 2]})")
+            .ends_with("Expected bounds or \"one_of\", not both.\n"));
+}
+
+TEST_CASE("a cost in par does not change the scoring of a level that has a task") {
+  const Lesson lesson = lesson_with("\"steps\": 5", "\"monthly_cost\": \"9 USD\"");
+  CHECK_FALSE(lesson.is_first_format);
+  CHECK(lesson.par.goals.back().most == 9'000'000);
 }
 
 TEST_CASE("a prediction is chosen from three or four amounts, and explained") {

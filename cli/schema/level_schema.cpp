@@ -33,8 +33,10 @@ Json may_change_schema() {
                         {{"description", "The values to choose from, the smaller ones first."},
                          {"type", "array"},
                          {"minItems", 2}}},
+                       {"least", {{"description", "The smallest allowed amount, instead of one_of."}}},
+                       {"most", {{"description", "The largest allowed amount, instead of one_of."}}},
                        {"steps",
-                        {{"description", "The steps of which a handler is built."},
+                        {{"description", "The steps from which the player builds a handler."},
                          {"type", "array"},
                          {"minItems", 1},
                          {"items", reference_to("step")}}}}},
@@ -56,17 +58,18 @@ Json prediction_schema() {
       {{"question", words_schema("The question.")},
        {"measure", {{"description", "The measure that answers it."}, {"enum", std::move(measures)}}},
        {"choices",
-        {{"description", "3 or 4 amounts, the right one among them."},
+        {{"description",
+          "3 or 4 amounts, including the right one. Without them the player skips the question."},
          {"type", "array"},
          {"minItems", 3},
          {"maxItems", 4}}},
        {"because",
         words_schema("A sentence that explains the answer; {deliveries} is the value of that measure.")}},
-      {"question", "measure", "choices", "because"});
+      Json::array({"question", "measure"}));
 }
 
 Json debrief_schema() {
-  return object_of("What is told once the level is won.",
+  return object_of("Shown once the level is won.",
                    {{"why", words_schema("Why the solution works.")},
                     {"where", words_schema("Where it happens in real systems.")},
                     {"source", words_schema("A public source.")}},
@@ -74,13 +77,15 @@ Json debrief_schema() {
 }
 
 Json par_schema() {
-  return object_of("What the third star asks for: goals, a number of steps, or both.",
-                   {{"goals", reference_to("goals")},
-                    {"steps",
-                     {{"description", "How many steps the handler may have at most."},
-                      {"type", "integer"},
-                      {"minimum", 1}}}},
-                   Json::array());
+  return object_of(
+      "What the third star requires: goals, a number of steps, a cost, or several of these.",
+      {{"goals", reference_to("goals")},
+       {"monthly_cost", {{"description", "The most that the board may cost, such as \"12 USD\"."}}},
+       {"steps",
+        {{"description", "How many steps the handler may have at most."},
+         {"type", "integer"},
+         {"minimum", 1}}}},
+      Json::array());
 }
 
 Json answers_schema() {
@@ -102,16 +107,17 @@ Json answers_schema() {
 }  // namespace
 
 Json level_schema() {
-  const Json hints = {{"description", "A question, the place, the answer."},
+  const Json hints = {{"description", "Three hints: a question, where to look, and the answer."},
                       {"type", "array"},
                       {"minItems", kHints},
                       {"maxItems", kHints},
                       {"items", {{"type", "string"}}}};
   return object_of(
       "Makes the scenario a level of the player.",
-      {{"title", words_schema("A title of 24 characters at most.")},
-       {"task", words_schema("What is to be reached: a sentence of 56 characters at most.")},
-       {"story", words_schema("The situation: two sentences and 30 words at most.")},
+      {{"title", words_schema("The title. Up to 24 characters fit every screen.")},
+       {"task", words_schema("What the player must achieve, best in one sentence of up to 56 characters. "
+                             "Required unless par has monthly_cost.")},
+       {"story", words_schema("The situation, best in up to two sentences and 30 words.")},
        {"idea", words_schema("The one idea that it teaches, in a sentence.")},
        {"may_change", may_change_schema()},
        {"fault_kinds", list_of_names("The kinds of faults of the second star.", searched_fault_kinds())},
@@ -120,7 +126,7 @@ Json level_schema() {
        {"debrief", debrief_schema()},
        {"par", par_schema()},
        {"answers", answers_schema()}},
-      {"title", "task", "story", "idea", "may_change", "fault_kinds", "hints", "debrief", "par", "answers"});
+      {"title", "story", "idea", "may_change", "fault_kinds", "hints", "debrief", "par", "answers"});
 }
 
 }  // namespace ackboard

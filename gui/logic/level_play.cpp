@@ -1,6 +1,5 @@
 #include "gui/logic/level_play.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "gui/logic/texts.hpp"
@@ -8,6 +7,7 @@
 #include "levels/document/document.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/retired.hpp"
 
 namespace ackboard {
 namespace {
@@ -31,10 +31,19 @@ Node level_document(const Level& level) {
 }  // namespace
 
 LevelPlay::LevelPlay() {
-  for (const LevelFile& file : level_files()) {
-    LevelResult read = read_level(file.text);
-    if (read.level) levels_.push_back(std::move(*read.level));
+  for (const LevelFile& file : level_files()) levels_.push_back(read_level(file.text).level.value());
+  for (const RetiredLevelFile& file : retired_level_files()) levels_.push_back(read_retired_level(file));
+}
+
+std::optional<std::size_t> LevelPlay::find(std::string_view name_or_number) const {
+  for (std::size_t place = 0; place < levels_.size(); ++place) {
+    if (levels_[place].name == name_or_number) return place;
   }
+  return find_level(name_or_number);
+}
+
+std::string LevelPlay::number_words() const {
+  return levels_[*open_].is_retired ? say("Retired") : std::to_string(*open_ + 1);
 }
 
 void LevelPlay::open(std::size_t place, Session& session) {
@@ -182,12 +191,9 @@ std::optional<Node> LevelPlay::left_board(const Progress& progress) const {
   const auto known = open_ ? progress.levels.find(levels_[*open_].name) : progress.levels.end();
   if (known == progress.levels.end() || !known->second.board) return std::nullopt;
   const Node& left = *known->second.board;
+  if (!has_parts_of(levels_[*open_], left)) return std::nullopt;
   Node document = level_document(levels_[*open_]);
-  Node& board = *document.find("board");
-  const bool fits = std::all_of(board.members.begin(), board.members.end(),
-                                [&](const Member& part) { return left.find(part.name) != nullptr; });
-  if (!fits || left.members.size() != board.members.size()) return std::nullopt;
-  board = left;
+  *document.find("board") = left;
   return document;
 }
 
@@ -217,7 +223,9 @@ void LevelPlay::next_hint(Progress& progress) {
 }
 
 bool LevelPlay::asks_for_prediction(const Progress& progress) const {
-  if (!open_ || predicted_ || !levels_[*open_].lesson.prediction) return false;
+  if (!open_ || predicted_) return false;
+  const std::optional<Prediction>& prediction = levels_[*open_].lesson.prediction;
+  if (!prediction || prediction->choices.empty()) return false;
   const auto known = progress.levels.find(levels_[*open_].name);
   return known == progress.levels.end() || !known->second.predicted;
 }

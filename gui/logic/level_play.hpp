@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -20,7 +22,14 @@ class LevelPlay {
  public:
   LevelPlay();
 
-  [[nodiscard]] const std::vector<Level>& levels() const { return levels_; }
+  // The current levels, in the order of play.
+  [[nodiscard]] std::span<const Level> levels() const { return all_levels().first(level_files().size()); }
+  // The current levels followed by the retired ones. A place is an index into this list.
+  [[nodiscard]] std::span<const Level> all_levels() const { return levels_; }
+  // The place of the level with this name, or of the current level with this number.
+  [[nodiscard]] std::optional<std::size_t> find(std::string_view name_or_number) const;
+  // What stands before the title of the open level: its number, or "Retired".
+  [[nodiscard]] std::string number_words() const;
   // The open one; nullptr in free play.
   [[nodiscard]] const Level* level() const { return open_ ? &levels_[*open_] : nullptr; }
   [[nodiscard]] std::optional<std::size_t> place() const { return open_; }  // from 0

@@ -3,6 +3,7 @@
 #include <tuple>
 #include <utility>
 
+#include "gui/logic/retired_progress.hpp"
 #include "gui/logic/texts.hpp"
 #include "levels/document/document.hpp"
 #include "levels/document/patch.hpp"
@@ -136,7 +137,9 @@ std::optional<Progress> parse_progress(std::string_view text, bool* later_versio
   const Node* levels = reader.member(*parsed.root, "levels", Node::Kind::object);
   if (levels == nullptr) return std::nullopt;
   for (const Member& level : levels->members) progress.levels[level.name] = reader.level(level.value);
-  return reader.is_damaged() ? std::nullopt : std::optional(std::move(progress));
+  if (reader.is_damaged()) return std::nullopt;
+  separate_retired_progress(progress);
+  return progress;
 }
 
 void add(Progress& progress, const Progress& other) {

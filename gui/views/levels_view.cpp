@@ -1,5 +1,7 @@
 // All levels in the order of play, with what was achieved in each. What a level teaches is told once it is
 // won.
+#include <algorithm>
+#include <span>
 #include <string>
 
 #include "gui/logic/texts.hpp"
@@ -12,7 +14,7 @@ namespace {
 
 void draw_level(Player& player, std::size_t place) {
   Ui& ui = player.ui;
-  const Level& level = player.levels.levels()[place];
+  const Level& level = player.levels.all_levels()[place];
   const auto known = player.progress.progress.levels.find(level.name);
   const Stars stars = known == player.progress.progress.levels.end() ? Stars{} : known->second.stars;
   const ImVec2 from = ImGui::GetCursorScreenPos();
@@ -31,33 +33,52 @@ void draw_level(Player& player, std::size_t place) {
   const float width = text_size(ui.fonts.title, size_of_stars, won).x;
   const float most = size.x - width - ui.px(80);
   draw_text(list, ui.fonts.title, size_of_stars, {from.x + ui.px(12), from.y + ui.px(14)}, ui.theme.faint,
-            std::to_string(place + 1));
+            level.is_retired ? "–" : std::to_string(place + 1));
   draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {from.x + ui.px(48), from.y + ui.px(8)},
             ui.theme.text, say(level.lesson.title), most);
   // As on the stage, what it teaches is told to who has won all of it.
+  const bool shows_idea = stars.count() == kStars || level.lesson.is_first_format;  // that format has no task
   draw_text(list, ui.fonts.small, font_size(ui.fonts.small), {from.x + ui.px(48), from.y + ui.px(29)},
-            ui.theme.faint, say(stars.count() == kStars ? level.lesson.idea : level.lesson.task), most);
+            ui.theme.faint, say(shows_idea ? level.lesson.idea : level.lesson.task), most);
   draw_text(list, ui.fonts.title, size_of_stars, {to.x - width - ui.px(14), from.y + ui.px(14)},
             stars.count() > 0 ? ui.theme.accent : ui.theme.faint, won);
   ImGui::PopID();
   if (pressed) player.open_level(place);
 }
 
+std::size_t stars_won_on(std::span<const Level> levels, const Progress& progress) {
+  std::size_t won = 0;
+  for (const Level& level : levels) {
+    const auto known = progress.levels.find(level.name);
+    if (known != progress.levels.end()) won += known->second.stars.count();
+  }
+  return won;
+}
+
 }  // namespace
 
 void draw_levels(Player& player) {
-  std::size_t won = 0;
-  for (const Level& level : player.levels.levels()) {
-    const auto known = player.progress.progress.levels.find(level.name);
-    if (known != player.progress.progress.levels.end()) won += known->second.stars.count();
-  }
-  wrapped(player.ui.theme.faint, player.ui.fonts.body,
-          say("{1} of {2} stars.", {won, kStars * player.levels.levels().size()}));
+  const Progress& progress = player.progress.progress;
+  const std::span<const Level> current = player.levels.levels();
+  const std::span<const Level> retired = player.levels.all_levels().subspan(current.size());
+  // Retired levels are listed only for players who have used one.
+  const bool lists_retired = std::any_of(retired.begin(), retired.end(), [&](const Level& level) {
+    return progress.levels.contains(level.name) || &level == player.levels.level();
+  });
+  std::string total = say("{1} of {2} stars.", {stars_won_on(current, progress), kStars * current.size()});
+  if (lists_retired)
+    total += " " + say("On retired levels: {1} of {2}.",
+                       {stars_won_on(retired, progress), kStars * retired.size()});
+  wrapped(player.ui.theme.faint, player.ui.fonts.body, total);
   begin_flat_child("levels", {0, -ImGui::GetFrameHeightWithSpacing()});
   for (const Chapter& chapter : chapters()) {
     heading(player.ui, chapter.title);
     for (std::size_t place = chapter.first; place <= chapter.last; ++place) draw_level(player, place);
     ImGui::Dummy({0, player.ui.px(4)});
+  }
+  if (lists_retired) {
+    heading(player.ui, say("Retired"));
+    for (std::size_t at = 0; at < retired.size(); ++at) draw_level(player, current.size() + at);
   }
   ImGui::EndChild();
   if (button(player.ui, "A board of your own", ButtonLook::plain, nullptr, "free play"))

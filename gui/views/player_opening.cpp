@@ -78,7 +78,7 @@ void Player::quit() {
 }
 
 void Player::open(const std::string& what) {
-  const std::optional<std::size_t> level = find_level(what.empty() ? "1" : what);
+  const std::optional<std::size_t> level = levels.find(what.empty() ? "1" : what);
   if (level && !is_there(what)) return open_level(*level);
   if (looks_like_code(what) && !is_there(what)) return open_code(what);
   if (!what.empty()) open_file(what);
@@ -90,7 +90,7 @@ void Player::open(const std::string& what) {
 }
 
 void Player::open_level(std::size_t place) {
-  if (place >= levels.levels().size()) return;
+  if (place >= levels.all_levels().size()) return;
   if (has_unsaved_edits()) return leave_for([this, place] { open_level(place); });
   levels.open(place, session);
   session.set_has_switch(levels.has_switch(session.consumer()));
@@ -160,7 +160,7 @@ void Player::open_code(std::string_view code) {
   code.remove_prefix(code.find('#') + 1);  // of a link that was shared: ...?level=poison#CODE
   const DecodedBoard decoded = decode_board(code);
   if (!decoded.level) return tell(decoded.fault, true);
-  const std::optional<std::size_t> place = find_level(decoded.level->name);
+  const std::optional<std::size_t> place = levels.find(decoded.level->name);
   if (has_unsaved_edits()) return leave_for([this, kept = std::string(code)] { open_code(kept); });
   if (place && levels.place() != place) open_level(*place);
   if (std::optional<Node> document = levels.document_of(std::string(code))) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "levels/level/level.hpp"
+#include "levels/level/retired.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
 #include "sim/step_kind.hpp"
@@ -94,6 +95,12 @@ Json json_of(const ParamSpec& spec, const Value& value) {
 
 // The value of that form which the rule allows; nothing if there is none.
 std::optional<Value> value_of(const ChangeRule& rule, const Json& json) {
+  if (rule.is_range) {
+    if (!json.is_number_unsigned() || json.get<std::uint64_t>() > INT64_MAX) return std::nullopt;
+    const auto amount = json.get<std::int64_t>();
+    const Value value = rule.spec->type == ParamType::duration ? Value{Duration{amount}} : Value{amount};
+    return is_in_range(rule, value) ? std::optional(value) : std::nullopt;
+  }
   for (const Value& value : rule.one_of) {
     if (json_of(*rule.spec, value) == json) return canonical(value);
   }
@@ -161,7 +168,9 @@ std::string board_code(const Level& level, const Changes& changes) {
     const ChangeRule& rule = level.lesson.may_change[change.rule];
     values[rule.path] = json_of(*rule.spec, change.value);
   }
-  Bytes bytes = Json::to_cbor(Json::array({level.name, std::move(values)}));
+  // Without changes, only the name can tell a retired level from the level that replaced it.
+  const std::string& name = changes.empty() ? level.name : level.original_name;
+  Bytes bytes = Json::to_cbor(Json::array({name, std::move(values)}));
   const std::uint32_t sum = checksum(bytes);
   for (std::uint32_t shift = 32; shift > 0; shift -= 8)
     bytes.push_back(static_cast<std::uint8_t>(sum >> (shift - 8)));
@@ -180,17 +189,15 @@ DecodedBoard decode_board(std::string_view code) {
   const std::optional<Json> payload = payload_of(code);
   if (!payload) return failed(say(kDamaged));
   const auto& name = (*payload)[0].get_ref<const std::string&>();
-  for (const LevelFile& file : level_files()) {
-    if (file.name != name) continue;
-    DecodedBoard decoded{read_level(file.text).level, {}, {}};
-    std::optional<Changes> changes = changes_of(*decoded.level, (*payload)[1]);
-    if (!changes)
-      return failed(say("The code changes what cannot be changed on the level {1}.", {in_quotes(name)}));
-    if (board_code(*decoded.level, *changes) != code) return failed(say(kDamaged));
-    decoded.changes = std::move(*changes);
-    return decoded;
+  std::vector<Level> levels = levels_known_as(name);
+  if (levels.empty()) return failed(say("There is no level named {1}.", {in_quotes(name)}));
+  for (Level& level : levels) {
+    std::optional<Changes> changes = changes_of(level, (*payload)[1]);
+    if (!changes) continue;
+    if (board_code(level, *changes) != code) return failed(say(kDamaged));
+    return {std::move(level), std::move(*changes), {}};
   }
-  return failed(say("There is no level named {1}.", {in_quotes(name)}));
+  return failed(say("The code changes what cannot be changed on the level {1}.", {in_quotes(name)}));
 }
 
 }  // namespace ackboard

@@ -36,7 +36,8 @@ struct DecodedBoard {
   std::string fault;  // a sentence: what is wrong with the code
 };
 
-// Never throws on bad input. Levels are those of level_files().
+// Never throws on bad input. The level is the first of levels_known_as() the code's name
+// that allows its changes.
 DecodedBoard decode_board(std::string_view code);
 
 }  // namespace ackboard

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "levels/level/range_stops.hpp"
 #include "levels/scenario/board_reader.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
@@ -17,7 +18,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::string_view kBoard = "board";
-constexpr std::string_view kOneOf = "one_of", kSteps = "steps";
+constexpr std::string_view kOneOf = "one_of", kSteps = "steps", kLeastMember = "least", kMostMember = "most";
 
 // What a rule of a parameter of this type may say.
 std::vector<std::string_view> members_for(ParamType type) {
@@ -29,6 +30,7 @@ std::vector<std::string_view> members_for(ParamType type) {
     case ParamType::memory:
     case ParamType::processors:
     case ParamType::money:
+      return {kOneOf, kLeastMember, kMostMember};
     case ParamType::boolean:
     case ParamType::choice:
       return {kOneOf};
@@ -117,7 +119,7 @@ std::vector<Value> every_value(const ParamSpec& spec) {
   return values;
 }
 
-std::vector<Value> read_one_of(const Spot& list, const ParamSpec& spec) {
+std::vector<Value> read_one_of(const Spot& list, const ParamSpec& spec, std::vector<Problem>& advice) {
   std::vector<Value> values;
   if (!list.expect(Node::Kind::array, "a list of values")) return values;
   for (std::size_t item = 0; item < list.node.items.size(); ++item) {
@@ -125,17 +127,20 @@ std::vector<Value> read_one_of(const Spot& list, const ParamSpec& spec) {
     std::optional<Value> value = read_value(spec, spot);
     if (!value) continue;
     const bool is_amount = spec.type != ParamType::choice && amount_of(*value);
+    const Spot style{spot.node, spot.path, advice};
     if (std::find(values.begin(), values.end(), *value) != values.end()) {
-      spot.complain("This value is listed already.");
-    } else if (is_amount && !values.empty() && amount_of(*value) < amount_of(values.back())) {
-      spot.complain("Expected the smaller amounts first.");
+      style.complain("This value is listed already.");
+      continue;
     }
+    if (is_amount && !values.empty() && amount_of(*value) < amount_of(values.back()))
+      style.complain("Expected the smaller amounts first.");
     values.push_back(std::move(*value));
   }
   const std::size_t count = list.node.items.size();
   if (count < 2 || count > kMostChoices) {
-    list.complain("Expected 2 to " + std::to_string(kMostChoices) + " values to choose from, found " +
-                  std::to_string(count) + '.');
+    Spot{list.node, list.path, count < 2 ? list.problems : advice}.complain(
+        "Expected 2 to " + std::to_string(kMostChoices) + " values to choose from, found " +
+        std::to_string(count) + '.');
   }
   return values;
 }
@@ -154,21 +159,53 @@ std::vector<HandlerStep> read_steps(const Spot& list) {
   return steps;
 }
 
-void read_choices(const Spot& spot, ChangeRule& rule) {
+// The values that the file and its variants give to the rule's parameter.
+std::vector<Value> used_values(const Node& document, const ChangeRule& rule) {
+  std::vector<Value> values;
+  const auto add_from = [&](const Node* node) {
+    for (const std::string_view name : {kBoard, std::string_view(rule.part), rule.spec->name})
+      node = node != nullptr ? node->find(name) : nullptr;
+    if (node == nullptr) return;
+    if (const Parsed<Value> read = read_value(*rule.spec, *node)) values.push_back(*read.value);
+  };
+  add_from(&document);
+  if (const Node* variants = document.find("variants")) {
+    for (const Member& variant : variants->members) add_from(&variant.value);
+  }
+  return values;
+}
+
+void read_bounds_of_rule(const Node& document, const Spot& spot, ChangeRule& rule) {
+  const auto bound = [&](std::string_view name) {
+    const std::optional<Spot> found = spot.find(name);
+    return found ? read_value(*rule.spec, *found).value_or(Value{}) : Value{};
+  };
+  rule.is_range = true;
+  rule.least = bound(kLeastMember);
+  rule.most = bound(kMostMember);
+  if (amount_of(rule.least).value_or(0) > amount_of(rule.most).value_or(INT64_MAX))
+    spot.complain("\"least\" is above \"most\".");
+  rule.one_of = range_stops(rule, used_values(document, rule));
+}
+
+void read_choices(const Node& document, const Spot& spot, ChangeRule& rule, std::vector<Problem>& advice) {
   const std::optional<Spot> one_of = spot.find(kOneOf), steps = spot.find(kSteps);
   const bool is_handler = rule.spec->type == ParamType::handler;
-  rule.one_of = one_of ? read_one_of(*one_of, *rule.spec) : every_value(*rule.spec);
-  if (steps && is_handler) rule.steps = read_steps(*steps);
-  if (is_handler && steps.has_value() == one_of.has_value()) {
-    spot.complain("Expected \"steps\", of which a handler is built, or \"one_of\", a list of handlers.");
-  } else if (!is_handler && !one_of && rule.one_of.empty()) {
-    spot.complain("\"one_of\" is missing; expected the values to choose from.");
+  if (is_one_of(members_for(rule.spec->type), kLeastMember)) {
+    if (!one_of) return read_bounds_of_rule(document, spot, rule);
+    if (spot.find(kLeastMember) || spot.find(kMostMember))
+      spot.complain("Expected bounds or \"one_of\", not both.");
   }
+  rule.one_of = one_of ? read_one_of(*one_of, *rule.spec, advice) : every_value(*rule.spec);
+  if (steps && is_handler) rule.steps = read_steps(*steps);
+  if (is_handler && steps.has_value() == one_of.has_value())
+    spot.complain("Expected \"steps\", of which a handler is built, or \"one_of\", a list of handlers.");
 }
 
 }  // namespace
 
-std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rules) {
+std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rules,
+                                          std::vector<Problem>& advice) {
   std::vector<ChangeRule> all;
   if (!rules.expect(Node::Kind::object, "an object of paths and what each may be set to")) return all;
   const PathReader paths(document, rules);
@@ -178,7 +215,7 @@ std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rule
     const Spot spot = rules.at(member);
     if (!spot.expect(Node::Kind::object, "an object such as {\"one_of\": [1, 2, 5]}")) continue;
     spot.refuse_others(members_for(rule.spec->type));
-    read_choices(spot, rule);
+    read_choices(document.node, spot, rule, advice);
     all.push_back(std::move(rule));
   }
   if (rules.node.members.empty())

@@ -9,6 +9,7 @@
 namespace ackboard {
 
 // An object of rules by the paths of parameters of the document's parts.
-std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rules);
+std::vector<ChangeRule> read_change_rules(const Spot& document, const Spot& rules,
+                                          std::vector<Problem>& advice);
 
 }  // namespace ackboard

@@ -87,7 +87,24 @@ Value canonical(Value value) {
   return value;
 }
 
+std::string range_words(const ChangeRule& rule) {
+  const std::string least = value_text(*rule.spec, rule.least), most = value_text(*rule.spec, rule.most);
+  if (least.empty()) return most.empty() ? "" : say("at most {1}", {most});
+  return most.empty() ? say("at least {1}", {least}) : say("{1} to {2}", {least, most});
+}
+
+bool has_parts_of(const Level& level, const Node& board) {
+  const SharedList<Member>& parts = level.untouched.document.find("board")->members;
+  return board.members.size() == parts.size() &&
+         std::all_of(parts.begin(), parts.end(),
+                     [&](const Member& part) { return board.find(part.name) != nullptr; });
+}
+
 std::string refusal(const ChangeRule& rule, const Value& value) {
+  if (rule.is_range) {
+    const std::string range = range_words(rule);
+    return range.empty() || is_in_range(rule, value) ? "" : say("This level allows {1}.", {range});
+  }
   const auto* handler = std::get_if<Handler>(&value);
   const bool is_built = !rule.steps.empty() && handler != nullptr;
   return is_built ? refused_steps(rule, *handler) : refused_choice(rule, canonical(value));

@@ -30,6 +30,12 @@ Value canonical(Value value);
 // What is wrong with a value under a rule: a sentence; empty if it is allowed.
 std::string refusal(const ChangeRule& rule, const Value& value);
 
+// What a rule with a range allows: "1 to 10", "at least 1 s". Empty if it has no bounds of its own.
+std::string range_words(const ChangeRule& rule);
+
+// Whether `board`, the member of that name in a document, has exactly the parts of the level.
+bool has_parts_of(const Level& level, const Node& board);
+
 // The changes of a board whose parameters are those; nothing if it has other parts.
 Changes changes_between(const Level& level, const Board& board);
 

@@ -218,6 +218,10 @@ bool is_at_par(const Level& level, const Board& board, const RunReport& report) 
                      [&](const Goal& goal) { return judged(goal, report).met; });
 }
 
+std::vector<std::size_t> dodged_faults(const Level& level, const Board& board, const RunReport& report) {
+  return level.lesson.is_first_format ? std::vector<std::size_t>() : idle_faults(board, report.faults);
+}
+
 std::string dodged_words(const Variant& answer, const std::vector<std::size_t>& dodged) {
   std::string faults;
   for (const std::size_t at : dodged)
@@ -245,16 +249,17 @@ Judgement judge_without_search(const Level& level, const Variant& answer, const 
   judgement.monthly_cost_micro_usd = answer.board.monthly_cost_micro_usd();
   judgement.steps = handler_steps(answer.board);
   if (judgement.report.interrupted) return judgement;
-  judgement.dodged = idle_faults(answer.board, judgement.report.faults);
+  judgement.dodged = dodged_faults(level, answer.board, judgement.report);
   if (!judgement.report.met || !judgement.dodged.empty()) return judgement;
   judgement.stars[Star::goals] = true;
   judgement.at_par = is_at_par(level, answer.board, judgement.report);
+  judgement.stars[Star::par] = judgement.at_par && level.lesson.is_first_format;
   return judgement;
 }
 
 void add_search(Judgement& judgement, SearchResult result) {
   judgement.stars[Star::faults] = holds(result);
-  judgement.stars[Star::par] = judgement.stars[Star::faults] && judgement.at_par;
+  if (judgement.stars[Star::faults]) judgement.stars[Star::par] = judgement.at_par;
   judgement.search = std::move(result);
 }
 

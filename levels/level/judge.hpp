@@ -52,7 +52,7 @@ struct Judgement {
   std::size_t steps = 0;            // of all handlers of the board
   std::vector<std::size_t> dodged;  // the level's faults that did not hit this board: it wins no star
   bool at_par = false;
-  Stars stars;  // each only with those before it: what is small and breaks is no good board
+  Stars stars;  // each needs those before it, but see Lesson::is_first_format
 };
 
 Judgement judge(const Level& level, const Variant& answer, const JudgeOptions& options);
@@ -63,6 +63,8 @@ void add_search(Judgement& judgement, SearchResult result);
 // The parts of it: a player's program runs every change at once, and searches in the background. Without the
 // search, the second star is not won yet.
 Judgement judge_without_search(const Level& level, const Variant& answer, const JudgeOptions& options);
+// The level's faults that had to hit the board in this run and did not, as indexes into Board::faults.
+std::vector<std::size_t> dodged_faults(const Level& level, const Board& board, const RunReport& report);
 // "The fault that this level is about did not hit your board (lose: what acknowledgment, job 4), so ..."
 std::string dodged_words(const Variant& answer, const std::vector<std::size_t>& dodged);
 SearchOptions star_search(const Level& level, const JudgeOptions& options);

@@ -32,6 +32,16 @@ std::optional<std::int64_t> amount_of(const Value& value) {
   return std::nullopt;
 }
 
+bool is_in_range(const ChangeRule& rule, const Value& value) {
+  const std::optional<std::int64_t> amount = amount_of(value);
+  if (!amount) return false;
+  const auto is_between = [&](const Value& least, const Value& most) {
+    return *amount >= amount_of(least).value_or(0) && *amount <= amount_of(most).value_or(INT64_MAX);
+  };
+  const bool is_endless = *amount == INT64_MAX && !rule.spec->endless.empty();
+  return is_between(rule.least, rule.most) && (is_endless || is_between(rule.spec->least, rule.spec->most));
+}
+
 namespace {
 
 constexpr std::string_view kMembers[] = {"title",      "task",        "story",  "idea",
@@ -39,7 +49,8 @@ constexpr std::string_view kMembers[] = {"title",      "task",        "story",  
                                          "debrief",    "par",         "answers"};
 constexpr std::string_view kPredictionMembers[] = {"question", "measure", "choices", "because"};
 constexpr std::string_view kDebriefMembers[] = {"why", "where", "source"};
-constexpr std::string_view kParMembers[] = {"goals", "steps"};
+constexpr std::string_view kParMembers[] = {"goals", "steps", "monthly_cost"};
+const ParamSpec kParCost{.name = "monthly_cost", .type = ParamType::money};
 const ParamSpec kParSteps{.name = "steps", .type = ParamType::count, .least = std::int64_t{1}};
 constexpr std::size_t kFewestAnswers = 3, kMostAnswers = 4;  // to choose from in a prediction
 
@@ -83,15 +94,17 @@ struct TextLimit {
 };
 constexpr TextLimit kOneSentence{sentences_in, "sentence", 1};
 
-// A text that has to be there, and short.
+// Reads a required text. One that exceeds a limit gets advice.
 std::string read_short(const Spot& object, std::string_view name, std::string_view what,
-                       std::initializer_list<TextLimit> limits) {
+                       std::initializer_list<TextLimit> limits, std::vector<Problem>& advice) {
   std::string text = needed_words(object, name, what);
   for (const TextLimit& limit : limits) {
     const std::size_t count = limit.count(text);
     if (count <= limit.most) continue;
-    object.find(name)->complain("Expected at most " + std::to_string(limit.most) + ' ' +
-                                std::string(limit.counted) + ", found " + std::to_string(count) + '.');
+    const Spot spot = *object.find(name);
+    Spot{spot.node, spot.path, advice}.complain("Expected at most " + std::to_string(limit.most) + ' ' +
+                                                std::string(limit.counted) + ", found " +
+                                                std::to_string(count) + '.');
   }
   return text;
 }
@@ -144,11 +157,17 @@ std::vector<std::int64_t> read_answers_to_choose(const Spot& list, const Measure
   return amounts;
 }
 
-std::optional<Prediction> read_prediction(const Spot& spot) {
+std::optional<Prediction> read_prediction(const Spot& spot, std::vector<Problem>& advice) {
   if (!spot.expect(Node::Kind::object, "an object with a question and its answer")) return std::nullopt;
   spot.refuse_others(kPredictionMembers);
   Prediction prediction{needed_words(spot, "question", "the question"), nullptr, {}, {}};
-  prediction.because = read_short(spot, "because", "a sentence that explains the answer", {kOneSentence});
+  // The player asks the question only if it has choices, and then explains the answer.
+  const std::optional<Spot> choices = spot.find("choices");
+  if (choices || spot.find("because"))
+    prediction.because =
+        read_short(spot, "because", "a sentence that explains the answer", {kOneSentence}, advice);
+  if (!choices)
+    Spot{spot.node, spot.path, advice}.complain("\"choices\" is missing, so the player skips this question.");
   with_values(prediction.because, [&](std::string_view name) {
     if (find_measure_kind(name) == nullptr) {
       const std::vector<std::string_view> right = names_of(measure_kinds());
@@ -158,7 +177,6 @@ std::optional<Prediction> read_prediction(const Spot& spot) {
     return std::string();
   });
   const std::optional<Spot> measure = needed(spot, "measure", "the measure that answers the question");
-  const std::optional<Spot> choices = needed(spot, "choices", "3 or 4 amounts, the right one among them");
   if (!measure || !measure->expect(Node::Kind::string, "the name of a measure")) return std::nullopt;
   prediction.measure = find_measure_kind(measure->node.text);
   if (prediction.measure == nullptr) {
@@ -183,9 +201,16 @@ Par read_par(const Spot& level) {
   if (!spot || !spot->expect(Node::Kind::object, "an object of goals")) return {};
   spot->refuse_others(kParMembers);
   const std::optional<Spot> goals = spot->find("goals"), steps = spot->find(kParSteps.name);
-  if (!goals && !steps) spot->complain("Expected goals, or a number of steps; found neither.");
+  const std::optional<Spot> cost = spot->find(kParCost.name);
+  if (!goals && !steps && !cost) spot->complain("Expected goals, or a number of steps; found neither.");
   Par par;
   if (goals) par.goals = read_goals(*goals);
+  if (const auto most = cost ? read_amount(kParCost, Quantity::money, *cost) : std::nullopt) {
+    par.goals.push_back({.measure = find_measure_kind(kParCost.name),
+                         .least = {},
+                         .most = most,
+                         .text = "<= " + exact_text(Unit::money, *most)});
+  }
   if (const auto count = steps ? read_amount(kParSteps, Quantity::count, *steps) : std::nullopt)
     par.steps = static_cast<std::size_t>(*count);
   return par;
@@ -210,19 +235,29 @@ Lesson read_lesson(const Spot& document, const Spot& level) {
   Lesson lesson;
   if (!level.expect(Node::Kind::object, "an object that describes a level")) return lesson;
   level.refuse_others(kMembers);
-  lesson.title = read_short(level, "title", "a short title", {{characters_in, "characters", 24}});
-  lesson.task = read_short(level, "task", "what is to be reached, in a sentence",
-                           {{characters_in, "characters", 56}, kOneSentence});
+  std::vector<Problem>& advice = lesson.advice;
+  lesson.title = read_short(level, "title", "a short title", {{characters_in, "characters", 24}}, advice);
+  const std::optional<Spot> par = level.find("par");
+  lesson.is_first_format = !level.find("task") && par && par->find(kParCost.name);
+  if (lesson.is_first_format) {
+    lesson.task = lesson.title;
+    Spot{level.node, level.path, advice}.complain(
+        "\"task\" is missing, so the title is shown instead and the scoring rules of the first release "
+        "apply.");
+  } else {
+    lesson.task = read_short(level, "task", "what is to be reached, in a sentence",
+                             {{characters_in, "characters", 56}, kOneSentence}, advice);
+  }
   lesson.story = read_short(level, "story", "the situation, in a sentence or two",
-                            {{words_in, "words", 30}, {sentences_in, "sentences", 2}});
-  lesson.idea = read_short(level, "idea", "the one idea that it teaches", {kOneSentence});
+                            {{words_in, "words", 30}, {sentences_in, "sentences", 2}}, advice);
+  lesson.idea = read_short(level, "idea", "the one idea that it teaches", {kOneSentence}, advice);
   const auto rules = needed(level, "may_change", "what a player may change");
-  if (rules) lesson.may_change = read_change_rules(document, *rules);
+  if (rules) lesson.may_change = read_change_rules(document, *rules, advice);
   const auto kinds = needed(level, "fault_kinds", "the kinds of faults of the second star");
   if (kinds) lesson.fault_kinds = read_kinds(*kinds, "kind of fault", searched_fault_kinds());
   lesson.hints = read_hints(level);
   const auto prediction = level.find("prediction");
-  if (prediction) lesson.prediction = read_prediction(*prediction);
+  if (prediction) lesson.prediction = read_prediction(*prediction, advice);
   lesson.debrief = read_debrief(level);
   lesson.par = read_par(level);
   lesson.answers = read_tried_answers(document, level, lesson.fault_kinds);

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "levels/document/document.hpp"
 #include "sim/catalog.hpp"
 #include "sim/fault.hpp"
 #include "sim/goals.hpp"
@@ -25,12 +26,17 @@ struct ChangeRule {
   std::string path;                 // "board.payments.prefetch"
   std::string part;                 // "payments"
   const ParamSpec* spec = nullptr;  // of the parameter; lives as long as the program
-  // One of these and nothing else; amounts grow. Only of a handler that may be built it is empty.
+  // The allowed values, or a sample of them if `is_range`. Empty for a handler that is built from steps.
   std::vector<Value> one_of{};
   // Of a handler that may be built: the steps that it may be made of, each with all that it states. Two may
   // be of one kind.
   std::vector<HandlerStep> steps{};
+  bool is_range = false;  // every amount from `least` to `most` is allowed
+  Value least{}, most{};  // monostate: only the parameter's own bound applies
 };
+
+// Whether the value is an amount within the bounds of both the rule and its parameter.
+bool is_in_range(const ChangeRule& rule, const Value& value);
 
 // The number in a value that is an amount: a count, a duration in nanoseconds, a size, a price.
 std::optional<std::int64_t> amount_of(const Value& value);
@@ -39,7 +45,7 @@ std::optional<std::int64_t> amount_of(const Value& value);
 struct Prediction {
   std::string question;
   const MeasureKind* measure = nullptr;  // the untouched run's value of it is the right answer
-  std::vector<std::int64_t> choices;     // in its base unit, in the order in which they are offered
+  std::vector<std::int64_t> choices;     // in its base unit, in the order offered; may be empty
   std::string because;  // explains the right one; "{deliveries}" stands for that measure's value
 };
 
@@ -80,7 +86,7 @@ struct TriedAnswer {
 };
 
 inline constexpr std::size_t kHints = 3;                     // a question, the place, the answer
-inline constexpr std::size_t kMostChoices = 8;               // of a parameter
+inline constexpr std::size_t kMostChoices = 8;               // of a parameter; more get advice
 inline constexpr std::string_view kUntouched = "untouched";  // the variant as the player finds it
 inline constexpr std::string_view kSolution = "solution";    // the variant that wins all stars
 
@@ -96,6 +102,11 @@ struct Lesson {
   Debrief debrief;
   Par par;
   std::vector<TriedAnswer> answers;
+  // The file has "par.monthly_cost" and no "task", like every level of the first release, and is scored by
+  // that release's rules: only written goals count, a board may avoid the level's faults, and the third star
+  // does not need the second.
+  bool is_first_format = false;
+  std::vector<Problem> advice;  // about style, such as a text that is too long for a phone
 };
 
 inline constexpr std::string_view kLevelMember = "level";

@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "levels/level/retired.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
 
@@ -26,13 +27,18 @@ LevelResult read_level(std::string_view text) {
     return {std::nullopt,
             {{{}, "", in_quotes(kLevelMember) + " is missing: this is a scenario, not a level.", ""}}};
   }
+  if (scenario.lesson->is_first_format) {
+    for (Variant& variant : scenario.variants)
+      std::erase_if(variant.goals, [](const Goal& goal) { return goal.is_implied; });
+  }
   Level level{scenario.name,
               scenario.summary,
               scenario.seed,
               std::move(*scenario.lesson),
               variant_named(scenario, kUntouched),
               variant_named(scenario, kSolution),
-              {}};
+              {},
+              scenario.name};
   for (const TriedAnswer& answer : level.lesson.answers) {
     level.answers.push_back(variant_named(scenario, answer.variant));
   }
@@ -59,6 +65,7 @@ std::optional<std::size_t> find_level(std::string_view name_or_place) {
 std::string nearest_level(std::string_view wrong) {
   std::vector<std::string_view> names;
   for (const LevelFile& file : level_files()) names.push_back(file.name);
+  for (const RetiredLevelFile& file : retired_level_files()) names.push_back(file.name);
   return nearest_name(wrong, names);
 }
 

@@ -30,6 +30,10 @@ struct Level {
   Variant untouched;  // `document` is what a player starts from
   Variant solution;
   std::vector<Variant> answers;  // in the order of lesson.answers
+  // The name in its file, which codes and reports carry. It differs from `name` only for a retired level
+  // whose name a current level has taken over.
+  std::string original_name;
+  bool is_retired = false;
 };
 
 struct LevelResult {
@@ -59,7 +63,8 @@ struct Chapter {
 std::span<const Chapter> chapters();
 const Chapter& chapter_of(std::size_t level);  // its place in level_files()
 
-// The index of a level by its name, or by its place in the list, from "1". Nothing if there is no such level.
+// The index of a current level by its name, or by its place in the list, from "1". Nothing if there is no
+// such level.
 std::optional<std::size_t> find_level(std::string_view name_or_place);
 
 // The name that is nearest to a wrong one; empty if none is near.

@@ -45,16 +45,22 @@ class Prover {
 
   Proof prove() {
     untouched_misses();
-    untouched_can_be_chosen();
+    // These rules of design came after the first format, so levels in that format are not held to them.
+    const bool checks_design = !level_.lesson.is_first_format;
+    if (checks_design) untouched_can_be_chosen();
     prediction_can_be_right();
     only_allowed_changes();
     solution_meets_on_seeds();
     solution_wins_all_stars();
     answers_are_as_told();
-    stars_differ();
-    easy_boards_do_not_win();
-    neighbours_differ();
-    census_is_fresh();
+    if (checks_design) {
+      stars_differ();
+      easy_boards_do_not_win();
+      neighbours_differ();
+      census_is_fresh();
+    } else {
+      bigger_parts_do_not_win();
+    }
     every_change_counts();
     return std::move(proof_);
   }
@@ -98,20 +104,21 @@ class Prover {
       const std::string refused = refusal(rule, value);
       if (!refused.empty()) objection += (objection.empty() ? "" : " ") + rule.path + ": " + refused;
     }
-    claim("what the player finds can be chosen again", std::move(objection));
+    claim("the starting values are among the allowed values", std::move(objection));
   }
 
   void prediction_can_be_right() {
-    if (!level_.lesson.prediction) return;
+    if (!level_.lesson.prediction || level_.lesson.prediction->choices.empty()) return;
     const Prediction& prediction = *level_.lesson.prediction;
     const RunReport report = run(level_.untouched.board, level_.seed);
     const std::optional<std::int64_t> right = value_in(report, *prediction.measure);
     std::string objection;
     if (!right ||
         std::find(prediction.choices.begin(), prediction.choices.end(), *right) == prediction.choices.end()) {
-      objection = "Right is " + measure_text(*prediction.measure, right) + ", which is no choice.";
+      objection =
+          "The right answer, " + measure_text(*prediction.measure, right) + ", is not among the choices.";
     }
-    claim("the prediction can be right", std::move(objection));
+    claim("the question offers the right answer", std::move(objection));
   }
 
   void only_allowed_changes() {
@@ -139,7 +146,7 @@ class Prover {
                   names_in_row(missed_goals(report)) + '.';
     }
     claim(draws ? "the solution meets the goals on " + std::to_string(seeds) + " seeds"
-                : "the solution meets the goals, and draws nothing",
+                : "the solution meets the goals and uses no randomness",
           std::move(objection));
   }
 
@@ -147,7 +154,7 @@ class Prover {
     std::string objection;
     const RunReport report = run(level_.solution.board, level_.seed);
     if (!report.met) objection = "It misses a goal.";
-    if (const auto dodged = idle_faults(level_.solution.board, report.faults); !dodged.empty())
+    if (const auto dodged = dodged_faults(level_, level_.solution.board, report); !dodged.empty())
       objection = dodged_words(level_.solution, dodged);
     if (objection.empty() && !is_at_par(level_, level_.solution.board, report))
       objection = "It is above par.";
@@ -199,12 +206,12 @@ class Prover {
 
   bool wins_goals(const Board& board) {
     const RunReport report = run(board, level_.seed);
-    return report.met && idle_faults(board, report.faults).empty();
+    return report.met && dodged_faults(level_, board, report).empty();
   }
 
   bool wins_all(const Board& board) {
     const RunReport report = run(board, level_.seed);
-    return report.met && idle_faults(board, report.faults).empty() && is_at_par(level_, board, report) &&
+    return report.met && dodged_faults(level_, board, report).empty() && is_at_par(level_, board, report) &&
            !breaks_as_an_answer(board) && holds_under_faults(board);
   }
 
@@ -214,7 +221,7 @@ class Prover {
     const bool one_loses = std::any_of(answers.begin(), answers.end(),
                                        [](const TriedAnswer& told) { return !told.loses.empty(); });
     claim("an answer wins the star for goals and loses another",
-          one_loses ? "" : "None loses the star for faults, and none that for par.");
+          one_loses ? "" : "No answer loses the star for faults or for par.");
   }
 
   // Whether a board with these changes wins: the first star, or all three.
@@ -234,16 +241,20 @@ class Prover {
     claim(words, winners.empty() ? "" : "These do: " + winners + '.');
   }
 
+  void bigger_parts_do_not_win() {
+    do_not_win("bigger parts alone do not meet the goals", bigger_parts(level_), false);
+  }
+
   void easy_boards_do_not_win() {
     do_not_win("no single setting meets the goals", single_settings(level_), false);
-    do_not_win("bigger parts alone do not meet the goals", bigger_parts(level_), false);
+    bigger_parts_do_not_win();
     // The first level of all teaches to add a step.
     if (!options_.is_first) do_not_win("no single step wins three stars", single_steps(level_), true);
   }
 
   void census_is_fresh() {
     if (!options_.has_census) return;
-    claim("its census is of the level as it is now",
+    claim("the census is up to date",
           has_fresh_census(level_) ? "" : "Run `ackboard levels census --write` and build again.");
   }
 
@@ -282,7 +293,7 @@ Proof prove(const Level& level, const ProofOptions& options) { return Prover(lev
 Proof prove_in_its_place(const Level& level, ProofOptions options) {
   const std::span<const LevelFile> files = level_files();
   for (std::size_t at = 0; at < files.size(); ++at) {
-    if (files[at].name != level.name) continue;
+    if (files[at].name != level.name || level.lesson.is_first_format) continue;
     options.is_first = at == 0;
     if (at > 0) options.neighbours.push_back(*read_level(files[at - 1].text).level);
     if (at + 1 < files.size()) options.neighbours.push_back(*read_level(files[at + 1].text).level);

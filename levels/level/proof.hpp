@@ -13,7 +13,8 @@
 // - the solutions of the levels before and after lose a star here
 // - the census that is built in is of the level as it is now
 //
-// Every star can be reached, because the solution wins all three.
+// Every star can be reached, because the solution wins all three. A level in the first format is held only to
+// the claims that existed for it; see Prover::prove().
 #pragma once
 
 #include <cstdint>
