@@ -3,12 +3,14 @@
 #include <vector>
 
 #include "cli/command_line.hpp"
+#include "cli/report/log_guard.hpp"
 
 int main(int count, char** words) {
   // A reader that has gone away shows as a failed write, so that what is written to files is still finished.
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);  // likewise a file that `ulimit -f` lets grow no further
   ackboard::Console console = ackboard::process_console();
+  ackboard::LogGuard guarded_out(console.out), guarded_error(console.error);
   const std::vector<std::string> arguments(count > 0 ? words + 1 : words, words + count);
   return static_cast<int>(ackboard::run_command_line(arguments, console));
 }

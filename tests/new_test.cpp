@@ -1,8 +1,10 @@
 // ackboard new: what somebody begins with runs at once, and says something.
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 
 #include "levels/files/embedded.hpp"
+#include "sim/handler.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/schema/json_schema.hpp"
@@ -20,10 +22,28 @@ TEST_CASE("a new scenario is valid, runs, and shows a fault and its remedy") {
   const Answer run = ackboard_says({"run", file});
   CHECK(run.status == 0);
   CHECK(run.error.empty());  // no notes either
-  CHECK(contains(run.out, "2 variants: 1 meets its goals, 1 misses as expected."));
-  CHECK(ackboard_says({"search", file, "--faults", "1"}).status == 0);
+  CHECK(contains(run.out, "1 variant passes, 1 fails as expected."));
+  CHECK(ackboard_says({"search", file}).status == 0);
+  CHECK(ackboard_says({"search", file, "--variant", "no-key"}).status == 1);
   const JsonSchema schema(json_of_file(folder.file("scenario.schema.json")));
   CHECK(schema.faults_of(json_of_file(file)).empty());
+}
+
+TEST_CASE("the starter fails a search without its idempotency key, and no variant is named like a preset") {
+  const TemporaryFolder folder;
+  const std::string file = folder.file("mine.json");
+  REQUIRE(ackboard_says({"new", file}).status == 0);
+  std::string text = file_text(file);
+  const std::string key = R"(, "key": "business_id")";
+  REQUIRE(contains(text, key));
+  CHECK(ackboard_says({"search", "-", "--faults", "1"}, text.erase(text.find(key), key.size())).status == 1);
+  const nlohmann::json variants = json_of_file(file)["variants"];
+  CHECK(variants.size() == 2);
+  for (const auto& variant : variants.items()) {
+    std::string name = variant.key();
+    std::replace(name.begin(), name.end(), '-', '_');
+    CHECK_FALSE(handler_preset(name).has_value());
+  }
 }
 
 TEST_CASE("a new scenario overwrites nothing") {

@@ -61,13 +61,13 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
     const auto fits =
         std::count_if(design_files().begin(), design_files().end(),
                       [&](const EmbeddedFile& each) { return each.name.starts_with(arguments.design); });
-    return report_bad_input((fits > 1 ? "more than one template begins with " : "there is no template ") +
+    return report_bad_input((fits > 1 ? "more than one template starts with " : "there is no template ") +
                                 in_quotes(arguments.design) + "; expected " + choice_text(design_names()),
                             nearest_name(arguments.design, design_names()), Format::text, console);
   }
   std::error_code failed;
   if (std::filesystem::exists(std::filesystem::symlink_status(arguments.file, failed))) {
-    return report_bad_input(in_quotes(arguments.file) + " is there already; choose another name", "",
+    return report_bad_input(in_quotes(arguments.file) + " already exists; choose another name", "",
                             Format::text, console);
   }
   const std::string text = with_schema_beside(std::string(design->text));
@@ -82,7 +82,7 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
     // An editor does without it, so a fault here is none of the command.
     if (write_whole_file(schema, schema_text.str(), FileKind::own).empty())
       console.error << "Wrote " << printable(schema.string())
-                    << ", with which your editor completes and checks it.\n";
+                    << ", which gives your editor completion and validation.\n";
   }
   console.out << "Wrote " << printable(arguments.file) << ". Run it: ackboard run "
               << file_word(arguments.file) << "\n";
@@ -91,24 +91,27 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
 
 CommandAction declare_new(CLI::App& app) {
   const auto arguments = std::make_shared<NewArguments>();
-  app.add_option("FILE", arguments->file, "Where to write it; board.json if not given")
-      ->check(not_empty("the name of the file is empty"))
+  app.add_option("FILE", arguments->file, "The file to create (default: board.json)")
+      ->check(not_empty("the file name is empty"))
       ->type_name("");
   std::string names;
   for (const std::string_view name : design_names()) names += "\n  " + std::string(name);
-  app.add_option("--template", arguments->design, "Begin with this design instead; its first word is enough")
-      ->check(not_empty("the name of the template is empty"))
+  app.add_option("--template", arguments->design, "Start from this template; a unique prefix is enough")
+      ->check(not_empty("the template name is empty"))
       ->type_name("NAME");
-  app.footer("It asks nothing and overwrites nothing.\n\nTemplates:" + names +
-             "\n\nExamples:\n"
-             "  ackboard new\n"
-             "  ackboard new payments.json --template rabbitmq");
+  app.footer(
+      "Without --template, the scenario has a queue and a worker that charges a payment\n"
+      "provider and writes to a database. An existing file is never overwritten.\n\nTemplates:" +
+      names +
+      "\n\nExamples:\n"
+      "  ackboard new\n"
+      "  ackboard new payments.json --template rabbitmq");
   return [arguments](Console& console) { return write_new(*arguments, console); };
 }
 
 }  // namespace
 
 extern const Command new_command;
-const Command new_command{"new", "Write a scenario to begin with", declare_new};
+const Command new_command{"new", "Create a scenario file from a template", declare_new};
 
 }  // namespace ackboard

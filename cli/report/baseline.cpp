@@ -61,15 +61,15 @@ class Comparing {
  public:
   explicit Comparing(bool of_all_variants) : of_all_variants_(of_all_variants) {}
 
-  void add(const Json& before, const ReportedFile& file) {
+  void add(const Json& before, ReportedFile& file) {
     where_ = file.name;
     if (!file.problems.empty()) {
-      if (!before.contains("errors")) regress("it cannot be judged any more");
+      if (!before.contains("errors")) regress("the file can no longer be run");
       return;
     }
     const Json old_variants = before.value("variants", Json::array());
-    for (const ReportedVariant& variant : file.variants) {
-      where_ = file.name + ", " + variant.result.title();
+    for (ReportedVariant& variant : file.variants) {
+      where_ = file.name + ", variant " + in_quotes(variant.result.title());
       const Json* old = find_by(old_variants, "name", variant.result.name);
       if (old != nullptr) add_variant(*old, variant);
       if (old == nullptr) add_new(variant);
@@ -79,15 +79,15 @@ class Comparing {
           find_by(file.json["variants"], "name", old.value("name", Json())))
         continue;
       where_ = file.name;
-      regress("its variant " + in_quotes(old.value("name", "")) + " is gone");
+      lose("the variant " + in_quotes(old.value("name", "")) + " was removed");
     }
   }
 
-  void add_new_file(const ReportedFile& file) {
+  void add_new_file(ReportedFile& file) {
     where_ = file.name;
-    if (!file.problems.empty()) regress("it cannot be judged");
-    for (const ReportedVariant& variant : file.variants) {
-      where_ = file.name + ", " + variant.result.title();
+    if (!file.problems.empty()) regress("the file is new and cannot be run");
+    for (ReportedVariant& variant : file.variants) {
+      where_ = file.name + ", variant " + in_quotes(variant.result.title());
       add_new(variant);
     }
   }
@@ -101,35 +101,48 @@ class Comparing {
         std::any_of(report.files.begin(), report.files.end(),
                     [&](const ReportedFile& each) { return fs::path(each.file).parent_path() == folder; });
     where_ = file;
-    if (was_beside && !fs::exists(file, failed)) return regress("it is gone");
+    if (was_beside && !fs::exists(file, failed)) return lose("the file was removed");
     not_run.push_back(file);
   }
 
   Json regressions = Json::array(), moved = Json::array(), not_run = Json::array();
+  std::vector<std::string> lost_checks;
 
  private:
   void regress(const std::string& what) { regressions.push_back(where_ + ": " + what); }
 
-  void add_new(const ReportedVariant& variant) {
-    for (const Check& check : variant.checks) {
-      if (check.outcome != Check::Outcome::passed) regress(check.message + ", and it is new");
+  void regress(Check& check, const std::string& how) {
+    check.regression = how;
+    regress(check.message + "; " + how);
+  }
+
+  // A regression that no failed check shows.
+  void lose(const std::string& what) {
+    regress(what);
+    lost_checks.push_back(where_ + ": " + what);
+  }
+
+  void add_new(ReportedVariant& variant) {
+    for (Check& check : variant.checks) {
+      if (check.outcome != Check::Outcome::passed) regress(check, "the variant is not in the baseline");
     }
   }
 
-  void add_variant(const Json& old, const ReportedVariant& variant) {
+  void add_variant(const Json& old, ReportedVariant& variant) {
     const std::string before = old.value("verdict", ""), now(name_of(verdict_of(variant.result)));
     const bool was_fine = before == name_of(Verdict::meets) || before == name_of(Verdict::misses_as_expected);
     if (before == name_of(Verdict::meets) && now == name_of(Verdict::misses_as_expected))
-      regress("it met its goals, and now it is there to miss them");
+      lose("the variant passed in the baseline and is now expected to fail");
     const Json old_goals = old.value("goals", Json::array());
-    for (const Check& check : variant.checks) {
+    for (Check& check : variant.checks) {
       if (check.outcome == Check::Outcome::passed) continue;
       if (was_fine) {
-        regress(check.message + "; before, this variant was as it should be");
+        regress(check, before == name_of(Verdict::meets) ? "the variant passed in the baseline"
+                                                         : "the variant failed as expected in the baseline");
       } else if (check.measure != nullptr) {
-        add_missed(find_by(old_goals, "measure", std::string(check.measure->name)), variant, *check.measure);
+        add_missed(find_by(old_goals, "measure", std::string(check.measure->name)), variant, check);
       } else if (before != now) {
-        regress(check.message);
+        regress(check, "the verdict in the baseline was " + in_quotes(before));
       }
     }
     for (const Json& goal : old_goals) add_changed_goal(goal, variant.result.report.goals);
@@ -142,22 +155,23 @@ class Comparing {
     const auto now = std::find_if(goals.begin(), goals.end(), [&name](const GoalResult& result) {
       return result.goal.measure->name == name;
     });
-    if (now == goals.end()) return regress("its goal on " + name + " is gone");
+    if (now == goals.end()) return lose("the goal on " + name + " was removed");
     if (now->goal.text != text && !(now->goal.is_implied && text.empty()))
       moved.push_back(where_ + ": goal on " + name + " " + in_quotes(text) + ", now " +
                       in_quotes(now->goal.text));
   }
 
-  void add_missed(const Json* before, const ReportedVariant& variant, const MeasureKind& measure) {
+  void add_missed(const Json* before, const ReportedVariant& variant, Check& check) {
+    const MeasureKind& measure = *check.measure;
     const std::vector<GoalResult>& goals = variant.result.report.goals;
     const GoalResult& result = *std::find_if(
         goals.begin(), goals.end(), [&](const GoalResult& each) { return each.goal.measure == &measure; });
     const Json old_value = before != nullptr ? before->value("value", Json()) : Json();
     if (before == nullptr || before->value("met", false)) {
-      const std::string then = before == nullptr ? "" : "; it was " + value_words(measure, old_value);
-      regress(judged_goal_text(result) + then);
+      regress(check, before == nullptr ? "the goal is not in the baseline"
+                                       : "the baseline met the goal with " + value_words(measure, old_value));
     } else if (is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
-      regress(judged_goal_text(result) + "; it was " + value_words(measure, old_value) + ", and missed too");
+      regress(check, "worse than the baseline's " + value_words(measure, old_value));
     }
   }
 
@@ -220,17 +234,18 @@ Baseline read_baseline(const std::string& file) {
   baseline.report = Json::parse(*text, nullptr, false);
   const Json& report = baseline.report;
   if (has_text(report, "engine") && report.value("schema_version", Json()) != kSchemaVersion) {
-    baseline.fault = in_quotes(file) + " is a report of another form, by " +
-                     report["engine"].get<std::string>() + "; write it anew with --report json=FILE";
+    baseline.fault = in_quotes(file) + " has a different schema version, from " +
+                     report["engine"].get<std::string>() + "; write it again with --report json=FILE";
   } else if (!is_report(report)) {
-    baseline.fault = in_quotes(file) + " is no report of a run; --report json=FILE writes one";
+    baseline.fault =
+        in_quotes(file) + " is not a JSON report of `ackboard run`; write one with --report json=FILE";
   }
   return baseline;
 }
 
-Json compared_with(const Baseline& baseline, const Report& report, bool of_all_variants) {
+Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants) {
   Comparing comparing(of_all_variants);
-  for (const ReportedFile& file : report.files) {
+  for (ReportedFile& file : report.files) {
     const Json* before = find_by(baseline.report["files"], "file", file.file);
     if (before != nullptr) {
       comparing.add(*before, file);
@@ -244,6 +259,7 @@ Json compared_with(const Baseline& baseline, const Report& report, bool of_all_v
                                      [&name](const ReportedFile& file) { return file.file == name; });
     if (!was_run) comparing.add_not_run(name, report);
   }
+  report.lost_checks = std::move(comparing.lost_checks);
   return {{"file", baseline.file},
           {"regressions", std::move(comparing.regressions)},
           {"moved", std::move(comparing.moved)},
@@ -257,21 +273,22 @@ std::string baseline_text(const Json& compared, const Style& style) {
   std::string text =
       "\n" + inked(style, worse == 0 ? Ink::green : Ink::red,
                    paragraph("",
-                             "Since " + name + ": " +
-                                 (worse == 0 ? "nothing is worse" : counted(worse, "regression")) + ", " +
-                                 counted(moved, "value") + " moved.",
+                             "Compared with " + name + ": " +
+                                 (worse == 0 ? "no regressions" : counted(worse, "regression")) + ", " +
+                                 counted(moved, "value") + " changed.",
                              style.columns));
   for (const Json& each : compared["regressions"])
-    text += paragraph("  worse: ", printable(each.get<std::string>()) + ".", style.columns);
+    text += paragraph("  regression: ", printable(each.get<std::string>()) + ".", style.columns);
   for (std::size_t at = 0; at < std::min(moved, kMostMoved); ++at)
-    text += paragraph("  moved: ", printable(compared["moved"][at].get<std::string>()) + ".", style.columns);
+    text +=
+        paragraph("  changed: ", printable(compared["moved"][at].get<std::string>()) + ".", style.columns);
   if (moved > kMostMoved)
-    text += "  and " + std::to_string(moved - kMostMoved) + " more, which the JSON has.\n";
+    text += "  and " + std::to_string(moved - kMostMoved) + " more; --format json lists them.\n";
   const std::size_t left = compared["not_run"].size();
   if (left > 0)
     text += paragraph(
         "  ",
-        counted(left, "file") + " of the baseline " + (left == 1 ? "was" : "were") +
+        counted(left, "file") + " in the baseline " + (left == 1 ? "was" : "were") +
             " not run: " + printable(listed(compared["not_run"].get<std::vector<std::string>>())) + ".",
         style.columns);
   return text;

@@ -21,7 +21,8 @@ Baseline read_baseline(const std::string& file);
 // A regression is a goal that was met and is missed, or that was missed and is missed by more; a variant that
 // is no longer as it should be for another reason; and what is no longer judged: a goal or a variant that is
 // gone. `of_all_variants`: false where only some were to be run.
-Json compared_with(const Baseline& baseline, const Report& report, bool of_all_variants);
+// Also records each regression in `report`: in the check that failed, or else in `lost_checks`.
+Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants);
 
 // For people, on the terminal.
 std::string baseline_text(const Json& compared, const Style& style);

@@ -10,17 +10,6 @@
 namespace ackboard {
 namespace {
 
-std::string field(std::string_view text) {
-  std::string shown = valid_utf8(text);
-  // A spreadsheet would take it for a formula.
-  if (!shown.empty() && std::string_view("=+-@\t\r").find(shown.front()) != std::string_view::npos)
-    shown.insert(shown.begin(), '\'');
-  if (shown.find_first_of(",\"\r\n") == std::string::npos) return shown;
-  std::string quoted = "\"";
-  for (const char letter : shown) quoted += letter == '"' ? std::string("\"\"") : std::string(1, letter);
-  return quoted + "\"";
-}
-
 std::string row(std::initializer_list<std::string> fields) {
   std::string text;
   for (const std::string& each : fields) text += (text.empty() ? "" : ",") + each;
@@ -35,20 +24,32 @@ std::string measure_row(const ReportedFile& file, const ReportedVariant& variant
   });
   const Json value = amount_json(result.measure->unit, result.value);
   const bool has_goal = goal != goals.end();
-  return row({kEngine, field(file.file), field(file.scenario), field(variant.result.name),
+  return row({kEngine, csv_field(file.file), csv_field(file.scenario), csv_field(variant.result.name),
               std::string(name_of(verdict_of(variant.result))), std::string(result.measure->name),
               value.is_null() ? "" : value.dump(), std::string(unit_name(*result.measure)),
-              has_goal ? field(goal->goal.text) : "", !has_goal ? "" : (goal->met ? "yes" : "no")});
+              has_goal ? csv_field(goal->goal.text) : "", !has_goal ? "" : (goal->met ? "yes" : "no")});
 }
 
 }  // namespace
+
+std::string csv_field(std::string_view text) {
+  std::string shown = printable(text);
+  // A spreadsheet would take it for a formula.
+  const std::size_t start = shown.find_first_not_of(' ');
+  if (start != std::string::npos && std::string_view("=+-@").find(shown[start]) != std::string_view::npos)
+    shown.insert(shown.begin(), '\'');
+  if (shown.find_first_of(",\"") == std::string::npos) return shown;
+  std::string quoted = "\"";
+  for (const char letter : shown) quoted += letter == '"' ? std::string("\"\"") : std::string(1, letter);
+  return quoted + "\"";
+}
 
 std::string csv_report(const Report& report) {
   std::string text =
       row({"engine", "file", "scenario", "variant", "verdict", "measure", "value", "unit", "goal", "met"});
   for (const ReportedFile& file : report.files) {
     if (!file.problems.empty())
-      text += row({kEngine, field(file.file), "", "", "not_judged", "", "", "", "", ""});
+      text += row({kEngine, csv_field(file.file), "", "", "not_judged", "", "", "", "", ""});
     for (const ReportedVariant& variant : file.variants) {
       for (const MeasureResult& result : variant.result.report.measures)
         text += measure_row(file, variant, result);

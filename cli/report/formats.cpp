@@ -1,19 +1,21 @@
 #include "cli/report/formats.hpp"
 
+#include <algorithm>
 #include <ostream>
 #include <sstream>
+
+#include "cli/report/log_guard.hpp"
 
 namespace ackboard {
 
 const std::vector<ReportFormat>& report_formats() {
   static const std::vector<ReportFormat> formats = {
       {"json", "all results, as docs/report.schema.json describes them", json_report},
-      {"junit", "for Jenkins, GitLab and whatever else shows tests", junit_report},
-      {"markdown", "for a pull request or the summary of a job", markdown_report},
-      {"github", "annotations, at the lines of goals that were missed", github_report, FileKind::report,
-       true},
+      {"junit", "test results for Jenkins, GitLab and others", junit_report},
+      {"markdown", "a pull-request comment or job summary", markdown_report},
+      {"github", "annotations at the lines of violated goals", github_report, FileKind::report, true},
       {"csv", "a row for each measure of each variant", csv_report},
-      {"html", "a page with a picture of what went wrong", html_report, FileKind::page},
+      {"html", "a page that illustrates the first failure", html_report, FileKind::page},
   };
   return formats;
 }
@@ -31,7 +33,11 @@ std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
   for (const ReportTarget& target : targets) {
     const std::string text = text_in(*target.format);
     if (target.file == "-") {
-      out << text;
+      if (target.format->text == github_report) {
+        LogGuard::write_commands(out, text);
+      } else {
+        out << text;
+      }
       continue;
     }
     std::string fault = write_whole_file(target.file, text, target.format->kind);
@@ -66,6 +72,15 @@ Json report_json(const Report& report) {
       {"schema_version", kSchemaVersion}, {"engine", kEngine}, {"status", static_cast<int>(report.status)}};
   Json& files = json["files"] = Json::array();
   for (const ReportedFile& file : report.files) files.push_back(file.json);
+  // Schema version 1 had the keys of a single file at the top level, and scripts still read them there.
+  if (report.files.size() == 1) {
+    for (const auto& [key, value] : report.files.front().json.items()) {
+      if (key != "status") json[key] = value;
+    }
+    if (json.contains("variants")) {
+      for (Json& variant : json["variants"]) variant.erase("film");
+    }
+  }
   if (!report.baseline.is_null()) json["baseline"] = report.baseline;
   return json;
 }

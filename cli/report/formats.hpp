@@ -44,12 +44,17 @@ std::vector<std::string> why_reports_are_unwritable(const std::vector<ReportTarg
 
 // ---- the formats
 
+// User text as one CSV field: without control characters, quoted if needed, and never a spreadsheet formula.
+std::string csv_field(std::string_view text);
+// User text for Markdown: without control characters, and never markup, a link or a mention.
+std::string plain_markdown(std::string_view text);
+
 // docs/report.schema.json describes it.
 Json report_json(const Report& report);
 std::string json_report(const Report& report);
 // Valid by the schema that Jenkins and GitLab use (junit-10.xsd of Jenkins' xunit plugin).
 std::string junit_report(const Report& report);
-// For a comment on a pull request, or the summary of a job.
+// For a pull-request comment or a job summary. Always shorter than GitHub's limit of 65,536 characters.
 std::string markdown_report(const Report& report);
 // Commands of a GitHub workflow, which show failures at the lines of their goals.
 std::string github_report(const Report& report);

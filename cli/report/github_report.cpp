@@ -14,13 +14,10 @@ constexpr std::size_t kMostAnnotations = 10;
 // As the commands of a workflow want it: a line break or a percent sign would end or change the command.
 std::string escaped_for_workflow(std::string_view text, bool is_property) {
   std::string escaped;
-  for (const char letter : valid_utf8(text)) {
+  for (const char letter : is_property ? printable(text) : std::string(text)) {
     switch (letter) {
       case '%':
         escaped += "%25";
-        break;
-      case '\r':
-        escaped += "%0D";
         break;
       case '\n':
         escaped += "%0A";
@@ -46,10 +43,7 @@ std::string annotation_text(const FailedCheck& failed) {
   }
   const std::string title = failed.variant == nullptr ? failed.file->name : failed.variant->result.title();
   text += "title=" + escaped_for_workflow("ackboard: " + title, true) + "::";
-  std::string message = sentence_of(failed.check);
-  if (!failed.check.cause.empty()) message += " " + failed.check.cause;
-  if (!failed.check.replay.empty()) message += "\nRun it again: " + failed.check.replay;
-  return text + escaped_for_workflow(message, false) + "\n";
+  return text + escaped_for_workflow(details_of(failed.check), false) + "\n";
 }
 
 }  // namespace
@@ -60,14 +54,21 @@ std::string github_report(const Report& report) {
   std::stable_sort(failed.begin(), failed.end(), [](const FailedCheck& left, const FailedCheck& right) {
     return left.check.outcome < right.check.outcome;
   });
-  const bool all_fit = failed.size() <= kMostAnnotations;
-  const std::size_t shown = all_fit ? failed.size() : kMostAnnotations - 1;
-  std::string text;
-  for (std::size_t at = 0; at < shown; ++at) text += annotation_text(failed[at]);
-  if (!all_fit) {
-    text += "::error title=ackboard::And " + std::to_string(failed.size() - shown) +
-            " more that are not as they should be.\n";
+  std::vector<std::string> annotations;
+  if (report.status != ExitStatus::all_met) {
+    for (const std::string& lost : report.lost_checks) {
+      annotations.push_back(
+          "::error title=ackboard%3A regression::" + escaped_for_workflow(printable(lost), false) + ".\n");
+    }
   }
+  for (const FailedCheck& each : failed) annotations.push_back(annotation_text(each));
+  const bool all_fit = annotations.size() <= kMostAnnotations;
+  const std::size_t shown = all_fit ? annotations.size() : kMostAnnotations - 1;
+  std::string text;
+  for (std::size_t at = 0; at < shown; ++at) text += annotations[at];
+  if (!all_fit)
+    text += "::error title=ackboard::" + std::to_string(annotations.size() - shown) +
+            " more failures are not shown.\n";
   return text;
 }
 

@@ -1,14 +1,30 @@
 #include <algorithm>
 #include <string>
+#include <string_view>
 
 #include "cli/page/html.hpp"
 #include "cli/page/page.hpp"
 #include "cli/page/site.hpp"
 #include "cli/problems.hpp"
 #include "cli/report/formats.hpp"
+#include "cli/report/summary.hpp"
 
 namespace ackboard {
 namespace {
+
+// The verdict of the whole run. The page below it illustrates one file, and may show an expected failure.
+std::string verdict_html(const Report& report, const ReportedFile& shown) {
+  const auto item = [](const std::string& text) { return "<li>" + html_text(text) + "</li>\n"; };
+  std::string html = "<section style=\"margin:2rem 0 0;padding:1rem 1.5rem;border:1px solid\">\n<h2>" +
+                     html_text(report_headline(report)) + "</h2>\n<ul>\n";
+  for (const std::string& lost : report.lost_checks) html += item("Regression in " + lost + ".");
+  for (const Failure& failure : failures_in(shown)) {
+    html += item(failure.subject + ": " + failure.what);
+    for (const std::string& note : failure.notes) html += item(note);
+  }
+  for (const std::string& limit : report_limits(report)) html += item(limit);
+  return html + "</ul>\n<p>The rest of this page shows " + html_text(shown.name) + ".</p>\n</section>\n";
+}
 
 // Of a file that could not be run there is nothing to draw, but much to say.
 std::string page_of_problems(const ReportedFile& file) {
@@ -30,7 +46,9 @@ std::string html_report(const Report& report) {
   PageOptions options;
   embed_engine(find_browser_files({}), options);
   const RunScenario page{*shown.run->file.scenario, shown.run->result, shown.run->file.text};
-  return page_html(page, page, options);
+  constexpr std::string_view kMain = "<main>";
+  std::string html = page_html(page, page, options);
+  return html.insert(html.find(kMain) + kMain.size(), verdict_html(report, shown));
 }
 
 }  // namespace ackboard

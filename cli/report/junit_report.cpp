@@ -41,14 +41,6 @@ std::string attribute(std::string_view name, std::string_view value) {
   return " " + std::string(name) + "=\"" + xml_text(value) + "\"";
 }
 
-std::string details_of(const Check& check) {
-  std::string text = sentence_of(check) + "\n";
-  if (!check.cause.empty()) text += "Cause: " + check.cause + "\n";
-  if (check.seed) text += "Seed: " + std::to_string(*check.seed) + "\n";
-  if (!check.replay.empty()) text += "Run it again: " + check.replay + "\n";
-  return text;
-}
-
 std::string case_text(const Check& check, std::string_view suite) {
   const std::string head = "    <testcase" + attribute("classname", suite) + attribute("name", check.name);
   if (check.outcome == Check::Outcome::passed) return head + "/>\n";
@@ -70,7 +62,7 @@ struct Totals {
   }
 };
 
-std::string suite_text(const ReportedFile& file, const std::string& name, const std::vector<Check>& checks,
+std::string suite_text(const std::string& file, const std::string& name, const std::vector<Check>& checks,
                        Totals& all) {
   Totals totals;
   std::string cases;
@@ -79,8 +71,10 @@ std::string suite_text(const ReportedFile& file, const std::string& name, const 
     all.add(check);
     cases += case_text(check, name);
   }
-  return "  <testsuite" + attribute("name", name) + totals.text() + attribute("file", file.file) + ">\n" +
-         cases + "  </testsuite>\n";
+  if (!checks.empty() && !checks.front().limits.empty())
+    cases += "    <system-out>" + xml_text(checks.front().limits) + "</system-out>\n";
+  return "  <testsuite" + attribute("name", name) + totals.text() + attribute("file", file) + ">\n" + cases +
+         "  </testsuite>\n";
 }
 
 }  // namespace
@@ -97,13 +91,15 @@ std::string junit_report(const Report& report) {
                         [&](const ReportedFile& each) { return each.scenario == file.scenario; });
       const std::string scenario = namesakes > 1 ? file.file : file.scenario;
       const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
-      suites += suite_text(file, name, variant.checks, all);
+      suites += suite_text(file.file, name, variant.checks, all);
     }
-    std::vector<Check> wrong;
-    for (const FailedCheck& failed : failed_checks(report)) {
-      if (failed.file == &file && failed.variant == nullptr) wrong.push_back(failed.check);
-    }
-    if (!wrong.empty()) suites += suite_text(file, file.name, wrong, all);
+    if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
+  }
+  if (report.status != ExitStatus::all_met && !report.lost_checks.empty()) {
+    std::vector<Check> lost;
+    for (const std::string& text : report.lost_checks)
+      lost.push_back({.name = text, .outcome = Check::Outcome::failed, .message = "Regression in " + text});
+    suites += suite_text(report.baseline["file"].get<std::string>(), "Baseline", lost, all);
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" + attribute("name", "ackboard") +
          all.text() + ">\n" + suites + "</testsuites>\n";

@@ -1,19 +1,187 @@
-// What went wrong stands open, with its causes; what went well is a line for each file.
+// The pull-request comment: the verdict, each failure with its cause and fix, the baseline, and the limits.
 #include <string>
 #include <string_view>
 
 #include "cli/comparison.hpp"
 #include "cli/report/formats.hpp"
+#include "cli/report/summary.hpp"
 #include "cli/verdict.hpp"
 #include "levels/text/quoted_text.hpp"
+#include "levels/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
 
-constexpr std::size_t kMostTold = 50;  // GitHub refuses a comment of more than 65,536 characters
+// GitHub rejects a comment of more than 65,536 characters. Each section has its own allowance in bytes, so
+// that a long one cannot crowd out the others. The heading is clipped, and escaping grows text ninefold at
+// most.
+constexpr std::size_t kBytesOfFailures = 26'000, kBytesOfTables = 8'000, kBytesOfTried = 10'000;
+constexpr std::size_t kBytesOfList = 4'000;  // of removed checks, of changed values, and of limits
+constexpr std::size_t kBytesOfHeadings = 8'000;
+static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfList + kBytesOfHeadings <
+              65'536);
 
-// Names and sentences of a scenario must not become links, pictures or tags, nor call people by "@" or issues
-// by "#": an empty comment ends such a name before it begins.
+constexpr std::size_t kLongestShownName = 160, kLongestShownSentence = 800, kLongestShownCommand = 1'000;
+constexpr std::size_t kMostTableColumns = 8;
+
+std::string name_markdown(std::string_view name) { return plain_markdown(clipped(name, kLongestShownName)); }
+
+std::string sentence_markdown(std::string_view text) {
+  return plain_markdown(clipped(text, kLongestShownSentence));
+}
+
+// Takes whole entries for as long as they fit, and counts the rest.
+class Allowance {
+ public:
+  explicit Allowance(std::size_t bytes) : bytes_(bytes) {}
+
+  // Returns the entry if it fits, and otherwise nothing.
+  std::string take(const std::string& entry) {
+    if (entry.size() > bytes_) {
+      ++omitted_;
+      return {};
+    }
+    bytes_ -= entry.size();
+    return entry;
+  }
+
+  [[nodiscard]] std::string omitted_text(std::string_view noun) const {
+    if (omitted_ == 0) return {};
+    return "\nNot shown: " + counted(omitted_, noun) + ". The JSON report has all results.\n";
+  }
+
+ private:
+  std::size_t bytes_;
+  std::size_t omitted_ = 0;
+};
+
+// A fence that the text cannot end.
+std::string code_block(const std::string& text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return fence + "\n" + text + "\n" + fence + "\n";
+}
+
+std::string folded_markdown(const std::string& summary, const std::string& text) {
+  return "\n<details><summary>" + summary + "</summary>\n\n" + text + "\n</details>\n";
+}
+
+std::string table_row(const std::vector<std::string>& cells) {
+  std::string text = "|";
+  for (const std::string& cell : cells) text += " " + cell + " |";
+  return text + "\n";
+}
+
+std::string cell_markdown(const ComparisonCell& cell, const VariantResult& variant) {
+  const std::string value = name_markdown(cell.value);
+  const std::string goal = cell.goal.empty() ? "" : " (goal: " + name_markdown(cell.goal) + ")";
+  if (cell.verdict != "fail") return value + (cell.verdict.empty() ? "" : " pass") + goal;
+  return (variant.expect_miss ? value + " expected" : "❌ **" + value + "** fail") + goal;
+}
+
+// Of a file with many variants, the table has the first few that failed.
+std::string table_of(const ReportedFile& file) {
+  ScenarioResult result;
+  const bool all_fit = file.variants.size() <= kMostTableColumns;
+  for (const ReportedVariant& variant : file.variants) {
+    if (result.variants.size() < kMostTableColumns && (all_fit || !is_fine(verdict_of(variant.result))))
+      result.variants.push_back(variant.result);
+  }
+  if (result.variants.empty()) return {};
+  result.asked = result.variants.size();
+  result.show = file.show;
+  const Comparison comparison = comparison_of(result);
+  std::vector<std::string> head{"", "goal"};
+  for (const VariantResult& variant : result.variants)
+    head.push_back(name_markdown(variant.title()) + (variant.expect_miss ? " (expected to fail)" : ""));
+  std::string text = "\n" + table_row(head) + table_row(std::vector<std::string>(head.size(), "---"));
+  for (const ComparisonRow& each : comparison.rows) {
+    std::vector<std::string> cells{name_markdown(each.label), name_markdown(each.goal)};
+    for (std::size_t at = 0; at < each.cells.size(); ++at)
+      cells.push_back(cell_markdown(each.cells[at], result.variants[at]));
+    text += table_row(cells);
+  }
+  return text;
+}
+
+std::string failure_markdown(const Failure& failure) {
+  std::string text =
+      "\n**" + name_markdown(failure.subject) + ":** " + sentence_markdown(failure.what) + "\n";
+  if (!failure.notes.empty()) text += "\n";
+  for (const std::string& note : failure.notes) text += "- " + sentence_markdown(note) + "\n";
+  const bool has_command = !failure.replay.empty() && failure.replay.size() <= kLongestShownCommand;
+  return has_command ? text + "\n" + code_block(failure.replay) : text;
+}
+
+std::string failures_section(const Report& report) {
+  Allowance failures(kBytesOfFailures), tables(kBytesOfTables);
+  std::string text;
+  for (const ReportedFile& file : report.files) {
+    const std::string heading = "\n### " + name_markdown(file.name) + "\n";
+    std::string section;
+    for (const Failure& failure : failures_in(file))
+      section += failures.take((section.empty() ? heading : "") + failure_markdown(failure));
+    if (!section.empty()) text += section + tables.take(table_of(file));
+  }
+  return text + failures.omitted_text("failure");
+}
+
+template <typename Sentences>
+std::string list_markdown(const Sentences& sentences, const std::string& prefix, std::string_view noun) {
+  Allowance allowance(kBytesOfList);
+  std::string text;
+  for (const std::string& sentence : sentences)
+    text += allowance.take("- " + prefix + sentence_markdown(sentence) + "\n");
+  return text + allowance.omitted_text(noun);
+}
+
+// A regression in a check is marked where its failure is described, and is only counted here.
+std::string baseline_section(const Report& report) {
+  if (report.baseline.is_null()) return {};
+  const std::size_t regressions = report.baseline["regressions"].size();
+  const auto moved = report.baseline["moved"].get<std::vector<std::string>>();
+  const auto not_run = report.baseline["not_run"].size();
+  std::string text = "\n### Compared with the baseline: " +
+                     (regressions == 0 ? "no regressions" : counted(regressions, "regression")) + "\n";
+  if (!report.lost_checks.empty()) text += "\n" + list_markdown(report.lost_checks, "❌ ", "regression");
+  if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
+  if (moved.empty()) return text;
+  return text +
+         folded_markdown(counted(moved.size(), "value") + " changed", list_markdown(moved, "In ", "value"));
+}
+
+std::string tried_section(const Report& report) {
+  constexpr std::size_t kMostOpenBytes = 1'500;
+  Allowance allowance(kBytesOfTried);
+  std::string text;
+  for (const ReportedFile& file : report.files) {
+    const std::string heading = "- File " + name_markdown(file.name) + "\n";
+    std::string list;
+    for (const ReportedVariant& variant : file.variants) {
+      list += allowance.take((list.empty() ? heading : "") + "  - " +
+                             sentence_markdown(tried_text(file, variant)) + "\n");
+    }
+    text += list;
+  }
+  text += allowance.omitted_text("variant");
+  if (text.empty()) return {};
+  const bool is_open = report.status == ExitStatus::all_met && text.size() <= kMostOpenBytes;
+  return is_open ? "\n### What was tried\n\n" + text
+                 : folded_markdown("What was tried in " + counted(report.files.size(), "file"), text);
+}
+
+// Only our own sentence keeps its backticks, which mark commands.
+std::string limits_section(const Report& report) {
+  Allowance allowance(kBytesOfList);
+  std::string text;
+  for (const std::string& limit : report_limits(report))
+    text += allowance.take("- " + (limit == kLimitOfRun ? limit : sentence_markdown(limit)) + "\n");
+  return text.empty() ? text : "\n### Limits and assumptions\n\n" + text;
+}
+
+}  // namespace
+
+// An empty comment breaks up a mention ("@"), an issue number ("#") and an address that would become a link.
 std::string plain_markdown(std::string_view text) {
   std::string shown;
   for (const char letter : printable(text)) {
@@ -24,113 +192,19 @@ std::string plain_markdown(std::string_view text) {
     } else if (letter == '@' || letter == '#') {
       shown += std::string(1, letter) + "<!-- -->";
     } else {
-      if (std::string_view("\\`*_[]|~").find(letter) != std::string_view::npos) shown += '\\';
+      if ((letter == '/' && shown.ends_with(':')) || (letter == '.' && shown.ends_with("www")))
+        shown += "<!-- -->";
+      if (std::string_view("\\`*_[]|~$").find(letter) != std::string_view::npos) shown += '\\';
       shown += letter;
     }
   }
   return shown;
 }
 
-// A fence that the text cannot end.
-std::string code_block(const std::string& text) {
-  std::string fence = "```";
-  while (text.find(fence) != std::string::npos) fence += '`';
-  return fence + "\n" + text + "\n" + fence + "\n";
-}
-
-std::string table_row(const std::vector<std::string>& cells) {
-  std::string text = "|";
-  for (const std::string& cell : cells) text += " " + cell + " |";
-  return text + "\n";
-}
-
-std::string cell_text(const ComparisonCell& cell) {
-  std::string text = plain_markdown(cell.value);
-  if (cell.verdict == "fail") text = "**" + text + "** fail";
-  if (cell.verdict == "pass") text += " pass";
-  return text;
-}
-
-std::string table_of(const ReportedFile& file) {
-  ScenarioResult result;
-  for (const ReportedVariant& variant : file.variants) result.variants.push_back(variant.result);
-  result.asked = result.variants.size();
-  result.show = file.show;
-  const Comparison comparison = comparison_of(result);
-  std::vector<std::string> head{"", "goal"}, rule{"---", "---"};
-  for (const std::string& title : comparison.titles) {
-    head.push_back(plain_markdown(title));
-    rule.emplace_back("---");
-  }
-  std::string text = table_row(head) + table_row(rule);
-  for (const ComparisonRow& each : comparison.rows) {
-    std::vector<std::string> cells{each.label, plain_markdown(each.goal)};
-    for (const ComparisonCell& cell : each.cells) cells.push_back(cell_text(cell));
-    text += table_row(cells);
-  }
-  return text;
-}
-
-std::string failure_text(const FailedCheck& failed) {
-  std::string text = "- ";
-  if (failed.variant != nullptr) text += "**" + plain_markdown(failed.variant->result.title()) + "**: ";
-  if (failed.variant == nullptr && failed.check.place.line > 0)
-    text += "line " + std::to_string(failed.check.place.line) + ": ";
-  text += plain_markdown(sentence_of(failed.check));
-  if (!failed.check.cause.empty()) text += " " + plain_markdown(failed.check.cause);
-  return text + "\n";
-}
-
-std::string section_of(const ReportedFile& file, const std::vector<FailedCheck>& failed, std::size_t& told) {
-  std::string text = "\n### " + plain_markdown(file.name) + "\n\n";
-  if (!file.variants.empty()) text += table_of(file) + "\n";
-  std::string replay;
-  std::size_t left = 0;
-  for (const FailedCheck& each : failed) {
-    if (each.file != &file) continue;
-    if (told == kMostTold) {
-      ++left;
-      continue;
-    }
-    ++told;
-    text += failure_text(each);
-    if (replay.empty()) replay = each.check.replay;
-  }
-  if (left > 0) text += "- and " + std::to_string(left) + " more.\n";
-  return replay.empty() ? text : text + "\n" + code_block(replay);
-}
-
-std::string passed_text(const Report& report) {
-  std::string rows;
-  for (const ReportedFile& file : report.files) {
-    if (file.status != ExitStatus::all_met) continue;
-    rows += "- " + plain_markdown(file.name) + "\n";
-  }
-  if (rows.empty()) return {};
-  return "\n<details><summary>As they should be</summary>\n\n" + rows + "\n</details>\n";
-}
-
-std::string baseline_section(const Json& baseline) {
-  if (baseline.is_null()) return {};
-  std::string text;
-  for (const auto& each : baseline["regressions"])
-    text += "- **worse**: " + plain_markdown(each.get<std::string>()) + "\n";
-  for (const auto& each : baseline["moved"]) text += "- " + plain_markdown(each.get<std::string>()) + "\n";
-  return "\n### Since the baseline\n\n" + (text.empty() ? "Nothing changed.\n" : text);
-}
-
-}  // namespace
-
 std::string markdown_report(const Report& report) {
-  const std::vector<FailedCheck> failed = failed_checks(report);
-  std::string text = "<!-- ackboard report -->\n## " +
-                     std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
-                     " Ackboard: " + sentence_of(report) + "\n";
-  std::size_t told = 0;
-  for (const ReportedFile& file : report.files) {
-    if (file.status != ExitStatus::all_met) text += section_of(file, failed, told);
-  }
-  return text + baseline_section(report.baseline) + passed_text(report);
+  return "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
+         " Ackboard " + plain_markdown(report_headline(report)) + "\n" + failures_section(report) +
+         baseline_section(report) + tried_section(report) + limits_section(report);
 }
 
 }  // namespace ackboard

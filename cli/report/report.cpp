@@ -6,7 +6,7 @@
 #include "cli/search.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/unit_text.hpp"
+#include "levels/text/quoted_text.hpp"
 #include "levels/values/goal_text.hpp"
 
 namespace ackboard {
@@ -52,9 +52,9 @@ std::optional<Check> check_besides(const Variant& variant, const VariantResult& 
   const Verdict verdict = verdict_of(result);
   if (verdict == Verdict::meets || verdict == Verdict::misses) return std::nullopt;
   Check check;
-  check.name = verdict == Verdict::inconclusive ? "Put to the test"
-               : result.expect_miss             ? "Misses what it should"
-                                                : "Can be trusted";
+  check.name = verdict == Verdict::inconclusive ? "Is conclusive"
+               : result.expect_miss             ? "Fails as expected"
+                                                : "Runs without an internal error";
   check.message = attention_text(result);
   check.seed = seed;
   check.place = place_of_goal(variant, {});
@@ -76,8 +76,22 @@ std::vector<Check> checks_of(const Variant& variant, const VariantResult& result
   }
   if (auto besides = check_besides(variant, result, seed)) checks.push_back(std::move(*besides));
   for (Check& check : checks) {
+    check.limits = kLimitOfRun;
     if (check.outcome != Check::Outcome::passed)
       check.replay = replay_command(replay.file, variant.name, check.seed.value_or(seed), replay.set);
+  }
+  return checks;
+}
+
+std::vector<Check> checks_of_problems(const ReportedFile& file) {
+  std::vector<Check> checks;
+  for (const Problem& problem : file.problems) {
+    std::string message = problem.path.empty() ? problem.message : problem.path + ": " + problem.message;
+    if (!problem.nearest.empty()) message += " Did you mean " + problem.nearest + "?";
+    checks.push_back({.name = "Is a valid scenario",
+                      .outcome = Check::Outcome::faulty,
+                      .message = std::move(message),
+                      .place = problem.place});
   }
   return checks;
 }
@@ -85,16 +99,7 @@ std::vector<Check> checks_of(const Variant& variant, const VariantResult& result
 std::vector<FailedCheck> failed_checks(const Report& report) {
   std::vector<FailedCheck> failed;
   for (const ReportedFile& file : report.files) {
-    for (const Problem& problem : file.problems) {
-      std::string message = problem.path.empty() ? problem.message : problem.path + ": " + problem.message;
-      if (!problem.nearest.empty()) message += " Did you mean " + problem.nearest + "?";
-      failed.push_back({&file,
-                        nullptr,
-                        {.name = "Is a valid scenario",
-                         .outcome = Check::Outcome::faulty,
-                         .message = std::move(message),
-                         .place = problem.place}});
-    }
+    for (Check& check : checks_of_problems(file)) failed.push_back({&file, nullptr, std::move(check)});
     for (const ReportedVariant& variant : file.variants) {
       for (const Check& check : variant.checks) {
         if (check.outcome != Check::Outcome::passed) failed.push_back({&file, &variant, check});
@@ -106,22 +111,21 @@ std::vector<FailedCheck> failed_checks(const Report& report) {
 
 std::string sentence_of(const Check& check) {
   const bool has_end = check.message.ends_with('.') || check.message.ends_with('?');
+  if (!check.regression.empty()) return check.message + "; regression: " + check.regression + '.';
   return has_end ? check.message : check.message + '.';
 }
 
-std::string sentence_of(const Report& report) {
-  const auto wrong = static_cast<std::size_t>(
-      std::count_if(report.files.begin(), report.files.end(),
-                    [](const ReportedFile& file) { return file.status != ExitStatus::all_met; }));
-  const std::size_t files = report.files.size(), right = files - wrong;
-  if (wrong == 0)
-    return files == 1 ? "1 file is as it should be." : counted(files, "file") + " are as they should be.";
-  if (right == 0)
-    return files == 1 ? "1 file is not as it should be."
-                      : "None of " + counted(files, "file") + " is as it should be.";
-  return counted(files, "file") + ": " + std::to_string(right) + (right == 1 ? " is" : " are") + " as " +
-         (right == 1 ? "it" : "they") + " should be, " + std::to_string(wrong) +
-         (wrong == 1 ? " is not." : " are not.");
+std::string details_of(const Check& check) {
+  std::string text = printable(sentence_of(check));
+  const auto add = [&text](const char* label, const std::string& value) {
+    if (!value.empty()) text += std::string("\n") + label + printable(value);
+  };
+  add("Cause: ", check.cause);
+  add("Fix: ", check.fix);
+  add("Seed: ", check.seed ? std::to_string(*check.seed) : "");
+  add("Reproduce: ", check.replay);
+  add("Limits: ", check.limits);
+  return text;
 }
 
 }  // namespace ackboard

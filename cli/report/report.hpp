@@ -33,7 +33,15 @@ struct Check {
   std::string replay{};                  // the command that shows it again; empty: none does
   Place place{};                         // of the goal; line 0: nobody wrote it
   const MeasureKind* measure = nullptr;  // of a goal
+  std::string fix{};                     // a change that makes it pass; empty: none is known
+  std::string limits{};                  // what the check did not test
+  std::string regression{};              // how it is worse than in the baseline; empty: it is not
 };
+
+inline constexpr const char* kLimitOfRun =
+    "`ackboard run` injected only the faults listed in the file. No search ran: `ackboard search FILE` "
+    "injects "
+    "faults at every point.";
 
 struct ReportedVariant {
   VariantResult result;
@@ -62,6 +70,8 @@ struct Report {
   ExitStatus status = ExitStatus::all_met;
   std::vector<ReportedFile> files;
   Json baseline{};  // how the files differ from a report of before; null: nobody asked
+  // Regressions that no failed check shows, such as a goal or a variant that was removed.
+  std::vector<std::string> lost_checks{};
 };
 
 // What the words of a command that would show it again need.
@@ -74,8 +84,14 @@ struct Replay {
 std::vector<Check> checks_of(const Variant& variant, const VariantResult& result, std::uint64_t seed,
                              const Replay& replay);
 
-// The message with a point at its end, where it has none.
+// One check for each reason why the file could not be run.
+std::vector<Check> checks_of_problems(const ReportedFile& file);
+
+// The message as a sentence, with its comparison to the baseline.
 std::string sentence_of(const Check& check);
+
+// The result, cause, fix, seed, command and limits of a failed check, one on each line.
+std::string details_of(const Check& check);
 
 // Those that did not pass, of all files, in their order.
 struct FailedCheck {
@@ -84,8 +100,5 @@ struct FailedCheck {
   Check check;
 };
 std::vector<FailedCheck> failed_checks(const Report& report);
-
-// "31 files: 30 are as they should be, 1 is not."
-std::string sentence_of(const Report& report);
 
 }  // namespace ackboard

@@ -41,8 +41,8 @@ TEST_CASE("the same misses as before are no regression") {
   const Since misses({kShouldMeet});
   const Answer same = misses.now({kShouldMeet});
   CHECK(same.status == 0);
-  CHECK(says(same.out, "1 misses its goals"));
-  CHECK(says(same.out, "nothing is worse, 0 values moved."));
+  CHECK(says(same.out, "1 variant fails"));
+  CHECK(says(same.out, "no regressions, 0 values changed."));
   const Answer better = misses.now({kShouldMeet, "board.payments.prefetch=1"});
   CHECK(better.status == 0);
   CHECK(says(better.out, "Deliveries 13, now 11"));
@@ -53,24 +53,24 @@ TEST_CASE("a goal that is missed now, or by more, is a regression") {
   CHECK(right.now({}).status == 0);
   const Answer missed = right.now({kShouldMeet});
   CHECK(missed.status == 1);
-  CHECK(says(missed.out, "Duplicates 1 (goal: none); before, this variant was as it should be"));
+  CHECK(says(missed.out, "Duplicates 1 (goal: none); the variant failed as expected in the baseline"));
   CHECK(right.now({"goals.completion_time=< 1 s"}).status == 1);
 
   const std::string loses_all = R"(faults=[{"kind": "lose", "what": "acknowledgment", "every": 2}])";
   const Answer more = Since({kShouldMeet}).now({kShouldMeet, loses_all});
   CHECK(more.status == 1);
-  CHECK(says(more.out, "it was 1, and missed too"));
+  CHECK(says(more.out, "worse than the baseline's 1"));
 }
 
 TEST_CASE("what is no longer judged is a regression") {
   const Since right({});
   const Answer without_goal = right.now({"goals={\"duplicates\": \"none\"}"});
   CHECK(without_goal.status == 1);
-  CHECK(says(without_goal.out, "its goal on completion_time is gone"));
+  CHECK(says(without_goal.out, "the goal on completion_time was removed"));
   const Answer without_variant =
       right.now({"variants={\"id-check\": {\"board\": {\"payments\": {\"handler\": \"id_check\"}}}}"});
   CHECK(without_variant.status == 1);
-  CHECK(says(without_variant.out, "its variant \"every-delivery\" is gone"));
+  CHECK(says(without_variant.out, "the variant \"every-delivery\" was removed"));
   CHECK(says(right.now({"goals.completion_time=< 80 s"}).out,
              "goal on completion_time \"< 40 s\", now \"< 80 s\""));
   // A file that cannot be run is as bad as ever.
@@ -86,7 +86,7 @@ TEST_CASE("a file that the baseline does not have must be right") {
     return ackboard_says(words);
   };
   CHECK(since({}).status == 0);
-  CHECK(says(since({}).out, "1 file of the baseline was not run: "));
+  CHECK(says(since({}).out, "1 file in the baseline was not run: "));
   CHECK(since({"--set", kShouldMeet}).status == 1);
 }
 
@@ -112,7 +112,7 @@ TEST_CASE("a variant that is there to miss now, and a scenario that is gone, are
       right.now({"variants.id-check.expect=miss",
                  "variants.id-check.board.payments.handler=every_delivery_runs_the_effect"});
   CHECK(excused.status == 1);
-  CHECK(says(excused.out, "it met its goals, and now it is there to miss them"));
+  CHECK(says(excused.out, "passed in the baseline and is now expected to fail"));
 
   const TemporaryFolder folder;
   std::filesystem::copy_file(mini_board(), folder.file("one.json"));
@@ -123,7 +123,7 @@ TEST_CASE("a variant that is there to miss now, and a scenario that is gone, are
   const Answer gone = ackboard_says(
       {"run", folder.path().string(), "--baseline", report, "--fail-on", "regression", "--quiet"});
   CHECK(gone.status == 1);
-  CHECK(says(gone.out, "two.jsonc: it is gone"));
+  CHECK(says(gone.out, "two.jsonc: the file was removed"));
 }
 
 }  // namespace ackboard::testing::baseline_test

@@ -49,7 +49,7 @@ TEST_CASE("a report is written also when a goal is missed") {
   CHECK(contains(junit, "tests=\"6\" failures=\"1\" errors=\"0\""));
   CHECK(contains(junit, "Duplicates 1 (goal: none).&#10;Cause: Job 4 was charged at 0.601 s and again"));
   CHECK(contains(junit, "Seed: 1"));
-  CHECK(contains(junit, "Run it again: ackboard run " + mini_board() + " --variant every-delivery --seed 1"));
+  CHECK(contains(junit, "Reproduce: ackboard run " + mini_board() + " --variant every-delivery --seed 1"));
   const nlohmann::json json = json_of_file(folder.file("a.json"));
   CHECK(json == nlohmann::json::parse(ackboard_says(missing_run({"--format", "json"})).out));
   CHECK(json["files"][0]["variants"][0]["failures"][0]["line"] == 21);
@@ -95,7 +95,7 @@ TEST_CASE("GitHub is shown ten failures at most, at the lines of their goals") {
   const Answer one = ackboard_says(missing_run({"--quiet", "--report", "github=-"}));
   CHECK(contains(one.out, "::error file=" + mini_board() +
                               ",line=21,title=ackboard%3A Every delivery runs the "
-                              "effect::Duplicates 1 (goal: none). Job 4 was charged"));
+                              "effect::Duplicates 1 (goal: none).%0ACause: Job 4 was charged"));
   CHECK(ackboard_says({"run", mini_board(), "--quiet", "--report", "github=-"}).out.empty());
 
   const TemporaryFolder folder;
@@ -105,7 +105,7 @@ TEST_CASE("GitHub is shown ten failures at most, at the lines of their goals") {
   ackboard_says({"run", folder.path().string(), "--report", "github=" + folder.file("annotations")});
   const std::string many = file_text(folder.file("annotations"));
   CHECK(lines_in(many) == 10);
-  CHECK(many.ends_with("::error title=ackboard::And 3 more that are not as they should be.\n"));
+  CHECK(many.ends_with("::error title=ackboard::3 more failures are not shown.\n"));
   CHECK_FALSE(contains(many, "a0.json"));  // a file that cannot be read comes after the goals
   CHECK_FALSE(contains(many, "\n::error::x"));
 }
@@ -115,8 +115,8 @@ TEST_CASE("markdown has the table, the cause and the command, and nothing of a n
   const std::string report = folder.file("summary.md");
   ackboard_says(missing_run({"--report", "markdown=" + report}));
   const std::string text = file_text(report);
-  CHECK(contains(text, "## ❌ Ackboard: 1 file is not as it should be."));
-  CHECK(contains(text, "| Duplicates | none | **1** fail | 0 pass |"));
+  CHECK(contains(text, "## ❌ Ackboard FAIL: Duplicates 1 (goal: none) in "));
+  CHECK(contains(text, "| Duplicates | none | ❌ **1** fail | 0 pass |"));
   CHECK(contains(text, "Job 4 was charged at 0.601 s and again"));
   CHECK(contains(text, "```\nackboard run "));
   ackboard_says({"run", "-", "--report", "markdown=" + report}, hostile_board());
@@ -124,7 +124,7 @@ TEST_CASE("markdown has the table, the cause and the command, and nothing of a n
   CHECK_FALSE(contains(hostile, "<b>"));
   CHECK_FALSE(contains(hostile, "@you"));
   ackboard_says({"run", mini_board(), "--report", "markdown=" + report});
-  CHECK(contains(file_text(report), "## ✅ Ackboard: 1 file is as it should be."));
+  CHECK(contains(file_text(report), "## ✅ Ackboard PASS: "));
 }
 
 TEST_CASE("CSV has a row for each measure of each variant") {
@@ -173,8 +173,7 @@ TEST_CASE("a folder is run with one line for each file and one verdict at the en
   const Answer all = ackboard_says({"run", source_path("scenarios")});
   CHECK(all.status == 0);
   CHECK(all.error.empty());
-  CHECK(contains(all.out,
-                 "\npass  " + mini_board() + ": 2 variants: 1 meets its goals, 1 misses as expected.\n"));
+  CHECK(contains(all.out, "\nPASS: " + mini_board() + ": 1 variant passes, 1 fails as expected.\n"));
   CHECK(all.out.ends_with(" files: all are as they should be.\n"));
 
   const TemporaryFolder folder;
@@ -200,6 +199,7 @@ TEST_CASE("the page of a report is that of the first file which is not as it sho
     return file_text(page);
   };
   CHECK(contains(page_of({mini_board()}), "1 card was charged twice</h1>"));
+  CHECK(contains(page_of({mini_board()}), "<h2>PASS: 1 variant passes, 1 fails as expected</h2>"));
   // What could not be run is not passed over for what went well.
   CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h1>"));
 }
@@ -209,12 +209,12 @@ TEST_CASE("a report that goes to standard output stands there alone") {
     const Answer answer = ackboard_says({"run", mini_board(), "--report", format + "=-"});
     INFO(format << answer.out);
     CHECK(answer.out.find("Duplicates  ") == std::string::npos);  // of the table
-    CHECK(says(answer.error, "2 variants"));
+    CHECK(says(answer.error, "1 variant passes"));
   }
   const Answer json = ackboard_says({"run", mini_board(), "--report", "json=-"});
   CHECK(nlohmann::json::parse(json.out)["files"].size() == 1);
   // Annotations are found by whoever reads the log of a job.
-  CHECK(says(ackboard_says({"run", mini_board(), "--report", "github=-"}).out, "2 variants"));
+  CHECK(says(ackboard_says({"run", mini_board(), "--report", "github=-"}).out, "1 variant passes"));
 }
 
 }  // namespace ackboard::testing::report_test

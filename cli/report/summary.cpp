@@ -1,0 +1,176 @@
+#include "cli/report/summary.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "cli/verdict.hpp"
+#include "levels/text/quoted_text.hpp"
+#include "levels/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::size_t kLongestHeadlinePart = 160;
+
+std::string headline_word(ExitStatus status) {
+  switch (status) {
+    case ExitStatus::all_met:
+      return "PASS";
+    case ExitStatus::goal_missed:
+      return "FAIL";
+    case ExitStatus::inconclusive:
+      return "INCONCLUSIVE";
+    case ExitStatus::interrupted:
+      return "INTERRUPTED";
+    default:
+      return "ERROR";
+  }
+}
+
+std::string headline_of_failure(const FailedCheck& failed) {
+  const std::string file = clipped(failed.file->name, kLongestHeadlinePart);
+  if (failed.variant == nullptr) return file + " could not be run";
+  const std::string variant = "variant " + in_quotes(failed.variant->result.title());
+  const std::string message = clipped(failed.check.message, kLongestHeadlinePart);
+  if (failed.check.measure == nullptr) return file + ", " + variant + ": " + message;
+  return message + " in " + file + (failed.variant->result.name == "default" ? "" : ", " + variant);
+}
+
+std::string headline_of_pass(const Report& report, std::size_t known_failures) {
+  if (known_failures > 0) return "no regressions, " + counted(known_failures, "known failure");
+  std::size_t passed = 0, expected = 0;
+  for (const ReportedFile& file : report.files) {
+    for (const ReportedVariant& variant : file.variants) ++(variant.result.expect_miss ? expected : passed);
+  }
+  std::string text = counted(passed, "variant") + (passed == 1 ? " passes" : " pass");
+  if (expected > 0)
+    text += ", " + std::to_string(expected) + (expected == 1 ? " fails" : " fail") + " as expected";
+  if (report.lost_checks.empty()) return text;
+  return text + "; " + counted(report.lost_checks.size(), "regression") + " since the baseline";
+}
+
+// Remembers which variant of a file each cause and fix was first given for.
+class ToldOnce {
+ public:
+  void add(const std::string& label, const std::string& text, Failure& failure, const std::string& title) {
+    if (text.empty()) return;
+    const auto [first, is_new] = titles_.emplace(text, title);
+    if (!is_new && first->second == title && !failure.notes.empty()) return;
+    std::string note = label + (is_new ? text : "the same as for " + first->second + ".");
+    if (std::find(failure.notes.begin(), failure.notes.end(), note) == failure.notes.end())
+      failure.notes.push_back(std::move(note));
+  }
+
+ private:
+  std::map<std::string, std::string> titles_;
+};
+
+Failure failure_of_variant(const ReportedVariant& variant, ToldOnce& told) {
+  const std::string title = in_quotes(variant.result.title());
+  Failure failure{"Variant " + title, {}, {}, {}};
+  std::string fix;
+  for (const Check& check : variant.checks) {
+    if (check.outcome == Check::Outcome::passed) continue;
+    failure.what += (failure.what.empty() ? "" : " ") + sentence_of(check);
+    told.add("Cause: ", check.cause, failure, title);
+    if (fix.empty()) fix = check.fix;
+    if (failure.replay.empty()) failure.replay = check.replay;
+  }
+  told.add("Fix: ", fix, failure, title);
+  return failure;
+}
+
+std::string tried_faults(const VariantResult& result) {
+  std::string text;
+  for (std::size_t at = 0; at < result.faults.size() && at < result.conditions.faults.size(); ++at) {
+    text += (at == 0 ? "" : "; ") + result.conditions.faults[at] + " (injected " +
+            counted(result.faults[at].hits, "time") + ")";
+  }
+  return text.empty() ? "none" : text;
+}
+
+std::string tried_seeds(const ReportedFile& file, const VariantResult& result) {
+  const std::string first = file.json.value("seed", Json()).dump();
+  return result.seeds == 1 ? "Seed " + first + "." : counted(result.seeds, "seed") + ", from " + first + ".";
+}
+
+}  // namespace
+
+std::string clipped(std::string_view text, std::size_t most) {
+  std::size_t end = 0;
+  for (std::size_t count = 0; count < most && end < text.size(); ++count)
+    end += first_character(text.substr(end)).bytes;
+  return printable(text.substr(0, end)) + (end < text.size() ? "..." : "");
+}
+
+std::string report_headline(const Report& report) {
+  const std::vector<FailedCheck> failed = failed_checks(report);
+  const std::string word = headline_word(report.status) + ": ";
+  if (report.status == ExitStatus::all_met) return word + headline_of_pass(report, failed.size());
+  // A file that could not be run comes first, then a regression, then whatever decided the exit status.
+  const auto rank = [&report](const FailedCheck& each) {
+    if (each.variant == nullptr) return 0;
+    if (!each.check.regression.empty()) return 1;
+    return each.file->status == report.status ? 2 : 3;
+  };
+  const auto first =
+      std::min_element(failed.begin(), failed.end(),
+                       [&rank](const auto& one, const auto& other) { return rank(one) < rank(other); });
+  const std::size_t count = failed.size() + report.lost_checks.size();
+  if (count == 0) return word + "the run did not finish";
+  const bool names_check = first != failed.end() && (rank(*first) < 2 || report.lost_checks.empty());
+  return word +
+         (names_check ? headline_of_failure(*first)
+                      : "regression in " + clipped(report.lost_checks.front(), 2 * kLongestHeadlinePart)) +
+         (count > 1 ? " (and " + std::to_string(count - 1) + " more)" : "");
+}
+
+std::vector<Failure> failures_in(const ReportedFile& file) {
+  std::vector<Failure> failures;
+  for (const Check& check : checks_of_problems(file)) {
+    const std::string subject = check.place.line > 0 ? "Line " + std::to_string(check.place.line) : "Error";
+    failures.push_back({subject, sentence_of(check), {}, {}});
+  }
+  ToldOnce told;
+  for (const ReportedVariant& variant : file.variants) {
+    Failure failure = failure_of_variant(variant, told);
+    if (!failure.what.empty()) failures.push_back(std::move(failure));
+  }
+  return failures;
+}
+
+std::string tried_text(const ReportedFile& file, const ReportedVariant& variant) {
+  const Verdict verdict = verdict_of(variant.result);
+  const std::string outcome = verdict == Verdict::meets                ? "passes"
+                              : verdict == Verdict::misses_as_expected ? "fails as expected"
+                              : verdict == Verdict::inconclusive       ? "is inconclusive"
+                                                                       : "fails";
+  std::string goals;
+  for (const GoalResult& goal : variant.result.report.goals) {
+    if (goal.is_shown()) goals += (goals.empty() ? "" : ", ") + judged_goal_text(goal);
+  }
+  return "Variant " + in_quotes(variant.result.title()) + " " + outcome +
+         (goals.empty() ? "" : ": " + goals) + ". Faults: " + tried_faults(variant.result) + ". " +
+         tried_seeds(file, variant.result);
+}
+
+std::vector<std::string> report_limits(const Report& report) {
+  std::set<std::string> simplifications;
+  bool has_run = false;
+  for (const ReportedFile& file : report.files) {
+    for (const ReportedVariant& variant : file.variants) {
+      has_run = true;
+    }
+  }
+  if (!has_run) return {};
+  std::vector<std::string> limits{
+      kLimitOfRun,
+      "The results describe the model in each file, with its jobs, timings and seed, and with default values "
+      "for every setting that it omits. Your code was not run."};
+  limits.insert(limits.end(), simplifications.begin(), simplifications.end());
+  return limits;
+}
+
+}  // namespace ackboard

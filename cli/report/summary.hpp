@@ -1,0 +1,37 @@
+// The sentences that the Markdown and HTML reports share: the verdict, each failure, and what was tested.
+// All of them are plain text, which each format must escape.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/report/report.hpp"
+
+namespace ackboard {
+
+// Printable text of at most `most` characters, followed by "..." if it was longer.
+std::string clipped(std::string_view text, std::size_t most);
+
+// One line that names the most important failure: `FAIL: Duplicates 1 (goal: none) in a.json, variant "x"`.
+std::string report_headline(const Report& report);
+
+// A variant that failed, or one error in a file that could not be run.
+struct Failure {
+  std::string subject;             // `Variant "No key"`, "Line 3"
+  std::string what;                // every check that failed
+  std::vector<std::string> notes;  // "Cause: ...", then "Fix: ..."
+  std::string replay;              // a command; may be empty
+};
+
+// A cause or a fix that several goals or variants of the file share is spelled out only once.
+std::vector<Failure> failures_in(const ReportedFile& file);
+
+// The verdict of a variant, with the faults that were injected and the goals that were checked.
+std::string tried_text(const ReportedFile& file, const ReportedVariant& variant);
+
+// What the runs assumed and did not test. Empty if no file could be run.
+std::vector<std::string> report_limits(const Report& report);
+
+}  // namespace ackboard
