@@ -6,6 +6,7 @@
 #include "cli/search.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
+#include "cli/verified_fix.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/values/goal_text.hpp"
 
@@ -44,6 +45,10 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
   if (goal.met || result.expect_miss) return check;
   check.outcome = Check::Outcome::failed;
   check.cause = cause_of_miss(variant, goal.goal, *check.seed);
+  if (result.fix) {
+    for (const std::string& sentence : fix_sentences(*result.fix))
+      check.fix += (check.fix.empty() ? "" : " ") + sentence;
+  }
   return check;
 }
 

@@ -162,6 +162,7 @@ std::vector<std::string> report_limits(const Report& report) {
   for (const ReportedFile& file : report.files) {
     for (const ReportedVariant& variant : file.variants) {
       has_run = true;
+      if (!variant.result.simplification.empty()) simplifications.insert(variant.result.simplification);
     }
   }
   if (!has_run) return {};
