@@ -6,7 +6,9 @@
 #include <string_view>
 
 #include "cli/verdict.hpp"
+#include "levels/document/strict_json.hpp"
 #include "levels/files/whole_file.hpp"
+#include "levels/text/encoding.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/unit_text.hpp"
 #include "levels/values/goal_text.hpp"
@@ -231,7 +233,7 @@ Baseline read_baseline(const std::string& file) {
     baseline.fault = "the baseline " + in_quotes(file) + " cannot be read";
     return baseline;
   }
-  baseline.report = Json::parse(*text, nullptr, false);
+  baseline.report = Json::parse(strict_json(as_utf8(*text)), nullptr, false, true);
   const Json& report = baseline.report;
   if (has_text(report, "engine") && report.value("schema_version", Json()) != kSchemaVersion) {
     baseline.fault = in_quotes(file) + " has a different schema version, from " +

@@ -144,7 +144,7 @@ TEST_CASE("a report replaces only a report, and one that cannot be written leave
   std::ofstream(board) << file_text(mini_board());
   const Answer refused = ackboard_says({"run", board, "--report", "json=" + board});
   CHECK(refused.status == 4);
-  CHECK(contains(refused.error, "is there and is no report that Ackboard wrote"));
+  CHECK(contains(refused.error, "exists and is not a report that Ackboard wrote"));
   CHECK(file_text(board) == file_text(mini_board()));
 
   CHECK(ackboard_says({"run", board, "--report", "json=" + report}).status == 0);
