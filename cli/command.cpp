@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "levels/text/spelling.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -41,7 +43,7 @@ void add_format(CLI::App& app, Format& format, const std::vector<Format>& possib
   for (const Format each : possible) names += (names.empty() ? "" : "|") + name_of(each);
   const auto read = [&format, possible, names](const std::string& text) {
     for (const Format each : possible) {
-      if (name_of(each) != text) continue;
+      if (!is_spelling_of(text, name_of(each))) continue;
       format = each;
       return;
     }

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "cli/command.hpp"
+#include "cli/help_layout.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
 #include "levels/text/nearest.hpp"
@@ -190,6 +191,7 @@ constexpr const char* kMainFooter =
 ExitStatus dispatch(const Arguments& arguments, Console& console) {
   CLI::App app{"Ackboard finds duplicate and lost side effects in systems with at-least-once delivery.",
                "ackboard"};
+  use_help_layout(app);
   app.set_version_flag("--version", kEngine, "Print the version and exit");
   app.set_help_flag("--help,-h", "Print this help and exit");
   app.footer(kMainFooter + exit_status_help());

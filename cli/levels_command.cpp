@@ -333,10 +333,10 @@ CommandAction declare_levels_code(CLI::App& app) {
   return [arguments](Console& console) { return translate(*arguments, console); };
 }
 
-using Parsed = std::vector<std::pair<CLI::App*, CommandAction>>;
+using DeclaredActions = std::vector<std::pair<CLI::App*, CommandAction>>;
 
 CommandAction declare_levels(CLI::App& app) {
-  const auto actions = std::make_shared<Parsed>();
+  const auto actions = std::make_shared<DeclaredActions>();
   const auto add = [&](const char* name, const char* summary, CommandAction (*declare_one)(CLI::App&)) {
     CLI::App* subcommand = app.add_subcommand(name, summary);
     actions->emplace_back(subcommand, declare_one(*subcommand));

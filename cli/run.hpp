@@ -11,6 +11,7 @@
 #include "cli/terminal.hpp"
 #include "cli/verified_fix.hpp"
 #include "levels/document/document.hpp"
+#include "levels/scenario/run_doubts.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "sim/board.hpp"
 #include "sim/report.hpp"
@@ -73,9 +74,6 @@ struct ScenarioResult {
 
   [[nodiscard]] bool is_complete() const { return variants.size() == asked; }
 };
-
-// Why it proves nothing that the variant met its goals in this run, each as the end of a sentence.
-std::vector<std::string> doubts_of(const Variant& variant, const RunReport& report);
 
 // run_and_judge(), or a stand-in for it in tests.
 using Runner =

@@ -31,6 +31,7 @@
 #include "levels/files/whole_file.hpp"
 #include "levels/story/story.hpp"
 #include "levels/text/nearest.hpp"
+#include "levels/text/spelling.hpp"
 #include "levels/text/unit_text.hpp"
 #include "sim/report.hpp"
 
@@ -87,7 +88,8 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
   app.add_option_function<std::string>(
          "--restart-after",
          [&settings](const std::string& text) {
-           settings.restart_after = text == "never" ? kEndless : read_duration("--restart-after", text);
+           settings.restart_after =
+               is_spelling_of(text, "never") ? kEndless : read_duration("--restart-after", text);
          },
          "How long a crashed component stays down, or never (default: 1s)")
       ->type_name("TIME");

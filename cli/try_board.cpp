@@ -5,6 +5,7 @@
 
 #include "cli/terminal.hpp"
 #include "levels/files/whole_file.hpp"
+#include "levels/text/encoding.hpp"
 #include "levels/text/unit_text.hpp"
 #include "try/handler_place.hpp"
 
@@ -55,7 +56,7 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
 std::string why_no_board_at(const std::string& path, const TrialBoard& board) {
   std::error_code none;
   const bool is_mended = board.file && std::filesystem::equivalent(board.file->file, path, none);
-  const std::string text = read_whole_file(path).value_or("");
+  const std::string text = as_utf8(read_whole_file(path).value_or(""));
   if (!text.empty() && !is_mended && text.find(trial::kSeenByTrial) == std::string::npos)
     return path +
            " already exists, and its board would be overwritten. To update only its handler, name it before "

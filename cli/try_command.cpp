@@ -9,6 +9,7 @@
 #include <ostream>
 
 #include "cli/command.hpp"
+#include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
@@ -152,6 +153,8 @@ std::string fault_of_address(const std::string& name, const std::string& value) 
 std::vector<std::string> faults_of(const TryArguments& arguments, const trial::TrialOptions& options,
                                    const TrialBoard& board) {
   std::vector<std::string> faults = why_reports_are_unwritable(arguments.reports);
+  if (std::string conflict = report_file_conflict(arguments.reports, {}); !conflict.empty())
+    faults.push_back(std::move(conflict));
   if (options.command.empty())
     faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
   if (options.webhook.empty() == options.queue.empty())

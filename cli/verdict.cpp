@@ -116,16 +116,6 @@ std::string verdict_sentence(const ScenarioResult& scenario) {
          counted(scenario.asked, "variant") + (sentence.empty() ? "" : "; " + sentence) + ".";
 }
 
-std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure) {
-  const auto result = std::find_if(report.measures.begin(), report.measures.end(),
-                                   [&](const MeasureResult& each) { return each.measure->name == measure; });
-  return result == report.measures.end() ? std::nullopt : result->value;
-}
-
-bool is_settled(const RunReport& report) {
-  return value_of(report, "settled").value_or(report.outcome.ending == Ending::drained ? 1 : 0) != 0;
-}
-
 namespace {
 
 std::string measured(const RunReport& report, std::string_view measure, std::string_view one,

@@ -9,6 +9,7 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/run.hpp"
+#include "levels/scenario/run_doubts.hpp"
 
 namespace ackboard {
 
@@ -35,12 +36,6 @@ ExitStatus status_of(const ScenarioResult& scenario);
 
 // "1 variant passes, 1 fails as expected."
 std::string verdict_sentence(const ScenarioResult& scenario);
-
-// The value of a measure in a report; nothing if it does not exist there.
-std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure);
-
-// Whether the broker ended up with nothing to do. Not so if `until` or the limit of events ended the run.
-bool is_settled(const RunReport& report);
 
 // "Duplicates 200 (goal: none)".
 std::string judged_goal_text(const GoalResult& result);

@@ -1,6 +1,7 @@
 #include "try/handler_place.hpp"
 
 #include "levels/document/document.hpp"
+#include "levels/scenario/standard_words.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -84,14 +85,14 @@ std::optional<std::string> with_design(std::string_view text, std::string_view p
     const Node* const owner = board != nullptr ? board->find(part) : nullptr;
     return owner != nullptr && owner->kind == Node::Kind::object ? owner : nullptr;
   };
-  const ParsedDocument document = parse_document(text);
+  const ParsedDocument document = parse_scenario_document(text);
   const Node* const owner = owner_in(document);
   if (owner == nullptr) return std::nullopt;
   const Node* const auto_ack = owner->find("auto_ack");
   const Node* const on_failure = owner->find("on_failure");
   std::string changed(text);
   const auto set = [&](std::string_view name, const std::string& value) {
-    const ParsedDocument again = parse_document(changed);  // places move
+    const ParsedDocument again = parse_scenario_document(changed);  // places move
     changed = with_member(changed, *owner_in(again), name, value);
   };
   set("handler", list_text(design.steps));

@@ -50,7 +50,7 @@ std::vector<Problem> run_notes(const Scenario& scenario, const ScenarioResult& r
   std::vector<Problem> notes = scenario.notes;
   for (const auto& [key, fault] : faults) {
     if (fault.hits > 0 || is_explained(scenario.notes, key.second)) continue;
-    notes.push_back({key.first, key.second, "hit nothing " + where_text(fault, result), {}});
+    notes.push_back({key.first, key.second, "was never triggered " + where_text(fault, result), {}});
   }
   std::stable_sort(notes.begin(), notes.end(),
                    [](const Problem& left, const Problem& right) { return left.place < right.place; });

@@ -10,6 +10,7 @@
 #include "levels/document/document.hpp"
 #include "levels/document/patch.hpp"
 #include "levels/files/whole_file.hpp"
+#include "levels/scenario/standard_words.hpp"
 
 namespace ackboard {
 namespace {
@@ -54,7 +55,7 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
   ReadResult read = read_scenario(text, {});
   if (!read.scenario) return std::move(read.problems);
   if (auto problems = problems_of_size(*read.scenario); !problems.empty()) return problems;
-  ParsedDocument parsed = parse_document(text);
+  ParsedDocument parsed = parse_scenario_document(text);
   edits_.emplace(std::move(*parsed.root));
   file_ = std::move(file);
   has_comments_ = ackboard::has_comments(text);

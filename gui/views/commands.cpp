@@ -89,6 +89,7 @@ void lose_or_remove(Player& player) {
 
 void next_level(Player& player) {
   const std::optional<std::size_t> place = player.levels.place();
+  if (place && *place + 1 >= player.levels.levels().size()) return;
   player.open_level(place ? *place + 1 : 0);
 }
 

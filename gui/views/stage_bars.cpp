@@ -25,7 +25,7 @@ void draw_top_bar(const StageDrawing& drawing) {
   const Box& bar = drawing.layout.top;
   drawing.list.AddRectFilled(bar.from, bar.to, drawing.theme.panel);
   Signs signs = drawing.signs;
-  const std::string number = std::to_string(*player.levels.place() + 1);
+  const std::string number = player.levels.number_words();
   const float y = bar.middle().y;
   signs.beside({drawing.layout.margin, y}, 16, drawing.theme.faint, number);
   const float title = drawing.layout.margin + signs.size_of(16, number).x + drawing.px(10);

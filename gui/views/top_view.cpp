@@ -78,7 +78,7 @@ std::string title_of(const Player& player) {
   if (const Level* level = player.levels.level()) {
     const auto& kept = player.progress.progress.levels;
     const auto known = kept.find(level->name);
-    return std::to_string(*player.levels.place() + 1) + "  " + say(level->lesson.title) + "  " +
+    return player.levels.number_words() + "  " + say(level->lesson.title) + "  " +
            stars_text(known != kept.end() ? known->second.stars : Stars{});
   }
   return player.session.name() + (player.session.edits().is_saved() ? "" : " •");

@@ -8,6 +8,7 @@
 #include "levels/document/spot.hpp"
 #include "levels/scenario/board_reader.hpp"
 #include "levels/scenario/problem_origins.hpp"
+#include "levels/scenario/standard_words.hpp"
 #include "levels/scenario/variants.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/text/say.hpp"
@@ -189,7 +190,7 @@ ReadAnswer read_answer(const Level& level, const Node& document) {
 }
 
 ReadAnswer read_answer(const Level& level, std::string_view text) {
-  const ParsedDocument parsed = parse_document(text);
+  const ParsedDocument parsed = parse_scenario_document(text);
   if (!parsed.root || !parsed.problems.empty()) return {std::nullopt, {}, parsed.problems};
   return read_answer(level, *parsed.root);
 }

@@ -21,7 +21,7 @@ namespace {
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 constexpr std::string_view kExponential = "exponential";
 
-std::optional<std::int64_t> amount_of(const Value& value) {
+std::optional<std::int64_t> bound_of(const Value& value) {
   if (const auto* amount = std::get_if<std::int64_t>(&value)) return *amount;
   if (const auto* duration = std::get_if<Duration>(&value)) return duration->count();
   if (const auto* delay = std::get_if<Delay>(&value)) return delay->mean.count();
@@ -30,10 +30,10 @@ std::optional<std::int64_t> amount_of(const Value& value) {
 
 bool is_duration(Quantity quantity) { return quantity == Quantity::duration; }
 
-std::int64_t least_of(const ParamSpec& spec) { return amount_of(spec.least).value_or(0); }
+std::int64_t least_of(const ParamSpec& spec) { return bound_of(spec.least).value_or(0); }
 
 std::int64_t most_of(const ParamSpec& spec, Quantity quantity) {
-  return amount_of(spec.most).value_or(is_duration(quantity) ? kLongestDuration.count() : kNoLimit);
+  return bound_of(spec.most).value_or(is_duration(quantity) ? kLongestDuration.count() : kNoLimit);
 }
 
 std::string range_text(const ParamSpec& spec, Quantity quantity) {
@@ -44,7 +44,7 @@ std::string range_text(const ParamSpec& spec, Quantity quantity) {
 
 std::optional<std::int64_t> checked_amount(const ParamSpec& spec, Quantity quantity, std::string_view text,
                                            const Spot& spot) {
-  const Parsed<std::int64_t> parsed = parse_amount(quantity, text, amount_of(spec.standard).value_or(0));
+  const Parsed<std::int64_t> parsed = parse_amount(quantity, text, bound_of(spec.standard).value_or(0));
   if (!parsed && !parsed.out_of_range) {
     spot.complain(parsed.sentence);
     return std::nullopt;
@@ -87,7 +87,7 @@ std::optional<Quantity> quantity_of(ParamType type) {
 
 std::string bounds_text(const ParamSpec& spec) {
   const std::optional<Quantity> quantity = quantity_of(spec.type);
-  const bool bounded = amount_of(spec.least) || amount_of(spec.most);
+  const bool bounded = bound_of(spec.least) || bound_of(spec.most);
   return quantity && bounded ? range_text(spec, *quantity) : std::string();
 }
 

@@ -1,0 +1,60 @@
+#include "ackboard/ackboard.hpp"
+
+#include "levels/scenario/run_doubts.hpp"
+#include "levels/scenario/scenario.hpp"
+#include "sim/report.hpp"
+
+namespace ackboard::api {
+namespace {
+
+std::string error_lines(const std::vector<Problem>& problems) {
+  std::string text;
+  for (const Problem& problem : problems) {
+    if (!text.empty()) text += '\n';
+    text += std::to_string(problem.place.line) + ":" + std::to_string(problem.place.column) + ": ";
+    if (!problem.path.empty()) text += problem.path + ": ";
+    text += problem.message;
+    if (!problem.nearest.empty()) text += " Did you mean \"" + problem.nearest + "\"?";
+  }
+  return text;
+}
+
+VariantResult simulate(const Variant& variant, std::uint64_t seed) {
+  const RunReport report = run_and_judge(variant.board, seed, variant.goals);
+  if (!report.outcome.fault.empty()) throw std::logic_error("a bug in Ackboard: " + report.outcome.fault);
+
+  VariantResult result;
+  result.name = variant.name;
+  result.label = variant.label;
+  result.expected_to_fail = variant.expect_miss;
+  result.fingerprint = report.fingerprint;
+  for (const MeasureResult& each : report.measures) {
+    if (each.value) result.measures.emplace(each.measure->name, *each.value);
+  }
+  if (report.met) {
+    result.reasons = doubts_of(variant, report);
+    result.verdict = result.reasons.empty() ? Verdict::pass : Verdict::inconclusive;
+    return result;
+  }
+  result.verdict = Verdict::fail;
+  for (const GoalResult& each : report.goals) {
+    if (!each.met) result.reasons.push_back(std::string(each.goal.measure->name) + ": " + each.goal.text);
+  }
+  return result;
+}
+
+}  // namespace
+
+std::vector<VariantResult> run(std::string_view scenario, const Options& options) {
+  const ReadResult read = read_scenario(scenario, {.seed = options.seed});
+  if (!read.scenario) throw ScenarioError(error_lines(read.problems));
+  std::vector<VariantResult> results;
+  results.reserve(read.scenario->variants.size());
+  for (const Variant& variant : read.scenario->variants)
+    results.push_back(simulate(variant, read.scenario->seed));
+  return results;
+}
+
+std::string_view version() { return ACKBOARD_VERSION; }
+
+}  // namespace ackboard::api

@@ -1,0 +1,164 @@
+# The tests, the fuzzers and the benchmarks.
+file(GLOB test_sources CONFIGURE_DEPENDS tests/*.cpp tests/*/*.cpp)
+file(GLOB benchmark_sources CONFIGURE_DEPENDS tests/benchmarks/*.cpp)
+list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|instructions|player|try)/")
+
+if(ACKBOARD_TESTS)
+  enable_testing()
+  include(Catch)
+  string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
+  set(ackboard_is_sanitized OFF)
+  if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize")
+    set(ackboard_is_sanitized ON)
+  endif()
+
+  # What is tested lies in the libraries; the tests themselves need no optimiser, which would take most of the time. They are
+  # compiled many at a time, so a file of tests has a namespace of its own.
+  function(ackboard_fast_tests target)
+    target_compile_options(${target} PRIVATE -O0)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 32)
+  endfunction()
+
+  add_executable(ackboard_tests ${test_sources})
+  target_link_libraries(ackboard_tests PRIVATE ackboard_cli ackboard::ackboard Catch2::Catch2WithMain ackboard_warnings)
+  target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_include_directories(ackboard_tests SYSTEM PRIVATE "${VALIJSON_INCLUDE_DIR}")
+  ackboard_fast_tests(ackboard_tests)
+  add_dependencies(ackboard_tests ackboard)
+  target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
+
+  # `./dev test` gives CTest two slots for each processor. A test that computes takes both, and a test that mostly waits
+  # for other processes takes one.
+  set(computes PROCESSORS 2)
+
+  # What docs/levels.md says is proved of every level; the last one takes most of the time.
+  add_test(NAME "every level is a good one" COMMAND ackboard levels check --threads 2)
+  set_tests_properties("every level is a good one" PROPERTIES TIMEOUT 1200 COST 100 ${computes})
+
+  # What CI runs in every build is a program of its own, so that those builds compile nothing else.
+  set(determinism_sources tests/fingerprint_test.cpp tests/random_test.cpp tests/boards.cpp tests/drafts.cpp
+                          tests/random_boards.cpp)
+  add_executable(ackboard_determinism_tests EXCLUDE_FROM_ALL ${determinism_sources})
+  target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_levels Catch2::Catch2WithMain ackboard_warnings)
+  ackboard_fast_tests(ackboard_determinism_tests)
+  target_compile_definitions(ackboard_determinism_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+
+  # What CI runs with ThreadSanitizer. It needs the engine only, so that build is a small one.
+  add_executable(ackboard_search_thread_tests EXCLUDE_FROM_ALL tests/search_threads_test.cpp tests/drafts.cpp
+                                              tests/random_boards.cpp)
+  target_link_libraries(ackboard_search_thread_tests PRIVATE ackboard_sim Catch2::Catch2WithMain ackboard_warnings)
+  ackboard_fast_tests(ackboard_search_thread_tests)
+
+  # It replaces operator new, which the other tests should not live with, and which a sanitizer replaces itself.
+  if(NOT ackboard_is_sanitized)
+    add_executable(ackboard_allocation_tests tests/allocations/allocation_test.cpp)
+    target_link_libraries(ackboard_allocation_tests PRIVATE ackboard_levels Catch2::Catch2WithMain ackboard_warnings)
+    ackboard_fast_tests(ackboard_allocation_tests)
+    target_compile_definitions(ackboard_allocation_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  endif()
+
+  # Two Catch tags become CTest labels: [long], which the test presets leave out, and [determinism], which CI runs in
+  # every build. A name that Catch reads as a pattern matches nothing, and Catch 2 calls that a success: it is a failure.
+  set(never_empty FAIL_REGULAR_EXPRESSION "No tests ran")
+  catch_discover_tests(ackboard_tests TEST_SPEC "~[long]~[determinism]" PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
+  catch_discover_tests(ackboard_tests TEST_SPEC "~[long][determinism]"
+                       PROPERTIES LABELS determinism TIMEOUT 300 ${never_empty} ${computes})
+  if(TARGET ackboard_allocation_tests)
+    catch_discover_tests(ackboard_allocation_tests PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
+  endif()
+  catch_discover_tests(ackboard_tests TEST_SPEC "[long]" PROPERTIES LABELS long TIMEOUT 7200 ${never_empty} ${computes})
+
+  # Trials start processes and wait for them.
+  if(ackboard_has_try)
+    file(GLOB try_test_sources CONFIGURE_DEPENDS tests/try/*.cpp)
+    add_executable(ackboard_try_tests ${try_test_sources})
+    ackboard_fast_tests(ackboard_try_tests)
+    target_link_libraries(ackboard_try_tests PRIVATE ackboard_try Catch2::Catch2WithMain ackboard_warnings)
+    target_compile_definitions(ackboard_try_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                               ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
+    add_dependencies(ackboard_try_tests ackboard)
+    # Trials with real consumers run in real time. With sanitizers, one for each transport is a quick test.
+    set(quick_trials "~[long]")
+    if(ackboard_is_sanitized)
+      set(quick_trials "~[long]~[real],[sanitized]")
+      catch_discover_tests(ackboard_try_tests TEST_SPEC "[real]~[sanitized]~[long]"
+                           PROPERTIES LABELS long TIMEOUT 300 ${never_empty})
+    endif()
+    catch_discover_tests(ackboard_try_tests TEST_SPEC "${quick_trials}" PROPERTIES LABELS try TIMEOUT 300 ${never_empty})
+    catch_discover_tests(ackboard_try_tests TEST_SPEC "[long]" PROPERTIES LABELS long TIMEOUT 7200 ${never_empty})
+  endif()
+
+  # The player's tests are a program of their own, so that the others need no ImGui.
+  if(ackboard_has_player)
+    file(GLOB player_test_sources CONFIGURE_DEPENDS tests/player/*.cpp)
+    add_executable(ackboard_player_tests ${player_test_sources})
+    target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app Catch2::Catch2WithMain ackboard_warnings)
+    target_compile_definitions(ackboard_player_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                               ACKBOARD_PLAYER="$<TARGET_FILE:ackboard-player>")
+    ackboard_fast_tests(ackboard_player_tests)
+    add_dependencies(ackboard_player_tests ackboard-player)
+    catch_discover_tests(ackboard_player_tests TEST_SPEC "~[long]~[picture]"
+                         PROPERTIES LABELS player TIMEOUT 300 ${never_empty} ${computes})
+    # A driver for OpenGL keeps a little memory when it is unloaded; what draws without one is checked for leaks above.
+    catch_discover_tests(ackboard_player_tests TEST_SPEC "[picture]~[long]"
+                         PROPERTIES LABELS player TIMEOUT 300 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})
+    add_test(NAME "the player in a real window is clicked"
+             COMMAND "${PROJECT_SOURCE_DIR}/tests/player/window.sh" $<TARGET_FILE:ackboard-player>)
+    set_tests_properties("the player in a real window is clicked"
+                         PROPERTIES LABELS player SKIP_RETURN_CODE 77 TIMEOUT 240)
+  endif()
+
+  # What `./dev package` makes is installed into an empty root, where the mini board is run.
+  if(NOT ackboard_is_sanitized)
+    add_test(NAME "files and scripts of earlier releases still work"
+             COMMAND python3 -B "${PROJECT_SOURCE_DIR}/tests/compat/check.py" $<TARGET_FILE:ackboard>)
+    add_test(NAME "an unsupported library version gets a clear message" COMMAND "${PROJECT_SOURCE_DIR}/tests/package/versions.sh")
+    foreach(route find_package FetchContent)
+      add_test(NAME "an outside project runs the mini board through ${route}"
+               COMMAND "${PROJECT_SOURCE_DIR}/tests/package/library.sh" ${route} "${PROJECT_BINARY_DIR}")
+      set_tests_properties("an outside project runs the mini board through ${route}"
+                           PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77 ${computes})
+    endforeach()
+    add_test(NAME "packages run where nothing else is installed"
+             COMMAND "${PROJECT_SOURCE_DIR}/tests/package/install.sh" "${PROJECT_SOURCE_DIR}")
+    set_tests_properties("packages run where nothing else is installed" PROPERTIES LABELS long TIMEOUT 1800)
+  endif()
+
+  # The figure holds for the compiler and the flags that it was recorded with.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12\\." AND
+     CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND CMAKE_BUILD_TYPE STREQUAL "Release" AND
+     CMAKE_CXX_FLAGS_RELEASE MATCHES "-O2" AND NOT ackboard_is_sanitized)
+    add_executable(ackboard_run_again tests/instructions/run_again.cpp)
+    target_link_libraries(ackboard_run_again PRIVATE ackboard_levels ackboard_warnings)
+    add_test(NAME "a run of the mini board takes the recorded instructions"
+             COMMAND "${PROJECT_SOURCE_DIR}/tests/instructions/instructions.sh" $<TARGET_FILE:ackboard_run_again>
+                     "${PROJECT_SOURCE_DIR}/scenarios/mini-board.json"
+                     "${PROJECT_SOURCE_DIR}/tests/instructions/recorded.txt")
+    set_tests_properties("a run of the mini board takes the recorded instructions" PROPERTIES SKIP_RETURN_CODE 77)
+  endif()
+endif()
+
+# Each is a program that tries inputs until it is stopped; as a test it does so for a minute.
+if(ACKBOARD_FUZZERS)
+  enable_testing()
+  add_library(ackboard_fuzz_harness OBJECT tests/fuzz/dealer.cpp tests/fuzz/harness.cpp tests/trace_measures.cpp
+                                           tests/trace_attempts.cpp tests/trace_jobs.cpp)
+  target_link_libraries(ackboard_fuzz_harness PUBLIC ackboard_levels PRIVATE ackboard_warnings)
+  foreach(subject scenario settings code)
+    set(fuzzer ackboard_fuzz_${subject})
+    add_executable(${fuzzer} tests/fuzz/${subject}_fuzzer.cpp)
+    target_link_libraries(${fuzzer} PRIVATE ackboard_fuzz_harness ackboard_warnings -fsanitize=fuzzer)
+    add_test(NAME "a minute of fuzzing: ${subject}"
+             COMMAND ${fuzzer} -max_total_time=60 -timeout=20 -max_len=2000 -len_control=0 -entropic=0 -print_funcs=0
+                     "-artifact_prefix=${PROJECT_BINARY_DIR}/${subject}-")
+    set_tests_properties("a minute of fuzzing: ${subject}" PROPERTIES LABELS long TIMEOUT 300)
+  endforeach()
+endif()
+
+if(ACKBOARD_BENCHMARKS)
+  add_executable(ackboard_benchmarks ${benchmark_sources})
+  target_link_libraries(ackboard_benchmarks PRIVATE ackboard_levels benchmark::benchmark_main ackboard_warnings)
+  target_compile_definitions(ackboard_benchmarks PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+                             ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
+  add_dependencies(ackboard_benchmarks ackboard)
+endif()
