@@ -83,6 +83,15 @@ function(ackboard_library name)
   endif()
 endfunction()
 
+# Adds the output of a custom command to a library. Without a target of its own, the command would wait for the libraries
+# that this one links, and the libraries would compile one after the other.
+function(ackboard_generated_source target source)
+  get_filename_component(name "${source}" NAME_WE)
+  add_custom_target(ackboard_${name} DEPENDS "${source}")
+  add_dependencies(${target} ackboard_${name})
+  target_sources(${target} PRIVATE "${source}")
+endfunction()
+
 # sim <- levels <- cli: nothing points back.
 file(GLOB_RECURSE sim_sources CONFIGURE_DEPENDS sim/*.cpp)
 file(GLOB_RECURSE levels_sources CONFIGURE_DEPENDS levels/*.cpp)
@@ -115,7 +124,7 @@ add_custom_command(
   DEPENDS ${level_data} levels/data/levels.txt cmake/embed_levels.cmake
   COMMENT "Embedding the levels"
   VERBATIM)
-target_sources(ackboard_levels PRIVATE "${level_files}")
+ackboard_generated_source(ackboard_levels "${level_files}")
 
 # The same for other files, each list with a function that gives it.
 function(ackboard_embed target function)
@@ -127,7 +136,7 @@ function(ackboard_embed target function)
     DEPENDS ${ARGN} "${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake"
     COMMENT "Embedding ${function}"
     VERBATIM)
-  target_sources(${target} PRIVATE "${output}")
+  ackboard_generated_source(${target} "${output}")
 endfunction()
 file(GLOB design_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/designs/*.json")
 ackboard_embed(ackboard_levels design_files ${design_files})

@@ -3,37 +3,33 @@
 include(GNUInstallDirs)
 set(documents "${CMAKE_INSTALL_DATADIR}/doc/ackboard")
 
-install(TARGETS ackboard RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
-set(packaged ackboard)
+# Installs a program if it was built, with a man page that is written from its own help.
+function(ackboard_install_program program meaning)
+  install(TARGETS ${program} OPTIONAL RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
+  set(page "${PROJECT_BINARY_DIR}/${program}.1.gz")
+  install(CODE "
+    if(EXISTS [[$<TARGET_FILE:${program}>]])
+      execute_process(COMMAND bash [[${PROJECT_SOURCE_DIR}/package/man-page.sh]] [[$<TARGET_FILE:${program}>]] [[${meaning}]]
+                      COMMAND gzip -9 -n OUTPUT_FILE [[${page}]] COMMAND_ERROR_IS_FATAL ANY)
+    endif()")
+  install(FILES "${page}" OPTIONAL DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+endfunction()
+
+ackboard_install_program(ackboard "find duplicate and lost side effects under at-least-once message delivery")
 if(TARGET ackboard-player)
-  install(TARGETS ackboard-player RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
+  ackboard_install_program(ackboard-player "play Ackboard's levels and watch scenarios run")
+  install(CODE "if(EXISTS [[$<TARGET_FILE:ackboard-player>]])")
   install(FILES package/ackboard-player.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
   install(FILES package/ackboard.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
-  list(APPEND packaged ackboard-player)
+  install(CODE "endif()")
 endif()
-
-set(meaning_of_ackboard "shows what happens when a message is delivered twice")
-set(meaning_of_ackboard-player "the levels and the workbench of Ackboard")
-foreach(program IN LISTS packaged)
-  set(page "${PROJECT_BINARY_DIR}/man/${program}.1")
-  add_custom_command(OUTPUT "${page}.gz"
-    COMMAND "${CMAKE_COMMAND}" -E make_directory "${PROJECT_BINARY_DIR}/man"
-    COMMAND bash "${PROJECT_SOURCE_DIR}/package/man-page.sh" $<TARGET_FILE:${program}> "${meaning_of_${program}}" > "${page}"
-    COMMAND gzip -9 -n -f "${page}"
-    DEPENDS ${program} "${PROJECT_SOURCE_DIR}/package/man-page.sh" VERBATIM)
-  list(APPEND man_pages "${page}.gz")
-endforeach()
-# Not part of `all`: only packages need them.
-add_custom_target(ackboard_man_pages DEPENDS ${man_pages})
-install(FILES ${man_pages} DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
 
 install(FILES package/completions.bash RENAME ackboard DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions")
 install(FILES LICENSE RENAME copyright DESTINATION "${documents}")
 install(FILES CHANGELOG.md DESTINATION "${documents}")
 # Side by side as in the checkout, so that the schema which a scenario names is there.
 install(DIRECTORY scenarios DESTINATION "${documents}")
-install(FILES docs/scenarios.md docs/reference.md docs/pipelines.md docs/many-machines.md docs/levels.md
-              docs/scenario.schema.json docs/report.schema.json DESTINATION "${documents}/docs")
+install(DIRECTORY docs DESTINATION "${documents}")
 
 set(CPACK_PACKAGE_NAME ackboard)
 set(CPACK_PACKAGE_VENDOR "Ackboard contributors")
@@ -48,12 +44,15 @@ if(ACKBOARD_STATIC)
 else()
   set(CPACK_GENERATOR DEB)
   set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
-  set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+  # The player links this system's Boost and ICU, so the package installs on this release only, and its name says which.
+  execute_process(COMMAND sh -c ". /etc/os-release && printf %s \"$ID$VERSION_ID\"_\"$(dpkg --print-architecture)\""
+                  OUTPUT_VARIABLE system ERROR_QUIET)
+  set(CPACK_DEBIAN_FILE_NAME "ackboard_${PROJECT_VERSION}_${system}.deb")
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-dejavu-core")
   set(CPACK_DEBIAN_PACKAGE_SECTION devel)
   set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
-      "A queue sends a message again when it hears no acknowledgment. Ackboard simulates such boards event by event, shows
- what happens twice and why, and lets CI fail when a design would charge twice. ackboard-player is the same to play.")
+      "Ackboard finds duplicate and lost side effects, such as a double charge, in systems with at-least-once message
+ delivery. It simulates a design or tests a real consumer, and can fail a CI job. ackboard-player is its graphical player.")
 endif()
 include(CPack)

@@ -34,8 +34,8 @@ TEST_CASE("the library runs the mini board") {
 }
 
 TEST_CASE("the library does not pass a run whose fault never occurred") {
-  const std::string text =
-      mini_board_with("\"faults\": [", R"("faults": [{"kind": "repeat", "probability": "0%"},)");
+  const std::string text = mini_board_with(
+      "\"faults\": [", R"("faults": [{"kind": "lose", "what": "acknowledgment", "job": 1, "delivery": 4},)");
   const api::VariantResult result = api::run(text).at(1);
   CHECK(result.verdict == api::Verdict::inconclusive);
   CHECK(contains(result.reasons.at(0), "was never triggered"));

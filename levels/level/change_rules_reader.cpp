@@ -8,6 +8,7 @@
 
 #include "levels/level/range_stops.hpp"
 #include "levels/scenario/board_reader.hpp"
+#include "levels/scenario/variants.hpp"
 #include "levels/text/nearest.hpp"
 #include "levels/text/quoted_text.hpp"
 #include "levels/values/value_parts.hpp"

@@ -24,7 +24,7 @@ while read -r variant recorded; do
   counted=$((($(count "$variant" 3000) - $(count "$variant" 1000)) / 2000))
   echo "$variant: $counted instructions a run, recorded $recorded"
   if ((counted * 10 > recorded * 11 || counted * 10 < recorded * 9)); then
-    echo "that is more than 10 % off; if it is meant, record it in $recorded_file and docs/performance.md"
+    echo "that is more than 10 % off; if it is meant, record it in $recorded_file"
     status=1
   fi
 done <"$recorded_file"

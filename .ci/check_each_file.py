@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""Checks that each source file compiles alone with clang++ and without warnings: check_each_file.py BUILD_FOLDER
+
+The usual builds compile a library as one unit, which hides a missing include. This takes the commands of a build that
+is configured without unity files and runs them with -fsyntax-only. A large header is precompiled, but only
+for the files that include it anyway.
+"""
+import functools
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+LARGE_HEADERS = ("CLI/CLI.hpp", "nlohmann/json.hpp", "tests/catch.hpp", "sim/board.hpp")
+INCLUDE = re.compile(r'^#include [<"]([^>"]+)[>"]', re.MULTILINE)
+
+
+@functools.cache
+def includes_of(path: Path) -> frozenset[str]:
+    """The headers that a file includes, directly or through the project's own headers."""
+    names = set(INCLUDE.findall(path.read_text(encoding="utf-8")))
+    return frozenset(names.union(*(includes_of(ROOT / name) for name in names if (ROOT / name).is_file())))
+
+
+def large_headers_of(source: str) -> tuple[str, ...]:
+    return tuple(name for name in LARGE_HEADERS if name in includes_of(Path(source)))
+
+
+def flags_of(command: str) -> list[str]:
+    """The compiler and its flags, without the input and the output."""
+    words = shlex.split(command)
+    return words[:words.index("-o")]
+
+
+def succeeds(command: list[str]) -> bool:
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    print(done.stdout, end="", flush=True)
+    return done.returncode == 0
+
+
+def main() -> int:
+    folder = Path(sys.argv[1]).resolve()
+    entries = json.loads((folder / "compile_commands.json").read_text(encoding="utf-8"))
+    commands = {each["file"]: flags_of(each["command"]) for each in entries if folder not in Path(each["file"]).parents}
+
+    precompiled: dict[tuple[str, ...], Path] = {}
+    preparations, checks = [], []
+    for source, flags in commands.items():
+        headers = large_headers_of(source)
+        if headers and headers not in precompiled:
+            header = folder / f"large-{len(precompiled)}.hpp"
+            header.write_text("".join(f'#include "{name}"\n' for name in headers), encoding="utf-8")
+            precompiled[headers] = header.with_suffix(".pch")
+            shared_flags = [flag for flag in flags if not flag.startswith("-D")]
+            preparations.append([*shared_flags, "-fpch-instantiate-templates", "-x", "c++-header", str(header),
+                                 "-o", str(precompiled[headers])])
+        use = ["-include-pch", str(precompiled[headers])] if headers else []
+        checks.append([*flags, *use, "-fsyntax-only", source])
+
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        if not all(pool.map(succeeds, preparations)):
+            return 1
+        failures = list(pool.map(succeeds, checks)).count(False)
+    print(f"{len(checks) - failures} of {len(checks)} files compile alone")
+    return 1 if failures or not checks else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,54 @@
+#!/usr/bin/env bash
+# Runs the linters on every file that exempt.txt does not list, or on the given files. Type checkers skip tests.
+# `./dev lint` installs the tools and calls this.
+set -euo pipefail
+cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
+tools=tests/lint/node_modules
+
+if (($#)); then
+  files=$(printf '%s\n' "$@")
+else
+  files=$(find . \( -name .git -o -name node_modules -o -path ./build \) -prune -o -type f -printf '%P\n' |
+    grep -vxFf tests/lint/exempt.txt | sort)
+fi
+source_files=$(grep -v '^tests/' <<<"$files" || true)
+failed=()
+
+# check NAME FILES PATTERN COMMAND...: runs the command with those of the files that match the pattern, if any do.
+check() {
+  local name=$1 chosen
+  mapfile -t chosen < <(grep -E "$3" <<<"$2")
+  echo "$name: ${#chosen[@]} files"
+  ((${#chosen[@]} == 0)) || "${@:4}" "${chosen[@]}" || failed+=("$name")
+}
+
+# Headers are checked through the sources that include them, and alone if no source that is checked includes them.
+tidy() {
+  local file sources=() headers=() filter
+  for file; do
+    if [[ $file == *.cpp ]]; then sources+=("$file"); else headers+=("$file"); fi
+  done
+  for file in "${headers[@]}"; do
+    grep -qF "${file#api/include/}" /dev/null "${sources[@]}" || sources+=("$file")
+  done
+  filter=$(IFS='|' && echo "(^|/)(${headers[*]-none})\$")
+  # clang-tidy counts the warnings of system headers, which it does not show.
+  printf '%s\0' "${sources[@]}" |
+    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' --header-filter="$filter" {} -- \
+      -x c++ -std=c++20 -Wno-pragma-once-outside-header -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
+      -isystem build/valijson/usr/include -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+    { grep -v ' warnings\? generated' || true; }
+}
+
+check shellcheck "$files" '\.(sh|bash)$' shellcheck
+check flake8 "$files" '\.py$' flake8 --max-line-length=120
+check mypy "$source_files" '\.py$' mypy --strict --cache-dir=build/mypy
+check eslint "$files" '\.[cm]?js$' "$tools/.bin/eslint" --config tests/lint/eslint.config.js
+check "tsc --checkJs" "$source_files" '\.([cm]?js|ts)$' "$tools/.bin/tsc" --noEmit --allowJs --checkJs --strict \
+  --target es2022 --module nodenext --typeRoots "$tools/@types" --types node
+check clang-tidy "$files" '\.[ch]pp$' tidy
+
+if ((${#failed[@]})); then
+  echo "These found something: ${failed[*]}" >&2
+  exit 1
+fi

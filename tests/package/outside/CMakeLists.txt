@@ -1,0 +1,12 @@
+# A project outside Ackboard that uses its library. With ACKBOARD_GIT_URL it fetches the sources; otherwise it finds an install.
+cmake_minimum_required(VERSION 3.21)
+project(outside CXX)
+if(ACKBOARD_GIT_URL)
+  include(FetchContent)
+  FetchContent_Declare(ackboard GIT_REPOSITORY "${ACKBOARD_GIT_URL}" GIT_TAG main)
+  FetchContent_MakeAvailable(ackboard)
+else()
+  find_package(ackboard 0.2 REQUIRED)
+endif()
+add_executable(outside main.cpp)
+target_link_libraries(outside PRIVATE ackboard::ackboard)
