@@ -8,6 +8,18 @@ const asked = new URLSearchParams(location.search);
 const kLargestScenario = 1 << 20;  // bytes of one that a link names
 if (asked.get('embed') === '1') document.body.classList.add('embedded');
 
+// Returns the text of a file in UTF-8, UTF-16 or Windows-1252, the encodings that the command reads.
+function decodeFile(buffer) {
+  const [first, second] = new Uint8Array(buffer);
+  if ((first === 0xFF && second === 0xFE) || second === 0) return new TextDecoder('utf-16le').decode(buffer);
+  if ((first === 0xFE && second === 0xFF) || first === 0) return new TextDecoder('utf-16be').decode(buffer);
+  try {
+    return new TextDecoder('utf-8', {fatal: true}).decode(buffer);
+  } catch {
+    return new TextDecoder('windows-1252').decode(buffer);
+  }
+}
+
 // ---- what is kept ----------------------------------------------------------------------------------------------------
 
 const files = new Map();  // that the address named
@@ -31,7 +43,7 @@ async function fetched(address) {
   if (from.origin !== location.origin) throw new Error('A scenario must come from this site.');
   const answer = await fetch(from);
   if (!answer.ok) throw new Error(`There is no scenario at ${from.pathname}.`);
-  const text = await answer.text();
+  const text = decodeFile(await answer.arrayBuffer());
   if (text.length > kLargestScenario) throw new Error('That scenario is larger than 1 MB.');
   const name = decodeURIComponent(from.pathname.split('/').pop()) || 'scenario.json';
   files.set(name, text);
@@ -109,7 +121,7 @@ const page = {
 };
 
 async function openFile(file) {
-  program.ccall('ackboard_open', null, ['string', 'string'], [await file.text(), file.name]);
+  program.ccall('ackboard_open', null, ['string', 'string'], [decodeFile(await file.arrayBuffer()), file.name]);
 }
 
 // ---- pointer and touch -----------------------------------------------------------------------------------------------

@@ -28,7 +28,8 @@ configure() {
   local status=0 name options=()
   for name in CLI11 nlohmann_json Catch2 Boost glfw3; do options+=(-D "${name}_DIR=$folder/stubs/$name"); done
   said=$(cmake -S . -B tree -G Ninja "${options[@]}" -D "IMGUI_INCLUDE_DIR=$folder/stubs/ImGui" -D IMGUI_LIBRARY=stub \
-    -D ACKBOARD_TESTS=ON -D "ACKBOARD_PLAYER=$1" -D ackboard_has_asio_coroutines=1 2>&1 | tr -s ' \n' ' ') || status=$?
+    -D ACKBOARD_PROGRAMS=ON -D ACKBOARD_TESTS=ON -D VALIJSON_INCLUDE_DIR=stub -D "ACKBOARD_PLAYER=$1" \
+    -D ackboard_has_asio_coroutines=1 2>&1 | tr -s ' \n' ' ') || status=$?
   ((status == $2)) || fail "exit status $status, expected $2"
 }
 fail() {

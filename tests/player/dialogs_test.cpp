@@ -187,7 +187,7 @@ TEST_CASE(
   driver.key(static_cast<Key>('S'), true, true);
   driver.type(notes.string());
   for (int times = 0; times < 3; ++times) driver.key(Key::enter);
-  CHECK(driver.player.notice->words.ends_with("notes is there and is no scenario; choose another name."));
+  CHECK(driver.player.notice->words.ends_with("notes exists and is not a scenario; choose another name."));
   CHECK(read_whole_file(notes).value() == "no scenario");
   driver.key(Key::escape);
   driver.key(Key::escape);

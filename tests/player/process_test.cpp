@@ -57,13 +57,13 @@ TEST_CASE("a picture never replaces a scenario, and the player says what to do",
   put(folder.path() / "mine.json", mini_board());
   const Said forgotten = said_in(folder, "\"$PLAYER\" --screenshot mine.json");
   CHECK(forgotten.status == 2);
-  CHECK(
-      forgotten.words ==
-      "ackboard-player: mine.json is there and is no picture; choose another name. To draw a scenario, name "
-      "it first: ackboard-player SCENARIO --screenshot PICTURE\n");
+  CHECK(forgotten.words ==
+        "ackboard-player: mine.json exists and is not a PNG image; choose another name. To draw a scenario, "
+        "name "
+        "it first: ackboard-player SCENARIO --screenshot PICTURE\n");
   const Said same = said_in(folder, "\"$PLAYER\" mine.json --screenshot mine.json");
   CHECK(same.status == 2);
-  CHECK(same.words == "ackboard-player: mine.json is there and is no picture; choose another name.\n");
+  CHECK(same.words == "ackboard-player: mine.json exists and is not a PNG image; choose another name.\n");
   CHECK(read_whole_file(folder.path() / "mine.json") == mini_board());
 }
 

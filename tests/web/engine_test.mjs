@@ -109,3 +109,11 @@ test('the page of docs/web.md shows how the lease decides', async () => {
   own.close();
   rmSync(folder, {recursive: true});
 });
+
+test('it grades codes and answers of retired levels', async () => {
+  const ackboard = await load();
+  const graded = ackboard.judge(read('tests/compat/403294a/in/old-answer.json'), 'delivered-twice');
+  assert.deepEqual([graded.retired, graded.stars], [true, {goals: true, faults: true, par: true}]);
+  assert.deepEqual(ackboard.judgeCode(graded.code), graded);
+  assert.equal(ackboard.level('the-other-order').par.monthly_cost, 12);
+});
