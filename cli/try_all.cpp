@@ -20,9 +20,7 @@
 namespace ackboard {
 namespace {
 
-using trial::Outcome;
-
-std::string_view outcome_text(Outcome outcome) {
+std::string_view outcome_text(trial::Outcome outcome) {
   constexpr std::array<std::string_view, 4> kTexts{"holds", "twice", "lost", "did not hit"};
   return kTexts.at(static_cast<std::size_t>(outcome));
 }
@@ -30,11 +28,11 @@ std::string_view outcome_text(Outcome outcome) {
 // How the same faults ended on both sides.
 class BothColumns {
  public:
-  BothColumns(const trial::TrialAnswer& answer, const std::vector<std::optional<Outcome>>& simulated) {
+  BothColumns(const trial::TrialAnswer& answer, const std::vector<std::optional<trial::Outcome>>& simulated) {
     for (std::size_t row = 0; row < simulated.size(); ++row) {
       if (!simulated[row]) continue;
       ++compared_;
-      const Outcome outcome = answer.rows[row].outcome;
+      const trial::Outcome outcome = answer.rows[row].outcome;
       ++real_[outcome];
       ++simulated_[*simulated[row]];
       if (outcome == *simulated[row]) continue;
@@ -50,7 +48,7 @@ class BothColumns {
 
  private:
   // "4 holds, 6 twice".
-  static std::string text_of(const std::map<Outcome, std::size_t>& counts) {
+  static std::string text_of(const std::map<trial::Outcome, std::size_t>& counts) {
     std::string text;
     for (const auto& [outcome, count] : counts)
       text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + std::string(outcome_text(outcome));
@@ -58,7 +56,7 @@ class BothColumns {
   }
 
   std::size_t compared_ = 0;
-  std::map<Outcome, std::size_t> real_, simulated_;
+  std::map<trial::Outcome, std::size_t> real_, simulated_;
   std::string differences_;
 };
 

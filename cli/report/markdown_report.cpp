@@ -24,10 +24,12 @@ static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfLi
 constexpr std::size_t kLongestShownName = 160, kLongestShownSentence = 800, kLongestShownCommand = 1'000;
 constexpr std::size_t kMostTableColumns = 8;
 
-std::string name_markdown(std::string_view name) { return plain_markdown(clipped(name, kLongestShownName)); }
+std::string name_markdown(std::string_view name) {
+  return plain_markdown(cut_to_length(name, kLongestShownName));
+}
 
 std::string sentence_markdown(std::string_view text) {
-  return plain_markdown(clipped(text, kLongestShownSentence));
+  return plain_markdown(cut_to_length(text, kLongestShownSentence));
 }
 
 // Takes whole entries for as long as they fit, and counts the rest.

@@ -30,10 +30,10 @@ std::string headline_word(ExitStatus status) {
 }
 
 std::string headline_of_failure(const FailedCheck& failed) {
-  const std::string file = clipped(failed.file->name, kLongestHeadlinePart);
+  const std::string file = cut_to_length(failed.file->name, kLongestHeadlinePart);
   if (failed.variant == nullptr) return file + " could not be run";
   const std::string variant = "variant " + in_quotes(failed.variant->result.title());
-  const std::string message = clipped(failed.check.message, kLongestHeadlinePart);
+  const std::string message = cut_to_length(failed.check.message, kLongestHeadlinePart);
   if (failed.check.measure == nullptr) return file + ", " + variant + ": " + message;
   return message + " in " + file + (failed.variant->result.name == "default" ? "" : ", " + variant);
 }
@@ -98,7 +98,7 @@ std::string tried_seeds(const ReportedFile& file, const VariantResult& result) {
 
 }  // namespace
 
-std::string clipped(std::string_view text, std::size_t most) {
+std::string cut_to_length(std::string_view text, std::size_t most) {
   std::size_t end = 0;
   for (std::size_t count = 0; count < most && end < text.size(); ++count)
     end += first_character(text.substr(end)).bytes;
@@ -122,8 +122,9 @@ std::string report_headline(const Report& report) {
   if (count == 0) return word + "the run did not finish";
   const bool names_check = first != failed.end() && (rank(*first) < 2 || report.lost_checks.empty());
   return word +
-         (names_check ? headline_of_failure(*first)
-                      : "regression in " + clipped(report.lost_checks.front(), 2 * kLongestHeadlinePart)) +
+         (names_check
+              ? headline_of_failure(*first)
+              : "regression in " + cut_to_length(report.lost_checks.front(), 2 * kLongestHeadlinePart)) +
          (count > 1 ? " (and " + std::to_string(count - 1) + " more)" : "");
 }
 

@@ -12,7 +12,7 @@
 namespace ackboard {
 
 // Printable text of at most `most` characters, followed by "..." if it was longer.
-std::string clipped(std::string_view text, std::size_t most);
+std::string cut_to_length(std::string_view text, std::size_t most);
 
 // One line that names the most important failure: `FAIL: Duplicates 1 (goal: none) in a.json, variant "x"`.
 std::string report_headline(const Report& report);
