@@ -112,7 +112,8 @@ if(EMSCRIPTEN)
        "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|steps|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|consumer_group|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   set_source_files_properties(${before_a_run} PROPERTIES COMPILE_OPTIONS -Oz)
 endif()
-ackboard_library(ackboard_levels QUICK -Og SOURCES ${levels_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
+ackboard_library(ackboard_levels QUICK $<$<CONFIG:Release>:-Og> SOURCES ${levels_sources}
+                 LINK ackboard_sim nlohmann_json::nlohmann_json)
 
 # The levels become part of the library: it reads no file at run time, so a build for the web has them too.
 file(GLOB level_data CONFIGURE_DEPENDS levels/data/*.json levels/retired/*.json)

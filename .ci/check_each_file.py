@@ -32,9 +32,9 @@ def large_headers_of(source: str) -> tuple[str, ...]:
 
 
 def flags_of(command: str) -> list[str]:
-    """The compiler and its flags, without the input and the output."""
+    """The compiler and its flags, without the input, the output and the optimization level."""
     words = shlex.split(command)
-    return words[:words.index("-o")]
+    return [word for word in words[:words.index("-o")] if not word.startswith("-O")]
 
 
 def succeeds(command: list[str]) -> bool:

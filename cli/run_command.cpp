@@ -93,8 +93,8 @@ ExitStatus run_file_if_it_fits(const std::string& path, const RunArguments& argu
 namespace {
 
 // A JSON report may replace the baseline, which has been read by then: that is how a baseline is updated.
-std::string conflict_of_reports(const RunArguments& arguments, const GivenFiles& given) {
-  std::string conflict = report_file_conflict(arguments.reports, given.files);
+std::string conflict_of_reports(const RunArguments& arguments) {
+  std::string conflict = report_file_conflict(arguments.reports, {});
   if (!conflict.empty() || !arguments.baseline) return conflict;
   std::vector<ReportTarget> others = arguments.reports;
   std::erase_if(others, [](const ReportTarget& target) { return target.format->name == "json"; });
@@ -112,8 +112,7 @@ ExitStatus refused(const RunArguments& arguments, const GivenFiles& given, const
   if (baseline != nullptr && !baseline->fault.empty()) return refuse(baseline->fault);
   if (arguments.fails_on_regression && baseline == nullptr)
     return refuse("--fail-on regression needs a --baseline to compare with");
-  if (const std::string conflict = conflict_of_reports(arguments, given); !conflict.empty())
-    return refuse(conflict);
+  if (const std::string conflict = conflict_of_reports(arguments); !conflict.empty()) return refuse(conflict);
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
   refuse(unwritable.front());

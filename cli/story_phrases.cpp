@@ -152,7 +152,7 @@ constexpr StoryPhrase kStoryPhrases[] = {
     {"{1} had not answered in time", "{1} did not respond in time"},
     {"answered with an error", "returned an error"},
     {"{1} answered with an error {2}", "{1} returned an error {2}"},
-    {"{1} gave its first answer again, an error {2}", "{1} replayed its first response, an error, {2}"},
+    {"{1} gave its first answer again, an error {2}", "{1} replayed its stored error response {2}"},
     {"knew the key, did nothing, and gave its first answer again",
      "recognized the idempotency key and replayed its first response"},
     {"knew the key, and was still busy with it",

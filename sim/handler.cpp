@@ -17,14 +17,14 @@ const std::vector<HandlerPreset>& presets() {
        "skipped.",
        {"begin", "record", "effect", "commit", "ack"}},
       {"check_then_act",
-       "Checks the key first and records it last, without a transaction. Concurrent copies, or a crash "
+       "Checks the key first and records it last, without a transaction; concurrent copies, or a crash "
        "before the record, cause a duplicate.",
        {"check", "effect", "record", "ack"}},
       {"record_first",
-       "Records the key before the effect, without a transaction. A crash between the two loses the effect.",
+       "Records the key before the effect, without a transaction; a crash between the two loses the effect.",
        {"record", "effect", "ack"}},
       {"ack_first",
-       "Acknowledges before the effect (at-most-once). A crash between the two loses the effect.",
+       "Acknowledges before the effect (at-most-once); a crash between the two loses the effect.",
        {"ack", "effect"}},
       {"provider_key",
        "Inbox pattern plus a call that sends the business ID as its idempotency key, so the provider "
@@ -32,7 +32,7 @@ const std::vector<HandlerPreset>& presets() {
        {"begin", "record", "call", "save_result", "commit", "ack"},
        KeyOf::business_id},
       {"outbox",
-       "Transactional outbox: commits the key, the effect and an outgoing message in one transaction. A "
+       "Transactional outbox: commits the key, the effect and an outgoing message in one transaction; a "
        "relay publishes the message.",
        {"begin", "record", "effect", "publish", "commit", "ack"}},
   };

@@ -66,20 +66,20 @@ constexpr MeasureKind kMeasures[] = {
     {.name = "jobs_charged_twice",
      .label = "Jobs charged twice",
      .meaning =
-         "Jobs whose `charge` effect was applied more than once. Undefined on a board without charges.",
+         "Jobs whose `charge` effect was applied more than once; undefined on a board without charges.",
      .unit = Unit::count,
      .counted = "jobs",
      .of = jobs_charged_twice,
      .told_by = ToldBy::duplicate},
     {.name = "completion_time",
      .label = "Completion time",
-     .meaning = "The time at which the last job was fully applied or dead-lettered. Undefined if some job is "
+     .meaning = "The time at which the last job was fully applied or dead-lettered; undefined if some job is "
                 "neither.",
      .unit = Unit::duration,
      .of = [](const Tally& tally, const Board&) { return amount(tally.completed_at); }},
     {.name = "drain_time",
      .label = "Drain time",
-     .meaning = "The time at which the brokers became empty for good. Undefined if a message remains or may "
+     .meaning = "The time at which the brokers became empty for good; undefined if a message remains or may "
                 "still be published.",
      .unit = Unit::duration,
      .of = [](const Tally& tally, const Board&) { return amount(tally.drained_at); },
@@ -115,7 +115,7 @@ constexpr MeasureKind kMeasures[] = {
      .told_by = ToldBy::told_failed},
     {.name = "told_wrong",
      .label = "Told wrong",
-     .meaning = "Jobs that were reported to their user as failed but took effect. Such a user may pay again.",
+     .meaning = "Jobs that were reported to their user as failed but took effect; such a user may pay again.",
      .unit = Unit::count,
      .counted = "jobs",
      .of = [](const Tally& tally, const Board&) { return amount(tally.told_wrong); },

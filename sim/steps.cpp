@@ -10,34 +10,34 @@ namespace {
 
 constexpr StepKind kSteps[] = {
     {.name = "begin",
-     .meaning = "Opens a database transaction. Writes inside it count only when it commits.",
+     .meaning = "Opens a database transaction; writes inside it count only when it commits.",
      .role = StepRole::opens},
     {.name = "check",
-     .meaning = "Looks for the key among the committed rows of the deduplication table. If it is there, the "
+     .meaning = "Looks for the key among the committed rows of the deduplication table; if it is there, the "
                 "delivery is a duplicate.",
      .role = StepRole::looks_up},
     {.name = "record",
-     .meaning = "Inserts the key into the deduplication table. With a unique index, it waits for any open "
+     .meaning = "Inserts the key into the deduplication table; with a unique index, it waits for any open "
                 "transaction that has the key; a committed key makes the delivery a duplicate.",
      .role = StepRole::records},
     {.name = "effect",
      .meaning =
-         "Applies a local effect, such as a ledger row. Inside a transaction, it counts at the commit.",
+         "Applies a local effect, such as a ledger row; inside a transaction, it counts at the commit.",
      .role = StepRole::applies,
      .takes_handling_time = true},
     {.name = "commit",
      .meaning = "Commits the transaction: its key, effects and outbox messages become permanent.",
      .role = StepRole::closes},
     {.name = "ack",
-     .meaning = "Acknowledges the delivery (SQS DeleteMessage, Kafka offset commit). It counts when it "
+     .meaning = "Acknowledges the delivery (SQS DeleteMessage, Kafka offset commit); it counts when it "
                 "reaches the broker.",
      .role = StepRole::acknowledges},
     // Behind the others: their places are in codes and in counterexamples.
     {.name = "call",
-     .meaning = "Calls an external service for an effect, such as a charge. A rollback does not undo it.",
+     .meaning = "Calls an external service for an effect, such as a charge; a rollback does not undo it.",
      .role = StepRole::calls},
     {.name = "save_result",
-     .meaning = "Stores the call's result with the recorded key. A redelivery that finds the key without a "
+     .meaning = "Stores the call's result with the recorded key; a redelivery that finds the key without a "
                 "result calls again.",
      .role = StepRole::saves},
     {.name = "publish",

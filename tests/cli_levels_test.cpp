@@ -162,7 +162,7 @@ TEST_CASE("what a command of levels cannot do is told") {
   CHECK(levels({"check", "--level", "1", "--board", "no-such-file.json"}).status == 2);
   CHECK(levels({}).status == 2);
   CHECK(levels({"chek"}).status == 2);
-  CHECK(says(levels({"chek"}).error, "there is no command levels chek (did you mean \"check\"?)"));
+  CHECK(says(levels({"chek"}).error, "unknown command levels chek (did you mean \"check\"?)"));
   CHECK(levels({"check", "--level", ""}).status == 2);
   CHECK(says(levels({"code", "AB2_abc"}).error, "a code of another version"));
   CHECK(says(levels({"code", "ab1_abc"}).error, "not a code"));

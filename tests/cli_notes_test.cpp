@@ -21,10 +21,10 @@ TEST_CASE("a fault that hit nothing in any variant is noted where it stands") {
   const std::string text = with_fault(R"({"kind": "lose", "what": "delivery", "nth": 500})");
   const Answer answer = ackboard_says({"run", "-"}, text);
   CHECK(answer.status == 3);
-  CHECK(answer.error == "standard input:16:111: note: faults.1: hit nothing in any variant\n");
+  CHECK(answer.error == "standard input:16:111: note: faults.1: was never triggered in any variant\n");
   CHECK(ackboard_says({"run", "-", "--quiet"}, text).error.empty());
-  CHECK(
-      contains(ackboard_says({"run", "-", "--variant", "id-check"}, text).error, "hit nothing in this run"));
+  CHECK(contains(ackboard_says({"run", "-", "--variant", "id-check"}, text).error,
+                 "was never triggered in this run"));
   CHECK(ackboard_says({"check", "-"}, text).error.empty());
 }
 

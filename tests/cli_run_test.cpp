@@ -115,7 +115,7 @@ TEST_CASE("a value that is set and was meant as JSON is told what is wrong with 
 TEST_CASE("a value that is set must be UTF-8") {
   const Answer answer = ackboard_says({"run", mini_board(), "--set", "name=\xff"});
   CHECK(answer.status == 2);
-  CHECK(contains(answer.error, "name: The value is not UTF-8"));
+  CHECK(contains(answer.error, "name: The value is not valid UTF-8"));
 }
 
 TEST_CASE("a number in quotes is told to be written without") {

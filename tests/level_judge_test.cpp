@@ -138,7 +138,7 @@ TEST_CASE("values that do not fit together are told, and what is not allowed bes
                  ", \"payments\": " + text + "}");
   CHECK(told(read.problems).find("board.broker.lease: This level allows 1 s, 5 s or 30 s.") !=
         std::string::npos);
-  CHECK(told(read.problems).find("board.payments.workers: asks for 8 workers") != std::string::npos);
+  CHECK(told(read.problems).find("board.payments.workers: is 8 workers") != std::string::npos);
 }
 
 TEST_CASE("the document of the changes is read back as the same changes") {

@@ -27,15 +27,16 @@ TEST_CASE("what a variant makes wrong is told at the variant's line, not at the 
                         "\"small\": {\"board\": {\"payments\": {\"vcpu\": 0.5}}},\n    " + at);
   }();
   CHECK(told(text) ==
-        "20:46 board.payments.workers: asks for 40 workers, but its machine runs 25 at the most: 50 for each "
-        "vcpu (in variant \"small\")\n");
+        "20:46 board.payments.workers: is 40 workers, but its machine runs at most 25 (50 per vcpu) (in "
+        "variant \"small\")\n");
 }
 
 TEST_CASE("what a variant takes away is told where it takes it away") {
-  CHECK(told(with_variant("{\"board\": {\"users\": {\"jobs\": null}}}")) ==
-        "20:43 board.users.jobs: is missing: say how many jobs, for example 10 (in variant \"small\")\n");
+  CHECK(
+      told(with_variant("{\"board\": {\"users\": {\"jobs\": null}}}")) ==
+      "20:43 board.users.jobs: is missing: set the number of jobs, for example 10 (in variant \"small\")\n");
   CHECK(told(with_variant("{\"links\": [{\"from\": \"users\", \"to\": \"broker\", \"protocol\": \"amqp\"}]}"))
-            .starts_with("20:24 board.broker: this broker serves nobody"));
+            .starts_with("20:24 board.broker: has no consumer"));
   CHECK(told(with_variant("{\"board\": null}")) ==
         "20:24 : \"board\" is missing; expected an object of parts (in variant \"small\").\n");
 }
@@ -54,8 +55,8 @@ TEST_CASE("what --set makes wrong says so") {
   CHECK(told_with("board.users.jobs", "-1") ==
         "0:0 board.users.jobs: Expected 1 to 20000000, found -1 (with --set board.users.jobs=-1).\n");
   CHECK(told_with("board.payments.vcpu", "0.001") ==
-        "0:0 board.payments.workers: asks for 1 worker, but its machine runs 0 at the most: 50 for each "
-        "vcpu (with --set board.payments.vcpu=0.001)\n");
+        "0:0 board.payments.workers: is 1 worker, but its machine runs at most 0 (50 per vcpu) (with --set "
+        "board.payments.vcpu=0.001)\n");
   CHECK(told_with("board.broker.lease", "3 apples") ==
         "0:0 board.broker.lease: \"3 apples\" has the unknown unit \"apples\"; expected d, h, min, s, ms, us "
         "or ns (with --set \"board.broker.lease=3 apples\").\n");

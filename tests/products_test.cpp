@@ -85,7 +85,7 @@ TEST_CASE("a product whose queues are of another kind than the file says is refu
   const Answer answer =
       ackboard_says({"run", source_path("scenarios/mini-board.json"), "--set", "board.broker.product=kafka"});
   CHECK(answer.status == 2);
-  CHECK(says(answer.error, "is `connection`, but kafka is `offset`"));
+  CHECK(says(answer.error, "is `connection`, but kafka uses `offset`"));
 }
 
 namespace {

@@ -142,14 +142,14 @@ TEST_CASE("given back at once, a message has used up its five tries before a dat
   const auto broken = search({"--faults", "1", "--set", R"(board.worker.requeue_after="0 s")"});
   INFO(broken.out);
   CHECK(broken.status == 1);
-  CHECK(has(broken.out, "470 single faults, 49 broken"));
+  CHECK(has(broken.out, "49 of 470 single faults violate a goal"));
 }
 
 TEST_CASE("a provider that remembers an error gives it to every repeat, and the sentence says so") {
   const auto broken = search({"--faults", "1", "--kinds", "fail", "--set", R"(board.bank.product="stripe")"});
   INFO(broken.out);
   CHECK(broken.status == 1);
-  CHECK(has(broken.out, "gave its first answer again, an error"));
+  CHECK(has(broken.out, "replayed its stored"));
 }
 
 TEST_CASE("slower than every repeated request waits, a provider breaks the board too") {

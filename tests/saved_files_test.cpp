@@ -81,10 +81,11 @@ TEST_CASE("a lease without a unit gets the unit that suits it") {
   CHECK(answer.status == 2);
   CHECK(says(answer.error, "write \"30 s\""));
   const auto with_lease = [](const std::string& lease) {
-    return ackboard_says({"check", saved("saved-units.json"), "--set", "board.queue.lease=" + lease});
+    return ackboard_says({"run", saved("saved-units.json"), "--set", "board.queue.lease=" + lease});
   };
   CHECK(says(with_lease("30000").error, "write \"30000 ms\""));
-  CHECK(with_lease("PT30S").status == 0);
+  CHECK(with_lease("PT30S").out == with_lease("30 s").out);
+  CHECK(with_lease("PT30S").status == 1);  // it runs, and the lost acknowledgments cause duplicates
 }
 
 TEST_CASE("a curly quote is named, whether it opens or closes a string") {

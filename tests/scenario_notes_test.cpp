@@ -35,22 +35,18 @@ TEST_CASE("a scenario in which everything matters has no notes") {
 
 TEST_CASE("a value that makes no difference in any variant is noted") {
   CHECK(noted("\"tries\": 5", "\"lease\": \"2 s\"") ==
-        "9:71 board.broker.lease: does nothing on a connection broker, where no clock brings a message "
-        "back; leases need \"redelivery\": \"lease\"\n");
+        "9:71 board.broker.lease: does nothing on a connection broker, which has no leases; it needs "
+        "\"redelivery\": \"lease\"\n");
   CHECK(noted("\"tries\": 5", "\"tries\": \"unlimited\", \"dead_letter_queue\": true")
             .starts_with("9:105 board.broker.dead_letter_queue: does nothing with unlimited tries"));
-  CHECK(
-      noted("\"jobs\": 10",
-            "\"jobs\": 10, \"confirms\": false, \"publishes\": 2, \"confirm_timeout\": \"1 s\"") ==
-      "8:76 board.users.publishes: does nothing without confirms: no answer is awaited, so each job is "
-      "published once\n"
-      "8:98 board.users.confirm_timeout: does nothing without confirms: no answer is awaited, so each job is "
-      "published once\n");
+  CHECK(noted("\"jobs\": 10",
+              "\"jobs\": 10, \"confirms\": false, \"publishes\": 2, \"confirm_timeout\": \"1 s\"") ==
+        "8:76 board.users.publishes: does nothing without confirms: each job is published once\n"
+        "8:98 board.users.confirm_timeout: does nothing without confirms: each job is published once\n");
   CHECK(noted(R"("http2", "rtt": "1 ms")", R"("in_process", "rtt": "1 ms")")
-            .starts_with("14:75 links.1.rtt: delays nothing that is sent"));
+            .starts_with("14:75 links.1.rtt: does not delay messages"));
   CHECK(noted("\"workers\": 1,", "\"workers\": 4,")
-            .starts_with("10:57 board.payments.workers: are more than it holds deliveries at a time: with a "
-                         "prefetch of 3"));
+            .starts_with("10:57 board.payments.workers: exceeds the prefetch of 3"));
 }
 
 TEST_CASE("a value that matters in one variant is what the variants are there to compare") {
@@ -72,39 +68,38 @@ TEST_CASE("a value of a variant that --set replaces is noted") {
 }
 
 TEST_CASE("a handler that can never do its work is noted") {
-  CHECK(
-      noted("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": [\"effect\"]") ==
-      "10:86 board.payments.handler: never acknowledges, and nothing else settles a delivery on a connection "
-      "broker; add the step \"ack\"\n");
+  CHECK(noted("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": [\"effect\"]") ==
+        "10:86 board.payments.handler: never acknowledges, so its deliveries stay unacknowledged; add the "
+        "step \"ack\"\n");
   CHECK(
       noted("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": [\"record\", \"ack\"]").find("has no effect") !=
       std::string::npos);
   CHECK(noted("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": [\"check\", \"effect\", \"ack\"]")
-            .find("looks a key up that no step records") != std::string::npos);
+            .find("checks a key that no step records") != std::string::npos);
 }
 
 TEST_CASE("a fault that can never come is noted") {
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 4, "delivery": 9})") ==
-        "16:79 faults.0.delivery: never comes: a message is delivered at most 5 times (tries)\n");
+        "16:79 faults.0.delivery: never matches: a message is delivered at most 5 times (tries)\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 4, "message": 5})") ==
-        "16:78 faults.0.message: never comes: a job is published at most 3 times\n");
+        "16:78 faults.0.message: never matches: a job is published at most 3 times\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "job": 11})") ==
-        "16:64 faults.0.job: never comes: this board has 10 jobs\n");
+        "16:64 faults.0.job: never matches: this board has 10 jobs\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "every": 11})") ==
-        "16:66 faults.0.every: never comes: this board has 10 jobs\n");
+        "16:66 faults.0.every: never matches: this board has 10 jobs\n");
   CHECK(noted_fault(R"({"kind": "lose", "what": "acknowledgment", "every": 10})").empty());
   CHECK(noted_fault(R"({"kind": "lose", "what": "publish", "probability": 0})") ==
         "16:65 faults.0.probability: is 0, so this fault never happens\n");
   CHECK(noted_fault(R"({"kind": "crash", "part": "payments", "after": "commit", "job": 1})")
             .empty());  // one variant commits
   CHECK(noted_fault(R"({"kind": "crash", "part": "payments", "after": "check", "job": 1})") ==
-        "16:61 faults.0.after: never comes: the handler of `payments` has no such step\n");
+        "16:61 faults.0.after: never matches: the handler of `payments` has no such step\n");
   CHECK(noted_fault(R"({"kind": "crash", "part": "payments", "after": "reconnection", "job": 1})")
-            .starts_with("16:84 faults.0.job: never comes: what happens to a connection concerns no job"));
+            .starts_with("16:84 faults.0.job: never matches: a connection event belongs to no job"));
   std::string until = changed("\"seed\": 7", "\"until\": \"10 s\"");
   const std::string job = "\"job\": 4, \"delivery\": 1";
   until.replace(until.find(job), job.size(), "\"from\": \"10 s\"");
-  CHECK(noted(until) == "16:93 faults.0.from: never comes: `until` ends the run before\n");
+  CHECK(noted(until) == "16:93 faults.0.from: is never reached: `until` ends the run first\n");
   std::string confirms = changed("\"jobs\": 10", "\"jobs\": 10, \"confirms\": false");
   const std::string what = R"("what": "acknowledgment", "link": "broker->payments", "job": 4, "delivery": 1)";
   confirms.replace(confirms.find(what), what.size(), R"("what": "confirm", "job": 4)");
@@ -151,7 +146,7 @@ TEST_CASE("a variant that removes what is not there is noted, with what it may h
 
 TEST_CASE("what --set brings is noted with its setting") {
   CHECK(noted(std::string(kMiniBoard), {.set = {{"board.broker.lease", "2 s"}}})
-            .ends_with("leases need \"redelivery\": \"lease\" (with --set \"board.broker.lease=2 s\")\n"));
+            .ends_with("it needs \"redelivery\": \"lease\" (with --set \"board.broker.lease=2 s\")\n"));
 }
 
 }  // namespace ackboard::scenario_notes_test

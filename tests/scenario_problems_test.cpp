@@ -69,15 +69,15 @@ TEST_CASE("names of parts and links that are not there are told with the nearest
 
 TEST_CASE("a name of no part or no link is told with those that there are") {
   CHECK(told("\"from\": \"users\"", "\"from\": \"zzz\"") ==
-        "13:14 links.0.from: is no part of this board: `zzz`; expected \"users\", \"broker\" or "
+        "13:14 links.0.from: is not a part of this board: `zzz`; expected \"users\", \"broker\" or "
         "\"payments\"\n");
   CHECK(told("\"broker->payments\"", "\"zzz\"")
             .ends_with(
-                "is no link of this board: `zzz`; expected \"users->broker\" or \"broker->payments\"\n"));
+                "is not a link of this board: `zzz`; expected \"users->broker\" or \"broker->payments\"\n"));
   const std::string crash = R"({"kind": "crash", "at": "1 s", "part": "zzz"})";
-  CHECK(
-      told("\"faults\": [", "\"faults\": [" + crash + ", ")
-          .ends_with("is no part of this board: `zzz`; expected \"broker\" or \"payments\"\n"));  // no users
+  CHECK(told("\"faults\": [", "\"faults\": [" + crash + ", ")
+            .ends_with(
+                "is not a part of this board: `zzz`; expected \"broker\" or \"payments\"\n"));  // no users
 }
 
 TEST_CASE("of a link that is written backwards the right one is the nearest") {
@@ -88,7 +88,7 @@ TEST_CASE("of a link that is written backwards the right one is the nearest") {
 TEST_CASE("what follows from a wrong link is not told to be another one") {
   const std::string text = told(R"("from": "broker", "to")", R"("from": "zzz", "to")");
   CHECK(text.find("`zzz`; expected \"users\"") != std::string::npos);
-  CHECK(text.ends_with("is no link of this board: `broker->payments`\n"));
+  CHECK(text.ends_with("is not a link of this board: `broker->payments`\n"));
 }
 
 TEST_CASE("what only the board as a whole shows is told at the value that it is about") {
@@ -168,12 +168,12 @@ TEST_CASE("everything that is wrong is told at once, in the order of the file") 
     text.replace(text.find(from), from.size(), to);
   };
   change("\"summary\"", "\"sumary\"");
-  change("\"at once\"", "\"at_once\"");
+  change("\"at once\"", "\"at onse\"");
   change("\"tries\": 5", "\"tries\": 0, \"tries\": 5");
   change("\"http2\"", "\"http3\"");
   change("\"job\": 4", "\"job\": 0");
   change("\"none\"", "\"non\"");
-  change("\"id_check\"", "\"idcheck\"");
+  change("\"id_check\"", "\"id_chek\"");
   const ReadResult result = read_scenario(text, {});
   std::vector<std::string> paths;
   for (const Problem& problem : result.problems) paths.push_back(problem.path);

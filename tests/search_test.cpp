@@ -113,7 +113,7 @@ TEST_CASE("check then act with two workers charges one job twice when its confir
                {"lose"});
   CHECK(one.first_fault() == "lose the confirm of job 1 on users->broker");
   CHECK(one.result.depths.at(1).broken == 1);
-  CHECK(contains(one.cause(), "its check found nothing, for the first attempt had not recorded it yet"));
+  CHECK(contains(one.cause(), "its check found nothing, because the first attempt had not recorded it yet"));
 }
 
 TEST_CASE("check then act breaks under a lost acknowledgment when the client works on") {

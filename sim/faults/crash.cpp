@@ -209,7 +209,7 @@ extern const FaultKind crash_fault;
 const FaultKind crash_fault{
     .name = "crash",
     .meaning =
-        "A part crashes and restarts, and loses its buffered and uncommitted work. `\"after\": \"ack\"` "
+        "A part crashes and restarts, and loses its buffered and uncommitted work; `\"after\": \"ack\"` "
         "crashes a consumer just after its `ack` step; `\"after\": \"acknowledgment\"` crashes a broker just "
         "after it receives an acknowledgment.",
     .params = crash_params,

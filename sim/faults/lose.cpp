@@ -125,7 +125,7 @@ extern const FaultKind lose_fault;
 const FaultKind lose_fault{
     .name = "lose",
     .meaning =
-        "The network loses a publish, confirm, delivery, acknowledgment, request or response. Depending on "
+        "The network loses a publish, confirm, delivery, acknowledgment, request or response; depending on "
         "the protocol and the broker, the connection drops with it.",
     .params = lose_params,
     .defaults = [] { return std::any(LoseParams{}); },

@@ -84,7 +84,7 @@ extern const FaultKind rebalance_fault;
 const FaultKind rebalance_fault{
     .name = "rebalance",
     .meaning =
-        "A consumer group evicts a live consumer, as after a long pause, and reassigns its partitions. The "
+        "A consumer group evicts a live consumer, as after a long pause, and reassigns its partitions; the "
         "consumer's offset commits are rejected until it rejoins.",
     .params = rebalance_params,
     .defaults = [] { return std::any(RebalanceParams{}); },

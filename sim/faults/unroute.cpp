@@ -47,7 +47,7 @@ extern const FaultKind unroute_fault;
 const FaultKind unroute_fault{
     .name = "unroute",
     .meaning =
-        "A publish is unroutable because its queue or binding is missing. A connection broker confirms and "
+        "A publish is unroutable because its queue or binding is missing; a connection broker confirms and "
         "drops it, unless the publisher sets `mandatory`; other brokers reject it.",
     .params = unroute_params,
     .defaults = [] { return std::any(UnrouteParams{}); },

@@ -364,7 +364,7 @@ extern const PartKind database_part;
 const PartKind database_part{
     .name = "database",
     .meaning =
-        "A transactional database shared by the workers linked to it. It stores their effects, deduplication "
+        "A transactional database shared by the workers linked to it; it stores their effects, deduplication "
         "table and outbox.",
     .role = Role::store,
     .can_crash = true,

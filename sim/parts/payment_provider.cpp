@@ -102,7 +102,7 @@ extern const PartKind payment_provider_part;
 const PartKind payment_provider_part{
     .name = "payment_provider",
     .meaning =
-        "An external payment API that a worker calls. If a broker delivers to it instead, it runs the "
+        "An external payment API that a worker calls; if a broker delivers to it instead, it runs the "
         "handler itself, and a charge is a row in its own database.",
     .role = Role::consumer,
     .can_crash = true,
@@ -143,7 +143,7 @@ extern const PartKind worker_part;
 const PartKind worker_part{
     .name = "worker",
     .meaning =
-        "A consumer. It runs a handler for each delivery, which can write to a database, call external "
+        "A consumer: it runs a handler for each delivery, which can write to a database, call external "
         "services and publish.",
     .role = Role::consumer,
     .can_crash = true,

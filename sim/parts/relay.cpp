@@ -254,7 +254,7 @@ extern const PartKind relay_part;
 const PartKind relay_part{
     .name = "relay",
     .meaning =
-        "An outbox relay. It reads a database's outbox and publishes the messages to a broker, in order.",
+        "An outbox relay: it reads a database's outbox and publishes the messages to a broker, in order.",
     .role = Role::relay,
     .can_crash = true,
     .params = relay_params,

@@ -155,7 +155,7 @@ void lay_out_users(Board& board, PartId id) {
 extern const PartKind users_part;
 const PartKind users_part{
     .name = "users",
-    .meaning = "Producers. They create jobs and publish them to a broker.",
+    .meaning = "Producers: they create jobs and publish them to a broker.",
     .role = Role::publisher,
     .can_crash = false,
     .params = users_params,

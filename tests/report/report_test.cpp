@@ -174,7 +174,8 @@ TEST_CASE("a folder is run with one line for each file and one verdict at the en
   CHECK(all.status == 0);
   CHECK(all.error.empty());
   CHECK(contains(all.out, "\nPASS: " + mini_board() + ": 1 variant passes, 1 fails as expected.\n"));
-  CHECK(all.out.ends_with(" files: all are as they should be.\n"));
+  CHECK(contains(all.out, "\nPASS: "));
+  CHECK(all.out.ends_with(" files pass.\n"));
 
   const TemporaryFolder folder;
   CHECK(ackboard_says({"run", folder.path().string()}).status == 2);
@@ -185,7 +186,7 @@ TEST_CASE("a folder is run with one line for each file and one verdict at the en
   std::ofstream(folder.file("a/spoiled.json")) << file_text(mini_board()).substr(0, 300);
   const Answer spoiled = ackboard_says({"run", folder.path().string()});
   CHECK(spoiled.status == 2);
-  CHECK(says(spoiled.out, "2 files: 1 is as it should be, 1 is not: "));
+  CHECK(says(spoiled.out, "1 of 2 files passes. Not passing: "));
 }
 
 TEST_CASE("the page of a report is that of the first file which is not as it should be") {

@@ -12,7 +12,8 @@ namespace ackboard::testing {
 
 using Adapter = valijson::adapters::NlohmannJsonAdapter;
 
-JsonSchema::JsonSchema(const nlohmann::json& schema) : schema_(std::make_unique<valijson::Schema>()) {
+JsonSchema::JsonSchema(const nlohmann::json& schema)
+    : schema_(std::make_unique<valijson::Schema>()), validator_(std::make_unique<valijson::Validator>()) {
   valijson::SchemaParser parser(valijson::SchemaParser::kDraft7);
   parser.populateSchema(Adapter(schema), *schema_);
 }
@@ -20,9 +21,8 @@ JsonSchema::JsonSchema(const nlohmann::json& schema) : schema_(std::make_unique<
 JsonSchema::~JsonSchema() = default;
 
 std::string JsonSchema::faults_of(const nlohmann::json& document) const {
-  valijson::Validator validator;
   valijson::ValidationResults results;
-  if (validator.validate(*schema_, Adapter(document), &results)) return {};
+  if (validator_->validate(*schema_, Adapter(document), &results)) return {};
   std::string text;
   valijson::ValidationResults::Error error;
   while (results.popError(error)) {

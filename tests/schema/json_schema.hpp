@@ -7,7 +7,8 @@
 
 namespace valijson {
 class Schema;
-}
+class Validator;
+}  // namespace valijson
 
 namespace ackboard::testing {
 
@@ -23,6 +24,7 @@ class JsonSchema {
 
  private:
   std::unique_ptr<valijson::Schema> schema_;
+  std::unique_ptr<valijson::Validator> validator_;  // it caches the compiled patterns
 };
 
 // A file of the checkout; comments are left out.
