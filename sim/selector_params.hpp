@@ -61,7 +61,7 @@ void add_selector_params(std::vector<ParamSpec>& specs) {
       number("request", "Selects this attempt of a call, or its response, counted from 1.",
              "1 if `job` or `every` is set, otherwise any", nullptr, "any")));
   specs.push_back(param<Params, &Params::nth>(number(
-      "nth", "Selects only the nth match of the other selectors, in time order.", "every match", nullptr)));
+      "nth", "Selects only the nth match of the other selectors, in time order.", "all of them", nullptr)));
   specs.push_back(param<Params, &Params::from>(
       moment("from", "Selects matches at or after this time.", "from the start", begins_after_the_end)));
   specs.push_back(

@@ -413,7 +413,7 @@ std::span<const ParamSpec> broker_params() {
              .most = kLongestDuration,
              .meaning = "Lease broker: the lease of the first delivery, the second, and so on (JetStream "
                         "BackOff). The last value repeats.",
-             .unset = "always `lease`",
+             .unset = "all have the same lease",
              .in_vain = needs_leases}),
         param<BrokerParams, &BrokerParams::returns_after>(
             {.name = "returns_after",
