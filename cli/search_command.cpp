@@ -43,7 +43,7 @@ constexpr int kMostThreads = 1024;
 constexpr std::uint64_t kMostSchedules = 1'000'000'000'000;  // weeks
 
 Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
-  const FaultKind* kind = find_fault_kind(name);
+  const FaultKind* kind = find_fault_kind(lower_case(name));
   if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
   const std::vector<std::string_view> names = names_of(searched_fault_kinds());
   std::string sentence =

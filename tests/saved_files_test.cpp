@@ -88,6 +88,17 @@ TEST_CASE("a lease without a unit gets the unit that suits it") {
   CHECK(with_lease("PT30S").status == 1);  // it runs, and the lost acknowledgments cause duplicates
 }
 
+TEST_CASE("a range with one unit gets that unit at both ends") {
+  const Answer answer = ackboard_says({"run", mini_board(), "--set", "goals.completion_time=1 .. 2 min"});
+  CHECK(answer.status == 2);
+  CHECK(says(answer.error, "write \"1 min .. 2 min\""));
+}
+
+TEST_CASE("fault kinds on the command line are read in any letter case") {
+  CHECK(ackboard_says({"search", mini_board(), "--faults", "1", "--kinds", "CRASH"}).out ==
+        ackboard_says({"search", mini_board(), "--faults", "1", "--kinds", "crash"}).out);
+}
+
 TEST_CASE("a curly quote is named, whether it opens or closes a string") {
   CHECK(contains(told(file_text(saved("saved-smart-quotes.json"))), "\u201C is a curly quote"));
   CHECK(told("{\"a\": \"x\u201D, \"b\": 1}").starts_with("1:9 : \u201D is a curly quote"));

@@ -40,13 +40,17 @@ std::string headline_of_failure(const FailedCheck& failed) {
 
 std::string headline_of_pass(const Report& report, std::size_t known_failures) {
   if (known_failures > 0) return "no regressions, " + counted(known_failures, "known failure");
-  std::size_t passed = 0, expected = 0;
+  std::size_t passed = 0, expected = 0, faults = 0;
   for (const ReportedFile& file : report.files) {
-    for (const ReportedVariant& variant : file.variants) ++(variant.result.expect_miss ? expected : passed);
+    for (const ReportedVariant& variant : file.variants) {
+      ++(variant.result.expect_miss ? expected : passed);
+      for (const FaultResult& fault : variant.result.faults) faults += fault.hits;
+    }
   }
   std::string text = counted(passed, "variant") + (passed == 1 ? " passes" : " pass");
   if (expected > 0)
     text += ", " + std::to_string(expected) + (expected == 1 ? " fails" : " fail") + " as expected";
+  if (faults == 0) text += "; no faults were injected";
   if (report.lost_checks.empty()) return text;
   return text + "; " + counted(report.lost_checks.size(), "regression") + " since the baseline";
 }

@@ -101,6 +101,15 @@ class GoalReader {
 
   bool read_range(Goal& goal, std::size_t at) const {
     const std::string_view text = goal.text;
+    // In "1 .. 2 min" the unit is meant for both ends, so the usual advice for a bare number would mislead.
+    const std::string_view low = trimmed(text.substr(0, at)), high = trimmed(text.substr(at + kRange.size()));
+    const std::size_t unit = high.find_first_not_of("0123456789.");
+    const bool is_bare = !low.empty() && low.find_first_not_of("0123456789.") == std::string_view::npos;
+    if (is_bare && unit != 0 && unit != std::string_view::npos && !parse_amount(quantity_, low)) {
+      const std::string both = std::string(low) + std::string(high.substr(unit)) + " .. " + std::string(high);
+      spot_.complain(in_quotes(low) + " has no unit; write " + in_quotes(both) + ".");
+      return false;
+    }
     goal.least = amount(text.substr(0, at));
     goal.most = amount(text.substr(at + kRange.size()));
     if (!goal.least || !goal.most) return false;

@@ -44,6 +44,12 @@ TEST_CASE("a failing comment gives the verdict, the cause, the fix and the limit
   CHECK(contains(text, "No search ran"));
 }
 
+TEST_CASE("a passing comment says in its heading that no fault was injected") {
+  Json json = failing_json();
+  json.erase("faults");
+  CHECK(contains(report_of("markdown", json), "PASS: 1 variant passes; no faults were injected\n"));
+}
+
 TEST_CASE("a passing comment says what was tried and assumed") {
   const std::string text = report_of("markdown", mini_json(), {"--seed", "7"});
   CHECK(contains(text, "## ✅ Ackboard PASS: 1 variant passes, 1 fails as expected\n"));
