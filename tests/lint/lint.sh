@@ -22,21 +22,29 @@ check() {
   ((${#chosen[@]} == 0)) || "${@:4}" "${chosen[@]}" || failed+=("$name")
 }
 
-# Headers are checked through the sources that include them, and alone if no source that is checked includes them.
+# The files that the build may compile as one unit have the same name here.
+unit_of() {
+  case $1 in
+    cli/try_*) echo cli-try ;;
+    tests/*/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    *) echo "${1%%/*}" ;;
+  esac
+}
+
+# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. The static analyzer
+# treats the files that a source named UnifiedSource includes as that source's own code.
 tidy() {
-  local file sources=() headers=() filter
+  local file units=build/tidy
+  rm -rf "$units"
+  mkdir -p "$units"
   for file; do
-    if [[ $file == *.cpp ]]; then sources+=("$file"); else headers+=("$file"); fi
+    echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/UnifiedSource-$(unit_of "$file").cpp"
   done
-  for file in "${headers[@]}"; do
-    grep -qF "${file#api/include/}" /dev/null "${sources[@]}" || sources+=("$file")
-  done
-  filter=$(IFS='|' && echo "(^|/)(${headers[*]-none})\$")
   # clang-tidy counts the warnings of system headers, which it does not show.
-  printf '%s\0' "${sources[@]}" |
-    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' --header-filter="$filter" {} -- \
-      -x c++ -std=c++20 -Wno-pragma-once-outside-header -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
-      -isystem build/valijson/usr/include -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+  printf '%s\0' "$units"/*.cpp |
+    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
+      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
+      -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 
