@@ -23,6 +23,14 @@ namespace ackboard {
 
 // ---- run ----
 
+// The JavaScript API only asks `run` for JSON. Its build leaves out text, fixes, reports and baselines, which
+// keeps the download of a page small.
+#ifdef ACKBOARD_JSON_ONLY
+inline constexpr bool kIsJsonOnly = true;
+#else
+inline constexpr bool kIsJsonOnly = false;
+#endif
+
 struct RunArguments {
   std::vector<std::string> files;  // of the command line: folders too
   ReadOptions read;
@@ -35,6 +43,8 @@ struct RunArguments {
   bool film = false;  // with Format::json: what a page shows of each variant, job by job
   std::uint64_t seeds = 1;
   std::string player_url;  // of a player in a browser, for links to what went wrong
+
+  [[nodiscard]] bool is_text() const { return !kIsJsonOnly && format == Format::text; }
 };
 ExitStatus run_files(const RunArguments& arguments, Console& console);
 

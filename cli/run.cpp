@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/commands.hpp"
 #include "cli/progress.hpp"
 #include "cli/result_text.hpp"
 #include "cli/search.hpp"
@@ -173,7 +174,7 @@ class ScenarioRun {
     entry.faults = fault_results(variant, entry.report);
     entry.doubts = doubts_of(variant, entry.report);
     entry.simplification = hosted_provider_line(variant.board);
-    if (options_.explains && verdict_of(entry) == Verdict::misses)
+    if (!kIsJsonOnly && options_.explains && verdict_of(entry) == Verdict::misses)
       explain_failure(variant, scenario_.seed, entry);
     return entry;
   }

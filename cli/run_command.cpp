@@ -61,7 +61,7 @@ ExitStatus run_file(const std::string& path, const RunArguments& arguments, Last
   }
   const RunnerOptions options{.check_determinism = arguments.check_determinism,
                               .seeds = arguments.seeds,
-                              .explains = arguments.format == Format::text || !arguments.reports.empty()};
+                              .explains = arguments.is_text() || !arguments.reports.empty()};
   if (!watch) watch.emplace();
   const ScenarioResult result = run_scenario(*file.scenario, options, console);
   ExitStatus status = status_of(result);
@@ -70,7 +70,7 @@ ExitStatus run_file(const std::string& path, const RunArguments& arguments, Last
   if (!hosted_provider_line(*file.scenario).empty()) simplified.push_back(file.name);
   // The player reads the file as it is.
   const bool as_it_is = arguments.read.set.empty() && !arguments.read.seed;
-  if (arguments.format == Format::text && as_it_is && !output.is_in_lines())
+  if (arguments.is_text() && as_it_is && !output.is_in_lines())
     console.out << player_hint(path, result, arguments.player_url);
   console.out.flush();  // the next file may take long
   return status;
@@ -112,6 +112,7 @@ ExitStatus refused(const RunArguments& arguments, const GivenFiles& given, const
   if (baseline != nullptr && !baseline->fault.empty()) return refuse(baseline->fault);
   if (arguments.fails_on_regression && baseline == nullptr)
     return refuse("--fail-on regression needs a --baseline to compare with");
+  if (kIsJsonOnly) return ExitStatus::all_met;
   if (const std::string conflict = conflict_of_reports(arguments); !conflict.empty()) return refuse(conflict);
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
@@ -124,7 +125,7 @@ ExitStatus refused(const RunArguments& arguments, const GivenFiles& given, const
 ExitStatus run_files(const RunArguments& arguments, Console& console) {
   const GivenFiles given = files_of(arguments.files);
   std::optional<Baseline> baseline;
-  if (arguments.baseline) baseline = read_baseline(*arguments.baseline);
+  if (!kIsJsonOnly && arguments.baseline) baseline = read_baseline(*arguments.baseline);
   const Baseline* compared = baseline ? &*baseline : nullptr;
   const ExitStatus refusal = refused(arguments, given, compared, console);
   if (refusal != ExitStatus::all_met) return refusal;
@@ -138,7 +139,7 @@ ExitStatus run_files(const RunArguments& arguments, Console& console) {
     status = worse(status, run_file_if_it_fits(path, arguments, watch, output, simplified, shown));
     if (status == ExitStatus::interrupted) break;
   }
-  const bool is_text = arguments.format == Format::text;
+  const bool is_text = arguments.is_text();
   if (is_text && output.is_in_lines() && !simplified.empty())
     shown.out << titled_list("Limits:", {hosted_provider_line(simplified)}, shown.out_style);
   const ExitStatus final_status = output.finish(status, compared);

@@ -41,6 +41,8 @@ add_link_options(-fexceptions)
 # A scenario may come from a link, and what it may take is a few hundred megabytes and seconds.
 target_compile_definitions(ackboard_levels PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
 
+target_compile_definitions(ackboard_cli PUBLIC ACKBOARD_JSON_ONLY)
+
 # The engine as a module for pages, for workers and for node; `runner` is the same with run() alone.
 foreach(engine engine runner)
   add_executable(${engine} engine.cpp)
@@ -76,7 +78,7 @@ if(ackboard_has_player)
   target_link_libraries(player PRIVATE ackboard_player_views ackboard_warnings)
   target_link_options(player PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sFILESYSTEM=1
     -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=33554432 -sENVIRONMENT=web,worker -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
-    -sEXPORTED_RUNTIME_METHODS=ccall -Oz)
+    -sEXPORTED_RUNTIME_METHODS=ccall -Oz -sBINARYEN_EXTRA_PASSES=-Oz)  # a second pass saves another 6 kB
   target_compile_options(player PRIVATE -Oz)
   set_target_properties(player PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${site}")
 endif()

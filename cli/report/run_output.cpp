@@ -108,7 +108,7 @@ RunOutput::RunOutput(Console& console, std::ostream& reports, const RunArguments
 void RunOutput::add(const ScenarioFile& file, const ScenarioResult& result, ExitStatus status) {
   const std::vector<Problem> notes = run_notes(*file.scenario, result);
   report(file, result, notes, status);
-  if (arguments_.format == Format::text) {
+  if (arguments_.is_text()) {
     if (arguments_.quiet) {
       console_.out << scenario_text_if_wrong(result, console_.out_style);
     } else if (in_lines_) {
@@ -154,7 +154,7 @@ void RunOutput::add(const ScenarioFile& file, ExitStatus status) {
                              .problems = file.problems,
                              .json = without_head(problems_json(file.file, file.problems), status)});
   }
-  if (arguments_.format == Format::text) {
+  if (arguments_.is_text()) {
     console_.out.flush();  // so that on a terminal both streams come in order
     console_.error << problems_text(file.name, file.problems, file.text, console_.error_style);
   }
@@ -184,11 +184,11 @@ ExitStatus RunOutput::finish(ExitStatus status, const Baseline* baseline) {
                              .json = without_head(problems_json(files_[at], why), ExitStatus::interrupted)});
   }
   const ReadOptions& read = arguments_.read;
-  if (baseline != nullptr) {
+  if (!kIsJsonOnly && baseline != nullptr) {
     report_.baseline = compared_with(*baseline, report_, read.variants.empty());
     if (arguments_.fails_on_regression) report_.status = status_since(report_.baseline, report_);
   }
-  if (arguments_.format == Format::json) {
+  if (kIsJsonOnly || arguments_.format == Format::json) {
     write_json(console_.out, report_json(report_));
   } else if (!arguments_.quiet) {
     if (files_.size() > 1 || in_lines_)
@@ -198,6 +198,7 @@ ExitStatus RunOutput::finish(ExitStatus status, const Baseline* baseline) {
     console_.out << baseline_text(report_.baseline, console_.out_style);
   }
   console_.out.flush();
+  if (kIsJsonOnly) return report_.status;
   for (const std::string& fault : write_reports(report_, arguments_.reports, reports_)) {
     console_.error << "ackboard: " << printable(fault) << "\n";
     report_.status = worse(report_.status, ExitStatus::internal_fault);
