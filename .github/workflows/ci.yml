@@ -16,7 +16,7 @@ jobs:
   debian:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 90  # a cold run takes about 35 minutes on two cores
+    timeout-minutes: 90
     steps:
       # Without git in the container, the checkout would be a plain download with no history.
       - run: |
