@@ -6,5 +6,6 @@ int main() {
   const std::string scenario(std::istreambuf_iterator<char>(std::cin), {});
   for (const auto& result : ackboard::api::run(scenario))
     std::cout << result.name << ": " << result.measures.at("deliveries") << " deliveries, "
-              << result.measures.at("applied") << " applied, " << result.measures.at("duplicates") << " twice\n";
+              << result.measures.at("applied") << " applied, " << result.measures.at("duplicates")
+              << " twice\n";
 }
