@@ -12,6 +12,7 @@
 #include <iostream>
 #include <utility>
 
+#include "levels/level/level.hpp"
 #include "levels/text/encoding.hpp"
 
 namespace ackboard {
@@ -73,7 +74,7 @@ Input read_input(const std::string& file, Console& console) {
 ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
   ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
   result.text = as_utf8(result.text);
-  ReadResult read = read_scenario(result.text, options);
+  ReadResult read = read_scenario_or_level(result.text, options);
   result.problems = std::move(read.problems);
   if (result.problems.empty()) result.scenario = std::move(read.scenario);
   return result;

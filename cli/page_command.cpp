@@ -66,7 +66,7 @@ ExitStatus report_unwritten(const PageError& error, Console& console) {
 std::string player_address(const PageArguments& arguments, const Scenario& scenario) {
   if (!arguments.level.empty())
     return "play.html?level=" + std::string(level_files()[*find_level(arguments.level)].name);
-  if (scenario.lesson && find_level(scenario.name)) return "play.html?level=" + scenario.name;
+  if (scenario.is_level && find_level(scenario.name)) return "play.html?level=" + scenario.name;
   // What is too large for a browser would open as an error.
   constexpr std::uint32_t kMostJobsInBrowsers = 20'000;  // as in web/CMakeLists.txt
   return scenario.variants.front().board.jobs > kMostJobsInBrowsers ? "play.html"

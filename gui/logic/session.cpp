@@ -10,6 +10,7 @@
 #include "levels/document/document.hpp"
 #include "levels/document/patch.hpp"
 #include "levels/files/whole_file.hpp"
+#include "levels/level/level.hpp"
 #include "levels/scenario/standard_words.hpp"
 
 namespace ackboard {
@@ -52,7 +53,7 @@ std::vector<Problem> problems_of_size(const Scenario& scenario) {
 }
 
 std::vector<Problem> Session::open(std::string_view text, std::filesystem::path file) {
-  ReadResult read = read_scenario(text, {});
+  ReadResult read = read_scenario_or_level(text, {});
   if (!read.scenario) return std::move(read.problems);
   if (auto problems = problems_of_size(*read.scenario); !problems.empty()) return problems;
   ParsedDocument parsed = parse_scenario_document(text);
@@ -92,7 +93,7 @@ void Session::set_value(const std::vector<std::string>& path, Node value, std::s
 void Session::add_fault(Node fault, std::string name) {
   Node shared = with_fault(edits_->document(), variant(), fault);
   // Another variant may not have the part.
-  const bool fits = read_scenario(document_text(shared), {}).problems.empty();
+  const bool fits = read_scenario_or_level(document_text(shared), {}).problems.empty();
   change(fits ? std::move(shared) : with_fault(edits_->document(), variant(), std::move(fault), true),
          std::move(name));
 }
@@ -175,7 +176,7 @@ void Session::document_changed() {
   in_hand_ = std::min(in_hand_, variants_.empty() ? 0 : variants_.size() - 1);
   seen_ = seen_by(edits_->document(), variant());
   consumer_ = first_consumer(seen_);
-  ReadResult read = read_scenario(document_text(edits_->document()), {});
+  ReadResult read = read_scenario_or_level(document_text(edits_->document()), {});
   problems_ = std::move(read.problems);
   if (read.scenario) problems_ = problems_of_size(*read.scenario);
   if (!problems_.empty()) return;
@@ -190,7 +191,7 @@ std::optional<Variant> Session::other_variant(const Scenario& scenario) const {
     return scenario.variants[in_hand_ == 0 ? 1 : 0];
   }
   if (has_switch_) return std::nullopt;
-  ReadResult read = read_scenario(document_text(edits_->first()), {});
+  ReadResult read = read_scenario_or_level(document_text(edits_->first()), {});
   if (!read.scenario) return std::nullopt;
   read.scenario->variants.front().label = say("As you found it");
   return std::move(read.scenario->variants.front());
@@ -201,7 +202,7 @@ std::optional<Variant> Session::twin(Switch which) const {
   const bool on = is_on(which).value_or(false);
   const Node document = with_value(edits_->document(), variant(), {"board", consumer_, "handler"},
                                    switched(handler_now(), which, !on));
-  ReadResult read = read_scenario(document_text(document), {});
+  ReadResult read = read_scenario_or_level(document_text(document), {});
   if (!read.scenario) return std::nullopt;
   Variant variant = std::move(read.scenario->variants[in_hand_]);
   variant.label = position_words(which, !on);

@@ -109,8 +109,6 @@ struct Lesson {
   std::vector<Problem> advice;  // about style, such as a text that is too long for a phone
 };
 
-inline constexpr std::string_view kLevelMember = "level";
-
 // The member "level" of a file, whose board and variants it speaks of. What was complained about is missing
 // in the lesson.
 Lesson read_lesson(const Spot& document, const Spot& level);

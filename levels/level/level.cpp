@@ -19,22 +19,32 @@ const Variant& variant_named(const Scenario& scenario, std::string_view name) {
 
 }  // namespace
 
+ReadResult read_scenario_or_level(std::string_view text, ReadOptions options) {
+  options.read_level = read_lesson;
+  return read_scenario(text, options);
+}
+
 LevelResult read_level(std::string_view text) {
-  ReadResult read = read_scenario(text, {});
+  Lesson lesson;
+  ReadOptions options;
+  options.read_level = [&](const Spot& document, const Spot& level) {
+    lesson = read_lesson(document, level);
+  };
+  ReadResult read = read_scenario(text, options);
   if (!read.scenario) return {std::nullopt, std::move(read.problems)};
   Scenario& scenario = *read.scenario;
-  if (!scenario.lesson) {
+  if (!scenario.is_level) {
     return {std::nullopt,
             {{{}, "", in_quotes(kLevelMember) + " is missing: this is a scenario, not a level.", ""}}};
   }
-  if (scenario.lesson->is_first_format) {
+  if (lesson.is_first_format) {
     for (Variant& variant : scenario.variants)
       std::erase_if(variant.goals, [](const Goal& goal) { return goal.is_implied; });
   }
   Level level{scenario.name,
               scenario.summary,
               scenario.seed,
-              std::move(*scenario.lesson),
+              std::move(lesson),
               variant_named(scenario, kUntouched),
               variant_named(scenario, kSolution),
               {},

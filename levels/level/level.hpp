@@ -44,6 +44,9 @@ struct LevelResult {
 // Never throws on bad input.
 LevelResult read_level(std::string_view text);
 
+// Reads a file as a scenario. If it is a level, errors in its member "level" are reported too.
+ReadResult read_scenario_or_level(std::string_view text, ReadOptions options);
+
 // The levels that are built in, in the order of play. They are part of the program: nothing is read from a
 // file system. levels/data/levels.txt gives the order and the chapters.
 

@@ -40,8 +40,7 @@ class ScenarioReader {
     head.seed = chosen_seed(head.seed, of_file);
     const std::vector<VariantPatch> patches = read_variant_patches(document, head.name);
     const std::optional<Spot> level = document.find(kLevelMember);
-    std::optional<Lesson> lesson;
-    if (level) lesson = read_lesson(document, *level);
+    if (level && options_.read_level) options_.read_level(document, *level);
     check_chosen_variants(patches, of_file);
     name_settings(of_file, options_.set);
     problems_.add(std::move(of_file));
@@ -53,7 +52,7 @@ class ScenarioReader {
                       read_variants(patches),
                       variants != nullptr && !variants->members.empty(),
                       {},
-                      std::move(lesson),
+                      level.has_value(),
                       std::move(head.show)};
     scenario.notes = notes_.take();
     name_settings(scenario.notes, options_.set);

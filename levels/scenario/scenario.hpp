@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,11 +14,14 @@
 #include <vector>
 
 #include "levels/document/document.hpp"
-#include "levels/level/lesson.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
 
 namespace ackboard {
+
+struct Spot;
+
+inline constexpr std::string_view kLevelMember = "level";
 
 // What a variant says of itself.
 struct VariantHead {
@@ -49,7 +53,7 @@ struct Scenario {
   // What is right, but hardly what was meant: a value that makes no difference in any variant of the file, a
   // goal that is always met or never. Sorted by place.
   std::vector<Problem> notes;
-  std::optional<Lesson> lesson{};          // of a level: its member "level"
+  bool is_level = false;                   // the file has the member "level"
   std::vector<const MeasureKind*> show{};  // measures that tables are to have, besides those with a goal
 };
 
@@ -60,6 +64,8 @@ struct ReadOptions {
   // variant that is read after its patch was applied.
   std::vector<std::pair<std::string, std::string>> set{};
   std::vector<std::string> variants{};  // by name; empty: all
+  // Reads and validates the member "level", if the file has one. Without it, that member is ignored.
+  std::function<void(const Spot& document, const Spot& level)> read_level{};
 };
 
 struct ReadResult {

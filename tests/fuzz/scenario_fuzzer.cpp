@@ -1,6 +1,7 @@
 // A scenario's text is read, and each of its variants is run.
 #include "levels/document/document.hpp"
 #include "levels/document/patch.hpp"
+#include "levels/level/level.hpp"
 #include "levels/scenario/scenario.hpp"
 #include "tests/fuzz/dealer.hpp"
 #include "tests/fuzz/harness.hpp"
@@ -34,7 +35,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::string text = document_text(file);
   if (dealer.rarely(16)) text.insert(dealer.below(text.size()), dealer.junk());
   note_input(text);
-  const ReadResult read = read_scenario(text, {});
+  const ReadResult read = read_scenario_or_level(text, {});
   if (read.scenario.has_value() != read.problems.empty()) fail("a scenario with problems, or neither");
   note_problems(read.problems);
   count_input(read.scenario.has_value());

@@ -7,6 +7,7 @@
 #include <sstream>
 #include <vector>
 
+#include "levels/level/level.hpp"
 #include "levels/scenario/variants.hpp"
 #include "levels/values/value_text.hpp"
 #include "sim/fault.hpp"
@@ -150,7 +151,7 @@ TEST_CASE("what the reader takes, the schema takes") {
       for (const nlohmann::json& value : values) {
         nlohmann::json changed = document;
         changed[places[place]] = value;
-        if (!read_scenario(changed.dump(), {}).scenario) continue;
+        if (!read_scenario_or_level(changed.dump(), {}).scenario) continue;
         ++taken;
         CAPTURE(name, places[place].to_string(), value.dump());
         CHECK(schema().faults_of(changed).empty());
