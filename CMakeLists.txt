@@ -92,9 +92,10 @@ function(ackboard_generated_source target source)
   target_sources(${target} PRIVATE "${source}")
 endfunction()
 
-# sim <- levels <- cli: nothing points back.
-file(GLOB_RECURSE sim_sources CONFIGURE_DEPENDS sim/*.cpp)
-file(GLOB_RECURSE levels_sources CONFIGURE_DEPENDS levels/*.cpp)
+# sim <- io <- explain <- verdict <- levels <- cli, gui. tests/layers_test.cpp rejects an include that points back.
+foreach(folder sim io explain verdict levels)
+  file(GLOB_RECURSE ${folder}_sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+endforeach()
 
 add_library(ackboard_headers INTERFACE)
 target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}" "${RANDOM123_INCLUDE_DIR}")
@@ -112,8 +113,11 @@ if(EMSCRIPTEN)
        "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|steps|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|consumer_group|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   set_source_files_properties(${before_a_run} PROPERTIES COMPILE_OPTIONS -Oz)
 endif()
-ackboard_library(ackboard_levels QUICK $<$<CONFIG:Release>:-Og> SOURCES ${levels_sources}
-                 LINK ackboard_sim nlohmann_json::nlohmann_json)
+set(quickly $<$<CONFIG:Release>:-Og>)
+ackboard_library(ackboard_io QUICK ${quickly} SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
+ackboard_library(ackboard_explain QUICK ${quickly} SOURCES ${explain_sources} LINK ackboard_io)
+ackboard_library(ackboard_verdict QUICK ${quickly} SOURCES ${verdict_sources} LINK ackboard_explain)
+ackboard_library(ackboard_levels QUICK ${quickly} SOURCES ${levels_sources} LINK ackboard_verdict)
 
 # The levels become part of the library: it reads no file at run time, so a build for the web has them too.
 file(GLOB level_data CONFIGURE_DEPENDS levels/data/*.json levels/retired/*.json)
@@ -140,12 +144,13 @@ function(ackboard_embed target function)
   ackboard_generated_source(${target} "${output}")
 endfunction()
 file(GLOB design_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/designs/*.json")
-ackboard_embed(ackboard_levels design_files ${design_files})
+ackboard_embed(ackboard_io design_files ${design_files})
 ackboard_embed(ackboard_levels census_files "${PROJECT_SOURCE_DIR}/levels/data/census.json")
 
 # The installed library: a facade, with the engine and the scenario reader in the same archive.
 if(NOT EMSCRIPTEN)
-  add_library(ackboard_api STATIC api/ackboard.cpp $<TARGET_OBJECTS:ackboard_sim> $<TARGET_OBJECTS:ackboard_levels>)
+  add_library(ackboard_api STATIC api/ackboard.cpp $<TARGET_OBJECTS:ackboard_sim> $<TARGET_OBJECTS:ackboard_io>
+                                  $<TARGET_OBJECTS:ackboard_explain> $<TARGET_OBJECTS:ackboard_verdict>)
   add_library(ackboard::ackboard ALIAS ackboard_api)
   set_target_properties(ackboard_api PROPERTIES OUTPUT_NAME ackboard EXPORT_NAME ackboard)
   target_include_directories(ackboard_api PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/api/include>"
@@ -168,8 +173,8 @@ list(FILTER cli_sources EXCLUDE REGEX "/cli/main[.]cpp$")
 # `ackboard try` is a library beside cli. Where it is not built, a file of cli says how to get it.
 set(try_libraries)
 if(ackboard_has_try)
-  file(GLOB try_sources CONFIGURE_DEPENDS try/*.cpp)
-  ackboard_library(ackboard_try SOURCES ${try_sources} LINK ackboard_levels OpenSSL::Crypto Boost::headers)
+  file(GLOB_RECURSE try_sources CONFIGURE_DEPENDS try/*.cpp)
+  ackboard_library(ackboard_try SOURCES ${try_sources} LINK ackboard_io OpenSSL::Crypto Boost::headers)
   ackboard_embed(ackboard_try own_worker_files "${PROJECT_SOURCE_DIR}/try/steps_worker.py")
   # It waits for processes and networks: an optimiser would take most of the time to build it, and save none.
   target_compile_options(ackboard_try PRIVATE -O0)

@@ -1,8 +1,8 @@
 #include "ackboard/ackboard.hpp"
 
-#include "levels/scenario/run_doubts.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
+#include "verdict/run_doubts.hpp"
 
 namespace ackboard::api {
 namespace {

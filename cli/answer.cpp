@@ -7,9 +7,9 @@
 #include "cli/progress.hpp"
 #include "cli/run_json.hpp"
 #include "cli/search_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 #include "levels/level/board_code.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
 
 namespace ackboard {
 

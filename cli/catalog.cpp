@@ -5,11 +5,11 @@
 #include <map>
 #include <span>
 
-#include "levels/scenario/board_reader.hpp"
-#include "levels/text/say.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_parts.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
 #include "sim/measure_kind.hpp"

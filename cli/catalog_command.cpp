@@ -10,8 +10,8 @@
 #include "cli/problems.hpp"
 #include "cli/schema/scenario_schema.hpp"
 #include "cli/terminal.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -8,7 +8,7 @@
 #include "cli/problems.hpp"
 #include "cli/result_text.hpp"
 #include "cli/terminal.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

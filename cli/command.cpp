@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "levels/text/spelling.hpp"
+#include "io/text/spelling.hpp"
 
 namespace ackboard {
 namespace {

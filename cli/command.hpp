@@ -8,7 +8,7 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/terminal.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace ackboard {
 

@@ -17,7 +17,7 @@
 #include "cli/help_layout.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
-#include "levels/text/nearest.hpp"
+#include "io/text/nearest.hpp"
 
 namespace ackboard {
 

@@ -15,8 +15,8 @@
 #include "cli/level_output.hpp"
 #include "cli/report/formats.hpp"
 #include "cli/terminal.hpp"
-#include "levels/scenario/scenario.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/scenario/scenario.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/fault.hpp"
 
 namespace ackboard {

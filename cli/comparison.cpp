@@ -6,7 +6,7 @@
 
 #include "cli/measure_terms.hpp"
 #include "cli/verdict.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "cli/result_text.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/decimal_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/decimal_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "cli/terminal.hpp"
 #include "cli/verified_fix.hpp"
-#include "levels/scenario/scenario.hpp"
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/tally.hpp"
 
 namespace ackboard {

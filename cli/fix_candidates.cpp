@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "cli/product_terms.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"

@@ -12,8 +12,8 @@
 #include <iostream>
 #include <utility>
 
+#include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
-#include "levels/text/encoding.hpp"
 
 namespace ackboard {
 namespace {

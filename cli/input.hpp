@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/terminal.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace ackboard {
 

@@ -2,7 +2,7 @@
 
 #include <ostream>
 
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 

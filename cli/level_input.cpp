@@ -10,10 +10,10 @@
 #include "cli/command.hpp"
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
+#include "io/text/quoted_text.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"
-#include "levels/text/quoted_text.hpp"
 
 namespace ackboard {
 

@@ -4,13 +4,13 @@
 #include <optional>
 
 #include "cli/problems.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/document.hpp"
-#include "levels/document/spot.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
+#include "io/document/spot.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -15,12 +15,12 @@
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
 #include "cli/terminal.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/unit_text.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/census.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"
-#include "levels/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -14,7 +14,7 @@
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "levels/level/level.hpp"
 
 namespace ackboard {

@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <ostream>
 
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -10,7 +10,7 @@
 #include "cli/exit_status.hpp"
 #include "cli/json.hpp"
 #include "cli/terminal.hpp"
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

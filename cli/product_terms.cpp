@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "levels/text/say.hpp"
+#include "io/text/say.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/queues/products.hpp"
 

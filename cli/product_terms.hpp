@@ -32,7 +32,7 @@ const ProductTerms& terms_of(const Board& board);
 // Fills in slots such as <ack>, <an ack> and <lease>. Call it before putting a user's names into the text.
 std::string in_terms(std::string_view text, const ProductTerms& terms);
 
-// A phrase of levels/story, and how the command words it.
+// A phrase of explain/story, and how the command words it.
 struct StoryPhrase {
   std::string_view story, command;
 };

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 

@@ -9,7 +9,7 @@
 #include "cli/exit_status.hpp"
 #include "cli/terminal.hpp"
 #include "cli/verified_fix.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/board.hpp"
 
 namespace ackboard {

@@ -8,8 +8,8 @@
 #include "cli/result_text.hpp"
 #include "cli/search.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

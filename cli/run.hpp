@@ -10,11 +10,11 @@
 
 #include "cli/terminal.hpp"
 #include "cli/verified_fix.hpp"
-#include "levels/document/document.hpp"
-#include "levels/scenario/run_doubts.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/document/document.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/board.hpp"
 #include "sim/report.hpp"
+#include "verdict/run_doubts.hpp"
 
 namespace ackboard {
 

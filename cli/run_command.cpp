@@ -22,10 +22,10 @@
 #include "cli/run_text.hpp"
 #include "cli/terminal.hpp"
 #include "cli/verdict.hpp"
-#include "levels/document/spot.hpp"
-#include "levels/scenario/scenario.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/document/spot.hpp"
+#include "io/scenario/scenario.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

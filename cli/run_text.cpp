@@ -9,7 +9,7 @@
 #include "cli/result_text.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -7,10 +7,10 @@
 #include <system_error>
 
 #include "cli/input.hpp"
-#include "levels/document/yaml.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/encoding.hpp"
-#include "levels/text/spelling.hpp"
+#include "io/document/yaml.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/spelling.hpp"
 
 namespace ackboard {
 namespace {

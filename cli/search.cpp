@@ -9,8 +9,8 @@
 #include "cli/run.hpp"
 #include "cli/search_doubts.hpp"
 #include "cli/search_extent.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/story/story.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "levels/story/story.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/story/story.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/queues/queue_kind.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/search/search.hpp"
 
 namespace ackboard {

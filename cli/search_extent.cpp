@@ -5,7 +5,7 @@
 
 #include "cli/progress.hpp"
 #include "cli/search_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

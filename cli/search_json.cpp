@@ -1,7 +1,7 @@
 #include "cli/search_json.hpp"
 
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/document.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 namespace {

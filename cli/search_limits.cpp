@@ -5,7 +5,7 @@
 
 #include "cli/product_terms.hpp"
 #include "cli/result_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

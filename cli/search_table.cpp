@@ -7,7 +7,7 @@
 
 #include "cli/result_text.hpp"
 #include "cli/search_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -11,8 +11,8 @@
 #include "cli/search_table.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 #include "sim/search/search.hpp"
 
 namespace ackboard {

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 

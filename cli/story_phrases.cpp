@@ -1,4 +1,4 @@
-// How the command words the phrases of levels/story. The phrases themselves are the keys of the player's
+// How the command words the phrases of explain/story. The phrases themselves are the keys of the player's
 // translations. Slots such as <lease> are filled in by in_terms().
 #include <span>
 

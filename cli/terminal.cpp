@@ -10,7 +10,7 @@
 #include <iostream>
 #include <span>
 
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

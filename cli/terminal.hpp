@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 

@@ -4,9 +4,9 @@
 #include <filesystem>
 
 #include "cli/terminal.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/encoding.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/handler_place.hpp"
 
 namespace ackboard {

@@ -9,7 +9,7 @@
 #include "cli/json.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/try_text.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "try/advice.hpp"
 #include "try/verdict.hpp"
 

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "cli/progress.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/advice.hpp"
 #include "try/verdict.hpp"
 

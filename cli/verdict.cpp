@@ -5,8 +5,8 @@
 
 #include "cli/json.hpp"
 #include "cli/terminal.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/run.hpp"
-#include "levels/scenario/run_doubts.hpp"
+#include "verdict/run_doubts.hpp"
 
 namespace ackboard {
 

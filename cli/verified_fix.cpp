@@ -8,9 +8,9 @@
 #include "cli/fix_candidates.hpp"
 #include "cli/progress.hpp"
 #include "cli/search_text.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/document.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
+#include "io/text/quoted_text.hpp"
 #include "sim/report.hpp"
 
 namespace ackboard {

@@ -2,7 +2,7 @@
 #
 #   cmake -D "FILES=a.json;b.json" -D FUNCTION=design_files -D OUTPUT=design_files.cpp -P embed_files.cmake
 #
-# FUNCTION gives them in that order, each with its name without the extension; levels/files/embedded.hpp declares it.
+# FUNCTION gives them in that order, each with its name without the extension; io/files/embedded.hpp declares it.
 set(arrays "")
 set(rows "")
 set(number 0)
@@ -20,7 +20,7 @@ foreach(file IN LISTS FILES)
 endforeach()
 file(WRITE "${OUTPUT}.new"
 "// Written by cmake/embed_files.cmake from ${number} files; do not edit it.
-#include \"levels/files/embedded.hpp\"
+#include \"io/files/embedded.hpp\"
 
 namespace ackboard {
 namespace {

@@ -39,7 +39,7 @@ if(ACKBOARD_TESTS)
   set(determinism_sources tests/fingerprint_test.cpp tests/random_test.cpp tests/boards.cpp tests/drafts.cpp
                           tests/random_boards.cpp)
   add_executable(ackboard_determinism_tests EXCLUDE_FROM_ALL ${determinism_sources})
-  target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_levels Catch2::Catch2WithMain ackboard_warnings)
+  target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io Catch2::Catch2WithMain ackboard_warnings)
   ackboard_fast_tests(ackboard_determinism_tests)
   target_compile_definitions(ackboard_determinism_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
@@ -129,7 +129,7 @@ if(ACKBOARD_TESTS)
      CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND CMAKE_BUILD_TYPE STREQUAL "Release" AND
      CMAKE_CXX_FLAGS_RELEASE MATCHES "-O2" AND NOT ackboard_is_sanitized)
     add_executable(ackboard_run_again tests/instructions/run_again.cpp)
-    target_link_libraries(ackboard_run_again PRIVATE ackboard_levels ackboard_warnings)
+    target_link_libraries(ackboard_run_again PRIVATE ackboard_io ackboard_warnings)
     add_test(NAME "a run of the mini board takes the recorded instructions"
              COMMAND "${PROJECT_SOURCE_DIR}/tests/instructions/instructions.sh" $<TARGET_FILE:ackboard_run_again>
                      "${PROJECT_SOURCE_DIR}/scenarios/mini-board.json"

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "cli/verified_fix.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"

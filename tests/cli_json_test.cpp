@@ -4,7 +4,7 @@
 
 #include "cli/json.hpp"
 #include "cli/run_json.hpp"
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_reports.hpp"
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "cli/level_output.hpp"
+#include "io/text/quoted_text.hpp"
 #include "levels/level/level.hpp"
-#include "levels/text/quoted_text.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/level_samples.hpp"
 #include "tests/texts.hpp"

@@ -7,7 +7,7 @@
 #include "cli/run.hpp"
 #include "cli/run_text.hpp"
 #include "cli/verdict.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"

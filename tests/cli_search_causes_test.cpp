@@ -1,7 +1,7 @@
 // The sentences of a search speak of the faults that it injected, and of nothing that only happened as well.
 #include <string>
 
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/texts.hpp"

@@ -8,8 +8,8 @@
 
 #include "cli/measure_terms.hpp"
 #include "cli/product_terms.hpp"
-#include "levels/scenario/scenario.hpp"
-#include "levels/text/say.hpp"
+#include "io/scenario/scenario.hpp"
+#include "io/text/say.hpp"
 #include "sim/queues/products.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "levels/document/document.hpp"
-#include "levels/document/error_limit.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/document/document.hpp"
+#include "io/document/error_limit.hpp"
+#include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 #include "tests/reading_check.hpp"

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 #include "tests/boards.hpp"

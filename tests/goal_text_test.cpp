@@ -1,5 +1,5 @@
 // Goals as people write them, and amounts of measures as people read them.
-#include "levels/values/goal_text.hpp"
+#include "io/values/goal_text.hpp"
 
 #include <string>
 #include <vector>

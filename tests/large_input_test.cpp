@@ -3,8 +3,8 @@
 #include <string>
 
 #include "cli/problems.hpp"
-#include "levels/document/error_limit.hpp"
-#include "levels/document/patch.hpp"
+#include "io/document/error_limit.hpp"
+#include "io/document/patch.hpp"
 #include "tests/catch.hpp"
 #include "tests/scenario_samples.hpp"
 

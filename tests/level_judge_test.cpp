@@ -1,7 +1,7 @@
 // Judging a player's board: what may be changed, and the stars.
 #include <string>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "tests/level_samples.hpp"
 
 namespace ackboard::level_judge_test {

@@ -1,5 +1,5 @@
 // Which name a person meant.
-#include "levels/text/nearest.hpp"
+#include "io/text/nearest.hpp"
 
 #include <array>
 #include <fstream>

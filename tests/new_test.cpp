@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 #include "sim/handler.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"

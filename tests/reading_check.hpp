@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "levels/document/document.hpp"
-#include "levels/document/strict_json.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/document/document.hpp"
+#include "io/document/strict_json.hpp"
+#include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "levels/document/document.hpp"
-#include "levels/text/encoding.hpp"
+#include "io/document/document.hpp"
+#include "io/text/encoding.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/scenario_samples.hpp"

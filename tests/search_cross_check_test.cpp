@@ -3,7 +3,7 @@
 #include <sstream>
 #include <string>
 
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
 #include "sim/simulation.hpp"
 #include "tests/catch.hpp"
 #include "tests/drafts.hpp"

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "levels/scenario/scenario.hpp"
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
 #include "tests/texts.hpp"

@@ -1,7 +1,7 @@
 // Copies that share their elements behave as copies that do not.
 #include "sim/shared_list.hpp"
 
-#include "levels/document/patch.hpp"
+#include "io/document/patch.hpp"
 #include "tests/catch.hpp"
 #include "tests/node_text.hpp"
 

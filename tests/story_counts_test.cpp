@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
 #include "sim/measure_kind.hpp"
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"

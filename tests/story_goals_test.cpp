@@ -1,8 +1,8 @@
 // Why a goal was missed: what decided it, up to the end of the run, and no coincidence.
 #include <string>
 
-#include "levels/story/draft.hpp"
-#include "levels/story/story.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/story.hpp"
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 

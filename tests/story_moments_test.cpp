@@ -1,7 +1,7 @@
 // The lines of the story of a job say what was so.
 #include <string>
 
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 

@@ -1,6 +1,6 @@
 // How stories are told: words, patterns, and the whole story of a job.
-#include "levels/story/draft.hpp"
-#include "levels/text/decimal_text.hpp"
+#include "explain/story/draft.hpp"
+#include "io/text/decimal_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/told.hpp"
 

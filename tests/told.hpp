@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/scenario/scenario.hpp"
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/boards.hpp"
 
 namespace ackboard {

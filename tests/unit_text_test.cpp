@@ -1,5 +1,5 @@
 // Amounts as people write them.
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 #include <array>
 #include <chrono>

@@ -6,7 +6,7 @@
 #include <random>
 #include <string>
 
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "tests/catch.hpp"
 
 namespace ackboard::unit_writing_test {

@@ -1,5 +1,5 @@
 // Nothing of the user's is lost: how the command writes files, and what it leaves alone.
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 #include <unistd.h>
 

@@ -1,7 +1,7 @@
 #include "try/handler_place.hpp"
 
-#include "levels/document/document.hpp"
-#include "levels/scenario/standard_words.hpp"
+#include "io/document/document.hpp"
+#include "io/scenario/standard_words.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,7 +1,7 @@
 // What a trial says beside its verdict: what was not put to the test, and what a reader may stumble over.
 #include <algorithm>
 
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/harness.hpp"
 
 namespace ackboard::trial {

@@ -6,7 +6,7 @@
 #include <set>
 #include <span>
 
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 #include "sim/handler.hpp"
 #include "sim/parts/consumer.hpp"
 #include "try/simulated.hpp"

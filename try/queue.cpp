@@ -1,6 +1,6 @@
 // The proxy between a guest and its broker: sees each delivery and each acknowledgment, and lets one job at a
 // time through, whatever the guest's prefetch is, so that what is seen comes in the same order every time.
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/queue_link.hpp"
 
 namespace ackboard::trial {

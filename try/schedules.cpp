@@ -2,7 +2,7 @@
 // them, then pairs of them, then many jobs at once.
 #include <algorithm>
 
-#include "levels/text/nearest.hpp"
+#include "io/text/nearest.hpp"
 #include "try/harness.hpp"
 
 namespace ackboard::trial {

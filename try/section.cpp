@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "levels/text/nearest.hpp"
+#include "io/text/nearest.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/simulation.hpp"
 

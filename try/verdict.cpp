@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -25,10 +25,10 @@ file(MAKE_DIRECTORY "${site}")
 # To catch exceptions costs a third of the size, and in a browser time too. So only these files can; from all others an
 # exception flies on to JavaScript, where it ends the call. Those that nobody catches are faults of ours, or no memory.
 set(catching levels/level/board_code.cpp cli/progress.cpp gui/logic/settings.cpp gui/logic/command_line.cpp)
-set(others levels/files/whole_file.cpp gui/logic/background_search.cpp)
+set(others io/files/whole_file.cpp gui/logic/background_search.cpp)
 list(TRANSFORM catching PREPEND "${PROJECT_SOURCE_DIR}/")
 list(TRANSFORM others PREPEND "${PROJECT_SOURCE_DIR}/")
-set(libraries ackboard_levels ackboard_cli)
+set(libraries ackboard_io ackboard_levels ackboard_cli)
 if(ackboard_has_player)
   list(APPEND libraries ackboard_player_logic)
 endif()
@@ -39,7 +39,7 @@ list(APPEND others "${PROJECT_BINARY_DIR}/catalog_files.cpp")
 set_source_files_properties(${others} TARGET_DIRECTORY ${libraries} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_link_options(-fexceptions)
 # A scenario may come from a link, and what it may take is a few hundred megabytes and seconds.
-target_compile_definitions(ackboard_levels PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
+target_compile_definitions(ackboard_explain PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
 
 target_compile_definitions(ackboard_cli PUBLIC ACKBOARD_JSON_ONLY)
 

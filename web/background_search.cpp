@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "levels/counterexample/counterexample.hpp"
+#include "io/counterexample/counterexample.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
 EM_JS(void, page_search, (const void* who, const char* request), { Module.page.search(who, UTF8ToString(request)); });

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 
 namespace ackboard {
 namespace {

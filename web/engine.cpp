@@ -19,7 +19,7 @@
 #include "cli/commands.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
-#include "levels/text/nearest.hpp"
+#include "io/text/nearest.hpp"
 
 // There are no files here; emscripten would say of each name that it is there.
 extern "C" int stat(const char*, struct stat*) {

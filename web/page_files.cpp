@@ -1,8 +1,8 @@
 // The player's files on a page: what is its own lies in the browser's store, a scenario is handed to the person as a
 // download, and one that the address names was fetched before.
 //
-// It takes the place of levels/files/whole_file.cpp.
-#include "levels/files/whole_file.hpp"
+// It takes the place of io/files/whole_file.cpp.
+#include "io/files/whole_file.hpp"
 
 #include <emscripten.h>
 

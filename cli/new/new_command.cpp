@@ -14,10 +14,10 @@
 #include "cli/problems.hpp"
 #include "cli/schema/scenario_schema.hpp"
 #include "cli/shell_words.hpp"
-#include "levels/document/spot.hpp"
-#include "levels/files/embedded.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/nearest.hpp"
+#include "io/document/spot.hpp"
+#include "io/files/embedded.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/nearest.hpp"
 
 namespace ackboard {
 namespace {

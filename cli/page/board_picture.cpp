@@ -7,8 +7,8 @@
 #include "cli/page/board_rows.hpp"
 #include "cli/page/html.hpp"
 #include "cli/page/sprites.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

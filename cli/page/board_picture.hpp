@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/page/story_clock.hpp"
-#include "levels/film/board_film.hpp"
+#include "explain/film/board_film.hpp"
 
 namespace ackboard {
 

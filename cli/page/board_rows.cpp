@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "levels/playback/ranks.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "explain/playback/ranks.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

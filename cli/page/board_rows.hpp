@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "levels/film/board_film.hpp"
+#include "explain/film/board_film.hpp"
 
 namespace ackboard {
 

@@ -7,11 +7,11 @@
 
 #include "cli/page/board_rows.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/say.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/run.hpp"
-#include "levels/film/board_film.hpp"
+#include "explain/film/board_film.hpp"
 
 namespace ackboard {
 

@@ -11,10 +11,10 @@
 #include "cli/page/html.hpp"
 #include "cli/page/story_clock.hpp"
 #include "cli/verdict.hpp"
-#include "levels/files/embedded.hpp"
-#include "levels/playback/playback.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/playback/playback.hpp"
+#include "io/files/embedded.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "cli/run.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace ackboard {
 

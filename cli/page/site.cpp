@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 namespace {

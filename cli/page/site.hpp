@@ -9,7 +9,7 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/page/page.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "levels/film/board_film.hpp"
+#include "explain/film/board_film.hpp"
 
 namespace ackboard {
 

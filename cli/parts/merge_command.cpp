@@ -9,8 +9,8 @@
 #include "cli/commands.hpp"
 #include "cli/parts/part_file.hpp"
 #include "cli/problems.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -6,12 +6,12 @@
 #include <string_view>
 
 #include "cli/verdict.hpp"
-#include "levels/document/strict_json.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/encoding.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/document/strict_json.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "cli/report/formats.hpp"
 #include "cli/verdict.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/report/report.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "cli/report/formats.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

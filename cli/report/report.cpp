@@ -7,8 +7,8 @@
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
 #include "cli/verified_fix.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -15,7 +15,7 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/run.hpp"
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

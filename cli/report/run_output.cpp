@@ -11,10 +11,10 @@
 #include "cli/run_json.hpp"
 #include "cli/run_text.hpp"
 #include "cli/verdict.hpp"
-#include "levels/film/film_json.hpp"
-#include "levels/playback/playback.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/film/film_json.hpp"
+#include "explain/playback/playback.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

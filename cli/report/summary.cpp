@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "cli/verdict.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

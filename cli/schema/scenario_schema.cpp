@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "cli/schema/value_schema.hpp"
-#include "levels/scenario/board_reader.hpp"
-#include "levels/scenario/variants.hpp"
-#include "levels/values/value_parts.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/values/value_parts.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
 #include "sim/measure_kind.hpp"

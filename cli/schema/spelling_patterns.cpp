@@ -2,9 +2,9 @@
 
 #include <vector>
 
-#include "levels/text/notation.hpp"
-#include "levels/text/spelling.hpp"
-#include "levels/text/unit_table.hpp"
+#include "io/text/notation.hpp"
+#include "io/text/spelling.hpp"
+#include "io/text/unit_table.hpp"
 
 namespace ackboard {
 namespace {

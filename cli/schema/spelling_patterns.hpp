@@ -1,4 +1,4 @@
-// Regular expressions for the spellings that levels/text/spelling.hpp and notation.hpp read. JSON Schema has
+// Regular expressions for the spellings that io/text/spelling.hpp and notation.hpp read. JSON Schema has
 // no flag for letter case, so each letter becomes a class such as [aA]. A pattern may accept more than the
 // reader, but never less.
 #pragma once
@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 

@@ -6,10 +6,10 @@
 
 #include "cli/catalog.hpp"
 #include "cli/schema/spelling_patterns.hpp"
-#include "levels/text/unit_table.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_parts.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/text/unit_table.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

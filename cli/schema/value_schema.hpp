@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "cli/json.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/catalog.hpp"
 #include "sim/measure_kind.hpp"
 

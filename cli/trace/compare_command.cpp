@@ -11,10 +11,10 @@
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
 #include "cli/trace/trace_limit.hpp"
-#include "levels/playback/recording.hpp"
-#include "levels/story/moments.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/playback/recording.hpp"
+#include "explain/story/moments.hpp"
+#include "explain/story/story.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "cli/trace/trace_formats.hpp"
-#include "levels/playback/flights.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/playback/flights.hpp"
+#include "explain/story/story.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 

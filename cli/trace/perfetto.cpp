@@ -8,8 +8,8 @@
 #include "cli/json.hpp"
 #include "cli/trace/entry_json.hpp"
 #include "cli/trace/trace_formats.hpp"
-#include "levels/playback/flights.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "explain/playback/flights.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -9,10 +9,10 @@
 #include "cli/problems.hpp"
 #include "cli/trace/trace_formats.hpp"
 #include "cli/trace/trace_limit.hpp"
-#include "levels/document/spot.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/spelling.hpp"
+#include "explain/story/story.hpp"
+#include "io/document/spot.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/spelling.hpp"
 
 namespace ackboard {
 namespace {

@@ -3,7 +3,7 @@
 #include <ostream>
 
 #include "cli/trace/entry_json.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/playback/recording.hpp"
+#include "explain/playback/recording.hpp"
 
 namespace ackboard {
 

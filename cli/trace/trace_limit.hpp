@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "levels/playback/recording.hpp"
-#include "levels/text/unit_text.hpp"
+#include "explain/playback/recording.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 

@@ -15,8 +15,8 @@
 #include "gui/logic/command_line.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <thread>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/search/search.hpp"
 
 namespace ackboard {

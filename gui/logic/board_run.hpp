@@ -3,11 +3,11 @@
 
 #include <vector>
 
+#include "explain/playback/flights.hpp"
+#include "explain/playback/playback.hpp"
+#include "explain/story/story.hpp"
 #include "gui/logic/books.hpp"
 #include "gui/logic/marks.hpp"
-#include "levels/playback/flights.hpp"
-#include "levels/playback/playback.hpp"
-#include "levels/story/story.hpp"
 
 namespace ackboard {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "levels/playback/playback.hpp"
+#include "explain/playback/playback.hpp"
 
 namespace ackboard {
 

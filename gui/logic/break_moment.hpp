@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "levels/playback/playback.hpp"
+#include "explain/playback/playback.hpp"
 
 namespace ackboard {
 

@@ -7,7 +7,7 @@
 
 #include "gui/logic/settings.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <vector>
 
+#include "explain/playback/playback.hpp"
 #include "gui/logic/clock.hpp"
-#include "levels/playback/playback.hpp"
 
 namespace ackboard {
 

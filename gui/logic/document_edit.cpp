@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "levels/document/patch.hpp"
-#include "levels/scenario/variants.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/variants.hpp"
 
 namespace ackboard {
 namespace {

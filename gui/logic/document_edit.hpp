@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

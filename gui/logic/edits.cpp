@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

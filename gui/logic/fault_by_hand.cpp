@@ -1,7 +1,7 @@
 #include "gui/logic/fault_by_hand.hpp"
 
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

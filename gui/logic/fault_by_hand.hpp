@@ -1,9 +1,9 @@
 // A fault that a person makes by a click: this message is lost, this part crashes now.
 #pragma once
 
-#include "levels/document/document.hpp"
-#include "levels/playback/flights.hpp"
-#include "levels/playback/playback.hpp"
+#include "explain/playback/flights.hpp"
+#include "explain/playback/playback.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

@@ -5,8 +5,8 @@
 
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
-#include "levels/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

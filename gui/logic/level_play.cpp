@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "gui/logic/texts.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/document.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"

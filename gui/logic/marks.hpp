@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "levels/playback/playback.hpp"
-#include "levels/story/story.hpp"
+#include "explain/playback/playback.hpp"
+#include "explain/story/story.hpp"
 
 namespace ackboard {
 

@@ -5,9 +5,9 @@
 
 #include "gui/logic/retired_progress.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/document/document.hpp"
-#include "levels/document/patch.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/document/document.hpp"
+#include "io/document/patch.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 namespace {

@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "levels/level/judge.hpp"
 
 namespace ackboard {

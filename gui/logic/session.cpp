@@ -7,11 +7,11 @@
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/document/document.hpp"
-#include "levels/document/patch.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/document/document.hpp"
+#include "io/document/patch.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/scenario/standard_words.hpp"
 #include "levels/level/level.hpp"
-#include "levels/scenario/standard_words.hpp"
 
 namespace ackboard {
 namespace {

@@ -17,7 +17,7 @@
 #include "gui/logic/cursor.hpp"
 #include "gui/logic/edits.hpp"
 #include "gui/logic/switches.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace ackboard {
 

@@ -8,7 +8,7 @@
 
 #include "gui/logic/clock.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 
 namespace ackboard {
 

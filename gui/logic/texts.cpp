@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/text/say.hpp"
+#include "io/text/say.hpp"
 
 namespace ackboard {
 

@@ -4,12 +4,12 @@
 #include <array>
 #include <cctype>
 
+#include "explain/film/board_film.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/film/board_film.hpp"
-#include "levels/text/decimal_text.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/decimal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "gui/logic/scene.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 

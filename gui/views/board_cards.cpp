@@ -5,8 +5,8 @@
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/board_drawing.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

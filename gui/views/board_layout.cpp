@@ -5,7 +5,7 @@
 #include <numeric>
 #include <vector>
 
-#include "levels/playback/ranks.hpp"
+#include "explain/playback/ranks.hpp"
 
 namespace ackboard {
 namespace {

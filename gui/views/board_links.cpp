@@ -7,7 +7,7 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/board_drawing.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

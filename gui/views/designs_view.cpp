@@ -8,9 +8,9 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
-#include "levels/document/document.hpp"
-#include "levels/files/embedded.hpp"
-#include "levels/text/say.hpp"
+#include "io/document/document.hpp"
+#include "io/files/embedded.hpp"
+#include "io/text/say.hpp"
 
 namespace ackboard {
 

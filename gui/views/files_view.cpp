@@ -9,7 +9,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 
 namespace ackboard {
 namespace {

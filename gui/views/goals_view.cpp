@@ -6,7 +6,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

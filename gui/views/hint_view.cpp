@@ -5,7 +5,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -3,14 +3,14 @@
 #include <cstdio>
 #include <optional>
 
+#include "explain/story/moments.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
-#include "levels/story/moments.hpp"
-#include "levels/text/decimal_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/decimal_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "gui/logic/fault_by_hand.hpp"
 #include "gui/logic/texts.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

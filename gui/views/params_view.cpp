@@ -8,9 +8,9 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
-#include "levels/document/patch.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/document/patch.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

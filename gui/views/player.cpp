@@ -5,16 +5,16 @@
 #include <iostream>
 #include <utility>
 
+#include "explain/story/story.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/commands.hpp"
 #include "gui/views/main_view.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_layout.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/files/whole_file.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "explain/story/chronicle.hpp"
+#include "explain/story/story.hpp"
 #include "gui/logic/background_search.hpp"
 #include "gui/logic/command_line.hpp"
 #include "gui/logic/level_play.hpp"
@@ -20,8 +22,6 @@
 #include "gui/views/board_layout.hpp"
 #include "gui/views/keys.hpp"
 #include "gui/views/ui.hpp"
-#include "levels/story/chronicle.hpp"
-#include "levels/story/story.hpp"
 
 namespace ackboard {
 

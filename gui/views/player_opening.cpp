@@ -7,7 +7,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 

@@ -1,12 +1,12 @@
 // Every single fault, tried in the background: how far it is, what holds, and what breaks.
 #include <string>
 
+#include "explain/story/story.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/player.hpp"
-#include "levels/story/story.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

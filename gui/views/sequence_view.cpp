@@ -5,8 +5,8 @@
 #include <unordered_map>
 #include <vector>
 
+#include "explain/story/story.hpp"
 #include "gui/views/player.hpp"
-#include "levels/story/story.hpp"
 
 namespace ackboard {
 namespace {

@@ -7,7 +7,7 @@
 #include "gui/logic/fault_by_hand.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
-#include "levels/counterexample/counterexample.hpp"
+#include "io/counterexample/counterexample.hpp"
 
 namespace ackboard {
 namespace {

@@ -6,8 +6,8 @@
 #include "gui/logic/verdict_words.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

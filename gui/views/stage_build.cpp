@@ -6,9 +6,9 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/stage_drawing.hpp"
-#include "levels/document/patch.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/value_parts.hpp"
+#include "io/document/patch.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_parts.hpp"
 
 namespace ackboard {
 namespace {

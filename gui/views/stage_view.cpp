@@ -10,9 +10,9 @@
 #include "gui/logic/verdict_words.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 #include "levels/level/lesson.hpp"
-#include "levels/text/unit_text.hpp"
-#include "levels/values/goal_text.hpp"
 
 namespace ackboard {
 

@@ -6,8 +6,8 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
-#include "levels/text/decimal_text.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/decimal_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {

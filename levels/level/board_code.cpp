@@ -7,10 +7,10 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/say.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {

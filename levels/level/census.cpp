@@ -6,10 +6,10 @@
 #include <array>
 #include <utility>
 
-#include "levels/document/document.hpp"
-#include "levels/files/embedded.hpp"
+#include "io/document/document.hpp"
+#include "io/files/embedded.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/judge.hpp"
-#include "levels/values/value_text.hpp"
 
 namespace ackboard {
 

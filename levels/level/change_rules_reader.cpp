@@ -6,13 +6,13 @@
 #include <string_view>
 #include <utility>
 
+#include "io/scenario/board_reader.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/range_stops.hpp"
-#include "levels/scenario/board_reader.hpp"
-#include "levels/scenario/variants.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/values/value_parts.hpp"
-#include "levels/values/value_text.hpp"
 #include "sim/part_kind.hpp"
 
 namespace ackboard {

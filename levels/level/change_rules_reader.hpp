@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "levels/document/spot.hpp"
+#include "io/document/spot.hpp"
 #include "levels/level/lesson.hpp"
 
 namespace ackboard {

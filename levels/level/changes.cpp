@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "levels/document/patch.hpp"
-#include "levels/scenario/board_reader.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/say.hpp"
-#include "levels/values/value_parts.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+#include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {

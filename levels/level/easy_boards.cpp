@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "levels/values/value_text.hpp"
+#include "io/values/value_text.hpp"
 #include "sim/part_kind.hpp"
 
 namespace ackboard {

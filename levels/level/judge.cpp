@@ -4,16 +4,16 @@
 #include <any>
 #include <utility>
 
-#include "levels/document/patch.hpp"
-#include "levels/document/spot.hpp"
-#include "levels/scenario/board_reader.hpp"
-#include "levels/scenario/problem_origins.hpp"
-#include "levels/scenario/standard_words.hpp"
-#include "levels/scenario/variants.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/text/say.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_text.hpp"
+#include "io/document/patch.hpp"
+#include "io/document/spot.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/scenario/problem_origins.hpp"
+#include "io/scenario/standard_words.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "levels/document/spot.hpp"
+#include "io/document/spot.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_parts.hpp"
 #include "levels/level/change_rules_reader.hpp"
 #include "levels/level/tried_answers_reader.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_parts.hpp"
 #include "sim/report.hpp"
 
 namespace ackboard {

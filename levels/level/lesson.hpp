@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "sim/catalog.hpp"
 #include "sim/fault.hpp"
 #include "sim/goals.hpp"

@@ -5,9 +5,9 @@
 #include <system_error>
 #include <utility>
 
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
 #include "levels/level/retired.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {

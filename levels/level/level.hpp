@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
+#include "io/scenario/scenario.hpp"
 #include "levels/level/lesson.hpp"
-#include "levels/scenario/scenario.hpp"
 
 namespace ackboard {
 

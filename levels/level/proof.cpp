@@ -4,11 +4,11 @@
 #include <optional>
 #include <utility>
 
+#include "io/text/quoted_text.hpp"
+#include "io/values/goal_text.hpp"
 #include "levels/level/census.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/level/easy_boards.hpp"
-#include "levels/text/quoted_text.hpp"
-#include "levels/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {

@@ -10,10 +10,10 @@
 #include <optional>
 #include <utility>
 
+#include "io/scenario/board_reader.hpp"
 #include "levels/level/census.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/level/judge.hpp"
-#include "levels/scenario/board_reader.hpp"
 #include "sim/search/run_on_threads.hpp"
 #include "sim/step_kind.hpp"
 

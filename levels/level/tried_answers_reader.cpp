@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "levels/scenario/board_reader.hpp"
-#include "levels/scenario/variants.hpp"
-#include "levels/text/nearest.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 

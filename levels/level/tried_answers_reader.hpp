@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "levels/document/spot.hpp"
+#include "io/document/spot.hpp"
 #include "levels/level/lesson.hpp"
 
 namespace ackboard {

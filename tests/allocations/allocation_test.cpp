@@ -7,8 +7,8 @@
 #include <new>
 #include <string>
 
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/search/explorer.hpp"
 #include "tests/catch.hpp"
 

@@ -9,7 +9,7 @@
 #include <iterator>
 #include <string>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 

@@ -9,8 +9,8 @@
 #include <iterator>
 #include <string>
 
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace {
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 #include "tests/fuzz/dealer.hpp"

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "levels/document/document.hpp"
-#include "levels/document/patch.hpp"
+#include "io/document/document.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/lesson.hpp"
-#include "levels/scenario/board_reader.hpp"
-#include "levels/values/goal_text.hpp"
-#include "levels/values/value_text.hpp"
 #include "sim/measure_kind.hpp"
 #include "sim/step_kind.hpp"
 #include "tests/fuzz/harness.hpp"

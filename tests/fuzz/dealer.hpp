@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "sim/board.hpp"
 #include "sim/catalog.hpp"
 #include "sim/random.hpp"

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 
 namespace ackboard {
 

@@ -1,8 +1,8 @@
 // A scenario's text is read, and each of its variants is run.
-#include "levels/document/document.hpp"
-#include "levels/document/patch.hpp"
+#include "io/document/document.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/scenario.hpp"
 #include "levels/level/level.hpp"
-#include "levels/scenario/scenario.hpp"
 #include "tests/fuzz/dealer.hpp"
 #include "tests/fuzz/harness.hpp"
 

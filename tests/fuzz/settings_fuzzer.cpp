@@ -1,6 +1,6 @@
 // `--set` changes a scenario as if its text had been changed.
-#include "levels/document/document.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/document/document.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/simulation.hpp"
 #include "tests/fuzz/dealer.hpp"
 #include "tests/fuzz/harness.hpp"

@@ -1,7 +1,7 @@
 // Dialogs, menus and the keyboard's focus: what lies over the boards keeps the keys to itself.
 #include <functional>
 
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 

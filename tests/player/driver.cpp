@@ -14,9 +14,9 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/views/imgui_compat.hpp"
-#include "levels/document/patch.hpp"
+#include "io/document/patch.hpp"
+#include "io/values/value_parts.hpp"
 #include "levels/level/changes.hpp"
-#include "levels/values/value_parts.hpp"
 #include "tests/catch.hpp"
 
 namespace ackboard {

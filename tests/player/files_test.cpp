@@ -13,7 +13,7 @@
 #include "gui/logic/command_line.hpp"
 #include "gui/logic/progress.hpp"
 #include "gui/logic/settings.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 

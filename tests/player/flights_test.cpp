@@ -1,5 +1,5 @@
 // What is on its way: as many flights as the run had crossings, each where it belongs.
-#include "levels/playback/flights.hpp"
+#include "explain/playback/flights.hpp"
 
 #include "gui/logic/fault_by_hand.hpp"
 #include "tests/catch.hpp"

@@ -10,7 +10,7 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/commands.hpp"
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 #include "tests/catch.hpp"
 #include "tests/dice.hpp"
 #include "tests/player/driver.hpp"

@@ -1,5 +1,5 @@
 // A level's board in the making is there again when the level is opened the next time.
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 

@@ -2,8 +2,8 @@
 #include <thread>
 
 #include "gui/logic/level_play.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/document.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
 #include "levels/level/level.hpp"
 #include "sim/report.hpp"
 #include "tests/catch.hpp"

@@ -10,7 +10,7 @@
 #include "gui/views/commands.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/ui.hpp"
-#include "levels/files/embedded.hpp"
+#include "io/files/embedded.hpp"
 #include "levels/level/level.hpp"
 #include "sim/measure_kind.hpp"
 #include "sim/part_kind.hpp"

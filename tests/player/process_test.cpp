@@ -7,8 +7,8 @@
 #include <fstream>
 #include <string>
 
-#include "levels/files/whole_file.hpp"
-#include "levels/text/quoted_text.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/temporary_folder.hpp"
 

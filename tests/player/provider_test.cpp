@@ -6,7 +6,7 @@
 #include "gui/logic/fault_by_hand.hpp"
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/part_counts.hpp"
-#include "levels/document/patch.hpp"
+#include "io/document/patch.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 #include "tests/player/open_board.hpp"

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <string>
 
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "levels/level/retired.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "levels/files/whole_file.hpp"
-#include "levels/scenario/scenario.hpp"
-#include "levels/story/story.hpp"
+#include "explain/story/story.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/scenario/scenario.hpp"
 #include "sim/simulation.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/player_texts.hpp"

@@ -2,9 +2,9 @@
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/level_play.hpp"
 #include "gui/logic/verdict_words.hpp"
-#include "levels/counterexample/counterexample.hpp"
-#include "levels/document/patch.hpp"
-#include "levels/scenario/scenario.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 
 namespace ackboard::verdict_test {

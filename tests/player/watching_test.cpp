@@ -1,7 +1,7 @@
 // What a person does with a board besides solving a level: losing a message by a click, stepping, scrubbing,
 // asking why, searching, saving.
 #include "gui/views/commands.hpp"
-#include "levels/files/whole_file.hpp"
+#include "io/files/whole_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
 #include "tests/player/open_board.hpp"

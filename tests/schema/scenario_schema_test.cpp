@@ -7,9 +7,9 @@
 #include <sstream>
 #include <vector>
 
+#include "io/scenario/variants.hpp"
+#include "io/values/value_text.hpp"
 #include "levels/level/level.hpp"
-#include "levels/scenario/variants.hpp"
-#include "levels/values/value_text.hpp"
 #include "sim/fault.hpp"
 #include "sim/part_kind.hpp"
 #include "tests/catch.hpp"

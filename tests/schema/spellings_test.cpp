@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "cli/schema/scenario_schema.hpp"
-#include "levels/text/notation.hpp"
-#include "levels/text/unit_table.hpp"
-#include "levels/text/unit_text.hpp"
+#include "io/text/notation.hpp"
+#include "io/text/unit_table.hpp"
+#include "io/text/unit_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/scenario_samples.hpp"

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "levels/playback/playback.hpp"
+#include "explain/playback/playback.hpp"
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/scenario_samples.hpp"

@@ -1,7 +1,7 @@
 // Boards beside trials: the same faults on both, and what a consumer does as steps of a handler.
 #include "try/design.hpp"
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 #include "try/handler_place.hpp"
 

@@ -2,7 +2,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "levels/document/document.hpp"
+#include "io/document/document.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 #include "try/job_ids.hpp"
 #include "try/moment.hpp"

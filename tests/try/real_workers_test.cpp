@@ -2,7 +2,7 @@
 #include <fstream>
 #include <map>
 
-#include "levels/scenario/scenario.hpp"
+#include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
 #include "try/own_worker.hpp"
 #include "try/simulated.hpp"

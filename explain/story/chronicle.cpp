@@ -1,0 +1,203 @@
+#include "explain/story/chronicle.hpp"
+
+#include <algorithm>
+
+namespace ackboard {
+namespace {
+
+bool finishes_step(What what) {
+  constexpr std::array kAll{What::transaction_begun,     What::key_not_found, What::key_recorded,
+                            What::effect_done,           What::applied,       What::applied_again,
+                            What::transaction_committed, What::acknowledged,  What::marked,
+                            What::result_saved,          What::unchanged,     What::key_taken_up};
+  return std::find(kAll.begin(), kAll.end(), what) != kAll.end();
+}
+
+}  // namespace
+
+void StepCount::read(What what) {
+  if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
+  is_over_ = is_over_ || what == What::attempt_stopped;
+  if (is_over_) return;
+  if (what == What::transaction_begun) pending_ = 0;
+  if (what == What::effect_done) ++pending_;
+  if ((what == What::applied || what == What::applied_again) && by_commit_ > 0) {
+    --by_commit_;
+    return;
+  }
+  if (what == What::transaction_committed) by_commit_ = pending_;
+  done_ += std::size_t{finishes_step(what)};
+}
+
+namespace {
+
+// Reads the entries of one job in the order of time.
+class JobReader {
+ public:
+  explicit JobReader(const Chronicle& chronicle, JobId job) : chronicle_(chronicle) { track_.job = job; }
+
+  void read(EntryId id) {
+    const Entry& entry = chronicle_[id];
+    read_publishing(id, entry);
+    if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
+    if (entry.message == kNoMessage || entry.what == What::stored) return;
+    MessageTrack& message = message_of(entry.message);
+    if (entry.what == What::settled || entry.what == What::dead_lettered || entry.what == What::dropped ||
+        entry.what == What::lost_in_crash || entry.what == What::skipped) {
+      message.gone = id;
+    }
+    if (entry.what == What::reopened || entry.what == What::redriven) message.gone = kNoEntry;
+    const bool is_set_aside = entry.what == What::dead_lettered || entry.what == What::dropped;
+    if (is_set_aside && !message.deliveries.empty()) message.deliveries.back().next = id;
+    if (entry.delivery == 0) return;
+    if (entry.delivery > message.deliveries.size()) {
+      message.deliveries.push_back({entry.job, entry.message, entry.delivery, {}, kNoEntry, {}});
+    }
+    const bool begins = entry.what == What::sent || entry.what == What::received;
+    if (begins && entry.delivery > 1) message.deliveries[entry.delivery - 2].next = id;
+    message.deliveries[entry.delivery - 1].steps.read(entry.what);
+    EntryId& first = message.deliveries[entry.delivery - 1].first[static_cast<std::size_t>(entry.what)];
+    if (first == kNoEntry) first = id;
+  }
+
+  JobTrack take() { return std::move(track_); }
+
+ private:
+  void read_effect(EntryId id, const Entry& entry) {
+    track_.effects.push_back(id);
+    const std::size_t due = chronicle_.board().effects_of(entry.job).size();
+    if (entry.what == What::applied && ++applied_ == due) track_.completed = id;
+    if (entry.detail >= track_.repeats_of.size()) track_.repeats_of.resize(entry.detail + std::size_t{1});
+    track_.repeats_of[entry.detail].push_back(id);
+  }
+
+  void read_publishing(EntryId id, const Entry& entry) {
+    switch (entry.what) {
+      case What::put_in_outbox:
+        track_.in_outbox.push_back(id);
+        break;
+      case What::published:
+        track_.publishes.push_back({.published = id});
+        break;
+      case What::publish_lost:
+        publish_behind(entry).lost = id;
+        break;
+      case What::stored:
+        return store(id, entry);
+      case What::refused:
+        publish_behind(entry).refused = id;
+        break;
+      case What::unrouted:
+      case What::ignored:
+        publish_behind(entry).ignored = id;
+        // Who is told of it tries again.
+        if (entry.what == What::ignored || chronicle_.part_of(id).queue_kind->confirms_unrouted)
+          leave_outbox(publish_behind(entry));
+        break;
+      case What::confirm_lost:
+        publish_behind(entry).confirm_lost = id;
+        break;
+      case What::confirmed:
+        track_.confirmed = id;
+        break;
+      case What::told_failed:
+        track_.told_failed = id;
+        break;
+      default:
+        break;
+    }
+  }
+
+  // From which this follows.
+  PublishTrack& publish_behind(const Entry& entry) {
+    EntryId id = entry.cause;
+    while (chronicle_[id].what != What::published) id = chronicle_[id].cause;
+    return *std::find_if(track_.publishes.rbegin(), track_.publishes.rend(),
+                         [id](const PublishTrack& each) { return each.published == id; });
+  }
+
+  // A relay sends it again until a broker has it.
+  void leave_outbox(const PublishTrack& publish) {
+    EntryId id = publish.published;
+    while (chronicle_[id].what == What::published) id = chronicle_[id].cause;
+    std::erase(track_.in_outbox, id);
+  }
+
+  // One message for each queue of the broker, in their order.
+  void store(EntryId id, const Entry& entry) {
+    PublishTrack& behind = publish_behind(entry);
+    const auto publish = static_cast<std::size_t>(&behind - track_.publishes.data());
+    const bool is_another = track_.messages.empty() || track_.messages.back().publish != publish;
+    nth_queue_ = is_another ? 0 : nth_queue_ + 1;
+    copies_ += std::uint32_t{is_another};
+    behind.stored = id;
+    leave_outbox(behind);
+    const QueueId queue = chronicle_.part_of(id).queues[nth_queue_];
+    track_.messages.push_back({entry.message, publish, copies_, queue, {}, kNoEntry});
+  }
+
+  MessageTrack& message_of(MessageId id) { return track_.messages[track_.place_of(id)]; }
+
+  const Chronicle& chronicle_;
+  JobTrack track_;
+  std::size_t applied_ = 0;    // different effects
+  std::size_t nth_queue_ = 0;  // of the publish that was stored last
+  std::uint32_t copies_ = 0;
+};
+
+}  // namespace
+
+std::size_t JobTrack::place_of(MessageId id) const {
+  const auto place = std::lower_bound(messages.begin(), messages.end(), id,
+                                      [](const MessageTrack& each, MessageId of) { return each.id < of; });
+  return static_cast<std::size_t>(place - messages.begin());
+}
+
+const DeliveryTrack& JobTrack::delivery(const Entry& entry) const {
+  return message(entry.message).deliveries[entry.delivery - 1];
+}
+
+PartId broker_of_publish(const Board& board, const Entry& published) {
+  const Part& part = board.parts[index(published.part)];
+  const LinkId link = part.role == Role::publisher ? part.links.front() : LinkId{published.detail};
+  return board.links[index(link)].server;
+}
+
+Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes_on)
+    : board_(board), trace_(trace), goes_on_(goes_on), first_(board.jobs + 1, 0) {
+  for (const Entry& entry : trace) {
+    if (entry.job != kNoJob) ++first_[index(entry.job) + 1];
+  }
+  for (std::size_t job = 0; job < board.jobs; ++job) first_[job + 1] += first_[job];
+  by_job_.resize(first_.back());
+  std::vector<std::size_t> next(first_.begin(), first_.end() - 1);
+  for (std::size_t at = 0; at < trace.size(); ++at) {
+    if (trace[at].job == kNoJob) continue;
+    by_job_[next[index(trace[at].job)]++] = EntryId{static_cast<std::uint32_t>(at + 1)};
+  }
+}
+
+const Entry& Chronicle::operator[](EntryId id) const {
+  static const Entry kNothing{};
+  return id == kNoEntry ? kNothing : trace_[index(id) - 1];
+}
+
+const Part& Chronicle::part_of(EntryId id) const {
+  static const Part kNobody{};
+  const PartId part = (*this)[id].part;
+  return part == kNoPart ? kNobody : board_.parts[index(part)];
+}
+
+std::span<const EntryId> Chronicle::entries_of(JobId job) const {
+  if (job == kNoJob) return {};
+  const std::size_t from = first_[index(job)];
+  return std::span(by_job_).subspan(from, first_[index(job) + 1] - from);
+}
+
+JobTrack Chronicle::track(JobId job) const {
+  JobReader reader(*this, job);
+  for (const EntryId id : entries_of(job)) reader.read(id);
+  return reader.take();
+}
+
+}  // namespace ackboard

@@ -1,0 +1,457 @@
+#include "explain/story/comeback.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "explain/story/trouble.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// How far a handler had come, as more of a clause about something else.
+struct Progress {
+  const char* during;  // {2}: a step
+  const char* buffered;
+  const char* travelling;
+};
+constexpr Progress kWhileThisOne{later("{1}, during {2} of this one"),
+                                 later("{1}, while this one was in its buffer"),
+                                 later("{1}, while this one was on its way")};
+constexpr Progress kWithThisOne{later("{1}, during {2} of this one"),
+                                later("{1}, with this one in its buffer"),
+                                later("{1}, with this one on its way")};
+constexpr Progress kWithIt{later("{1} during {2}"), later("{1} with it in its buffer"),
+                           later("{1} with it on its way")};
+constexpr Progress kStopped{later("{1} during {2}"), later("{1} in its buffer"), later("{1} on its way")};
+
+class Comeback {
+ public:
+  Comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery, bool tells_stop)
+      : draft_(draft), chronicle_(chronicle), delivery_(delivery), tells_stop_(tells_stop) {}
+
+  void say() { delivery_.has(What::lease_ended) ? say_lease() : say_connection(); }
+
+  // The connection that carried it is gone, or the process that handled it.
+  void say_loss() {
+    const EntryId root = root_of_loss();
+    const Entry& entry = chronicle_[root];
+    if (entry.what != What::crashed) return say_lost_with(root);
+    if (chronicle_.part_of(root).role == Role::broker) return say_broker_crash(root);
+    draft_.say("{1} crashed {2}", {chronicle_.part_of(root).name, at_time(root)});
+    say_place_of_crash(root);
+  }
+
+  // What ended the delivery after its lease; kNoEntry: nothing did, or it is told with its lease.
+  [[nodiscard]] EntryId late_loss() const {
+    if (!has(What::lease_ended)) return kNoEntry;
+    const EntryId ended = std::max((*this)[What::attempt_stopped], (*this)[What::discarded]);
+    const EntryId next = delivery_.next;
+    const bool is_told = has(What::attempt_stopped) && (next == kNoEntry || ended < next);
+    return ended > (*this)[What::lease_ended] && !is_told ? root_of_loss() : kNoEntry;
+  }
+
+ private:
+  [[nodiscard]] EntryId operator[](What what) const { return delivery_[what]; }
+  [[nodiscard]] bool has(What what) const { return delivery_.has(what); }
+  [[nodiscard]] const Part& consumer() const { return chronicle_.part_of((*this)[What::received]); }
+
+  void say_connection() {
+    const EntryId cause = chronicle_[delivery_.given_back()].cause;
+    if (chronicle_[delivery_.given_back()].what == What::reopened) {
+      draft_.say("{1} crashed {2} before it had saved its acknowledgment",
+                 {broker_words(chronicle_.board(), chronicle_[cause].part), at_time(cause)});
+      return;
+    }
+    if (chronicle_[cause].what == What::partition_moved) return say_move(cause);
+    if (chronicle_.part_of(delivery_.given_back()).queue_kind->has_positions) {
+      const EntryId failed = failure_of_another(cause);
+      if (failed != kNoEntry) return say_went_back(failed);
+    }
+    // Given back by its handler: what led to that is of the delivery, not of its connection.
+    if (has(What::failed) && chronicle_[chronicle_[delivery_.given_back()].cause].job == delivery_.job)
+      return say_failure();
+    if (has(What::acknowledgment_lost)) {
+      draft_.say("its acknowledgment was lost with its connection {1}",
+                 {at_time((*this)[What::acknowledgment_lost])});
+    } else if (has(What::delivery_lost)) {
+      draft_.say("its delivery was lost with its connection {1}", {at_time((*this)[What::delivery_lost])});
+    } else {
+      say_loss();
+    }
+  }
+
+  // With which the consumer of a topic went back behind this one too; kNoEntry: it did not.
+  [[nodiscard]] EntryId failure_of_another(EntryId id) const {
+    while (id != kNoEntry && chronicle_[id].what != What::failed &&
+           chronicle_[id].what != What::attempt_started)
+      id = chronicle_[id].cause;
+    if (chronicle_[id].what != What::failed && has(What::marked)) id = failure_in_batch();
+    return chronicle_[id].what == What::failed && chronicle_[id].job != delivery_.job ? id : kNoEntry;
+  }
+
+  // After this one was handled, and before its batch was over.
+  [[nodiscard]] EntryId failure_in_batch() const {
+    const PartId worker = chronicle_[(*this)[What::marked]].part;
+    for (EntryId id = next_of((*this)[What::marked]); id < delivery_.given_back(); id = next_of(id)) {
+      if (chronicle_[id].part == worker && chronicle_[id].what == What::failed) return id;
+    }
+    return kNoEntry;
+  }
+
+  void say_went_back(EntryId failed) {
+    const StoryPlace job = job_words(chronicle_[failed].job), when = at_time(failed);
+    if (has(What::marked))
+      return void(draft_.say("its batch came to nothing {1}, for {2} failed", {when, job}));
+    draft_.say("{1} failed, so {2} went back to it {3} and read on from there",
+               {job, chronicle_.part_of(failed).name, when});
+  }
+
+  // Nobody gave it back: whoever read on began at the last committed position.
+  void say_move(EntryId moved) {
+    const Entry& entry = chronicle_[moved];
+    say_why_it_moved(moved);
+    const Board& board = chronicle_.board();
+    const bool is_known = entry.detail < 255;  // one that names its link
+    const std::string owner = is_known ? board.parts[index(board.links[entry.detail].client)].name
+                                       : ackboard::say("another consumer");
+    const std::size_t repeated = handled_before(moved);
+    draft_.clause().say(
+        "the partition moved to {1} {2}, whose last committed position was {3}",
+        {owner, at_time(moved), count_words(rounded_text(Quantity::count, std::int64_t{entry.delivery}))});
+    if (repeated == 0) return;
+    const StoryPiece count = count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(repeated)));
+    draft_.extend(repeated == 1 ? later("{1}, so {2} record was handled again")
+                                : later("{1}, so {2} records were handled again"),
+                  {count});
+  }
+
+  // Whoever read it may have left the group long before another came to read on; what led that other there is
+  // not why it came back.
+  [[nodiscard]] EntryId why_it_moved(EntryId moved) const {
+    const Entry& sent = chronicle_[(*this)[What::sent]];
+    const bool is_known = sent.detail < 255;  // one that names its link
+    for (EntryId id = next_of((*this)[What::sent]); is_known && id < moved; id = next_of(id)) {
+      const Entry& entry = chronicle_[id];
+      if (entry.what == What::member_gone && entry.part == sent.part && entry.detail == sent.detail)
+        return id;
+    }
+    return chronicle_[moved].cause;
+  }
+
+  void say_why_it_moved(EntryId moved) {
+    EntryId id = why_it_moved(moved);
+    while (chronicle_[id].what == What::member_gone || chronicle_[id].what == What::connection_closed ||
+           chronicle_[id].what == What::connection_lost || chronicle_[id].what == What::restarted ||
+           chronicle_[id].what == What::subscribed || chronicle_[id].what == What::reconnected) {
+      id = chronicle_[id].cause;
+    }
+    const std::string& who = chronicle_.part_of(id).name;
+    if (chronicle_[id].what == What::crashed) {
+      draft_.say("{1} crashed {2}", {who, at_time(id)});
+      const JobId job = chronicle_[chronicle_[id].cause].job;
+      if (job == delivery_.job) {
+        draft_.extend("{1} {2}", {crash_place(chronicle_.part_of(id), chronicle_[id])});
+      } else if (job != kNoJob) {
+        draft_.extend("{1} on {2}", {job_words(job)});
+      }
+    } else if (chronicle_[id].what == What::heartbeats_lost) {
+      draft_.say("{1} was taken for dead {2}", {who, at_time(id)});
+    } else if (chronicle_[id].what == What::polled_late) {
+      draft_.say("{1} had worked for too long on what it had read {2}", {who, at_time(id)});
+    } else {
+      draft_.say("the group changed {1}", {at_time(id)});
+    }
+  }
+
+  // Of the messages that came back with that partition.
+  [[nodiscard]] std::size_t handled_before(EntryId moved) const {
+    std::set<std::pair<MessageId, std::uint32_t>> back;
+    for (std::size_t at = index(moved); at < chronicle_.trace().size(); ++at) {
+      const Entry& entry = chronicle_.trace()[at];
+      if (entry.what == What::returned && entry.cause == moved) back.insert({entry.message, entry.delivery});
+    }
+    std::set<MessageId> handled;
+    for (const Entry& entry : chronicle_.trace()) {  // what ran then was finished, and handled again too
+      const bool is_effect = entry.what == What::applied || entry.what == What::applied_again;
+      if (is_effect && back.contains({entry.message, entry.delivery})) handled.insert(entry.message);
+    }
+    return handled.size();
+  }
+
+  void say_failure() {
+    const EntryId failed = (*this)[What::failed], trouble = trouble_behind(chronicle_, failed);
+    const bool refused = has(What::rejected);
+    if (trouble == kNoEntry) {
+      draft_.say(refused ? later("{1} had no answer in time and refused it {2}")
+                         : later("{1} had no answer in time and gave it back {2}"),
+                 {consumer().name, at_time(failed)});
+      return;
+    }
+    say_trouble(draft_, chronicle_, trouble, (*this)[What::attempt_started]);
+    draft_.extend(refused ? later("{1}, so {2} refused it {3}") : later("{1}, so {2} gave it back {3}"),
+                  {consumer().name, at_time(failed)});
+  }
+
+  // A crash, or the crossing with which a connection was lost.
+  [[nodiscard]] EntryId root_of_loss() const { return root_of(loss()); }
+
+  [[nodiscard]] EntryId root_of(EntryId id) const {
+    while (chronicle_[id].what == What::connection_closed || chronicle_[id].what == What::connection_lost ||
+           chronicle_[id].what == What::restarted) {
+      id = chronicle_[id].cause;
+    }
+    return id;
+  }
+
+  // Whether that loss is what stopped the attempt: one that finishes without its connection may be stopped by
+  // something later.
+  [[nodiscard]] bool is_stopped_by(EntryId root) const {
+    return has(What::attempt_stopped) && root_of(chronicle_[(*this)[What::attempt_stopped]].cause) == root;
+  }
+
+  [[nodiscard]] EntryId loss() const {
+    const bool is_back = !tells_stop_ && delivery_.has(What::returned);
+    const bool stopped_first =
+        has(What::attempt_stopped) && (!is_back || (*this)[What::attempt_stopped] < (*this)[What::returned]);
+    if (stopped_first) return chronicle_[(*this)[What::attempt_stopped]].cause;
+    const EntryId discarded = (*this)[What::discarded];
+    if (has(What::discarded) && chronicle_[chronicle_[discarded].cause].what != What::sent) {
+      return chronicle_[discarded].cause;
+    }
+    if (!has(What::lease_ended)) return chronicle_[(*this)[What::returned]].cause;
+    // It, or its acknowledgment, crossed a connection that was gone.
+    EntryId id = has(What::discarded) ? discarded : (*this)[What::settled_nothing];
+    const PartId client = chronicle_[has(What::discarded) ? discarded : (*this)[What::received]].part;
+    while (id != kNoEntry &&
+           (chronicle_[id].what != What::connection_lost || chronicle_[id].part != client)) {
+      id = EntryId{static_cast<std::uint32_t>(id) - 1};
+    }
+    return id;
+  }
+
+  void say_lost_with(EntryId root) {
+    const Entry& entry = chronicle_[root];
+    const QueueKind* const queues = chronicle_.part_of(delivery_.given_back()).queue_kind;
+    const StoryPlace whose = entry.job == delivery_.job ? StoryPlace(ackboard::say("another delivery of it"))
+                                                        : StoryPlace(job_words(entry.job));
+    if (entry.what == What::given_up_on) {
+      draft_.say(
+          chronicle_[entry.cause].what == What::sent
+              ? later("{1} closed its connection {2}, for a message had been unacknowledged for too long")
+              : later("{1} closed its connection {2}, for its heartbeats did not come"),
+          {broker_words(chronicle_.board(), entry.part), at_time(root)});
+    } else if (entry.job != kNoJob && queues != nullptr && queues->has_positions) {
+      return void(draft_.say("{1} went back to {2} {3} and read on from there",
+                             {consumer().name, whose, at_time(root)}));
+    } else if (entry.job == kNoJob) {  // it was cut
+      draft_.say("its connection was lost {1}", {at_time(root)});
+    } else if (entry.what == What::failed || entry.what == What::threw) {
+      draft_.say("its batch came to nothing {1}, for {2} failed", {at_time(root), whose});
+    } else if (entry.what == What::acknowledgment_lost) {
+      draft_.say("its connection was lost {1} with the acknowledgment of {2}", {at_time(root), whose});
+    } else {
+      draft_.say("its connection was lost {1} with the delivery of {2}", {at_time(root), whose});
+    }
+    say_progress_after(root);
+  }
+
+  void say_progress_after(EntryId root) {
+    say_progress(kWhileThisOne);
+    const EntryId acknowledged = (*this)[What::acknowledged];
+    if (!has(What::acknowledged) || acknowledged < root) return;
+    draft_.mention((*this)[What::settled_nothing]);
+    // After the next delivery it changes nothing any more, and would be out of the order of time.
+    if (delivery_.next != kNoEntry && acknowledged > delivery_.next) {
+      draft_.extend("{1}, {2} worked on all the same", {consumer().name});
+    } else {
+      draft_.extend("{1}, {2} worked on all the same and its acknowledgment {3} settled nothing",
+                    {consumer().name, at_time(acknowledged)});
+    }
+  }
+
+  void say_broker_crash(EntryId crash) {
+    draft_.say("{1} crashed {2}", {broker_words(chronicle_.board(), chronicle_[crash].part), at_time(crash)});
+    const bool was_settled = has(What::settled) && (*this)[What::settled] < crash;
+    if (has(What::acknowledged) && (*this)[What::acknowledged] < crash && !was_settled) {
+      draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::settled_nothing]);
+    } else if (is_stopped_by(crash)) {
+      draft_.extend("{1} and {2} stopped it", {consumer().name});
+      say_progress(kStopped);
+    } else {
+      draft_.extend(has(What::attempt_started) ? later("{1} before it was acknowledged")
+                                               : later("{1} before it was handled"));
+    }
+  }
+
+  void say_place_of_crash(EntryId crash) {
+    const Entry& entry = chronicle_[crash];
+    const Entry* at = entry.cause != kNoEntry ? &chronicle_[entry.cause] : nullptr;
+    const bool mine = at != nullptr && at->job == delivery_.job && at->message == delivery_.message &&
+                      at->delivery == delivery_.number;
+    if (mine) {
+      draft_.extend("{1} {2}", {crash_place(chronicle_.part_of(crash), entry)});
+    } else if (at != nullptr && at->job == delivery_.job) {
+      draft_.extend("{1} on another delivery of it");
+      say_progress(kWithThisOne);
+    } else if (at != nullptr && at->job != kNoJob) {
+      draft_.extend("{1} on {2}", {job_words(at->job)});
+      say_progress(kWithThisOne);
+    } else {
+      say_progress(kWithIt);
+    }
+  }
+
+  void say_progress(const Progress& words) {
+    if (is_stopped_by(root_of_loss())) {
+      const std::size_t step = delivery_.steps.done();
+      if (step < consumer().steps.size()) draft_.extend(words.during, {step_words(consumer(), step)});
+    } else if (has(What::discarded)) {
+      draft_.extend(has(What::received) ? words.buffered : words.travelling);
+    } else if (has(What::attempt_ended) && !has(What::acknowledged)) {
+      draft_.extend("{1}, and no step acknowledges it");
+    }
+  }
+
+  void say_lease() {
+    const EntryId end = (*this)[What::lease_ended];
+    const auto before = [&](What what) { return has(what) && (*this)[what] < end; };
+    if (before(What::delivery_lost)) {
+      draft_.say("its delivery was lost {1}", {at_time((*this)[What::delivery_lost])});
+    } else if (before(What::acknowledgment_lost)) {
+      draft_.say("its acknowledgment was lost {1}", {at_time((*this)[What::acknowledgment_lost])});
+    } else if (before(What::settled_nothing) || before(What::attempt_stopped) || before(What::discarded)) {
+      say_loss();
+    } else {
+      return say_lease_alone(end);
+    }
+    draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+  }
+
+  // Nothing was lost: the time was too short.
+  void say_lease_alone(EntryId end) {
+    const bool running = has(What::attempt_started) && (*this)[What::attempt_started] < end;
+    const bool received = has(What::received) && (*this)[What::received] < end;
+    const bool acknowledged = has(What::acknowledged) && (*this)[What::acknowledged] < end;
+    if (running && !acknowledged && would_have_fit(end)) {
+      draft_.say("it waited in the buffer of {1} {2}",
+                 {consumer().name, until_time((*this)[What::attempt_started])});
+      draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+    } else {
+      draft_.say("its lease ended {1}", {at_time(end)});
+    }
+    if (acknowledged) {
+      draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::acknowledged]);
+    } else if (running && has(What::attempt_ended) && (*this)[What::attempt_ended] < end) {
+      say_no_acknowledgment(end);
+    } else if (running) {
+      draft_.extend(is_waiting(end) ? later("{1} while it waited for the key that another attempt held")
+                                    : later("{1} while its handler was still running"));
+      if (const EntryId trouble = trouble_behind(chronicle_, end); trouble != kNoEntry) {
+        StoryDraft reason(chronicle_);
+        say_trouble(reason, chronicle_, trouble);
+        draft_.extend("{1}, for {2}", {reason});
+      }
+    } else if (received) {
+      draft_.extend("{1} while it waited in the buffer of {2}", {consumer().name});
+    } else {
+      draft_.extend("{1} before it had arrived");
+    }
+    say_what_followed(end);
+  }
+
+  // The handler was done with it. In a batch its acknowledgment waits for the others.
+  void say_no_acknowledgment(EntryId end) {
+    if (has(What::failed)) {
+      draft_.extend("{1}, for its handler had failed {2}", {at_time((*this)[What::failed])});
+      return;
+    }
+    if (!has(What::marked)) {
+      draft_.extend("{1}, for its handler never acknowledges");
+      return;
+    }
+    const PartId worker = chronicle_[(*this)[What::marked]].part;
+    for (EntryId id = next_of((*this)[What::marked]); id < end; id = next_of(id)) {
+      const Entry& entry = chronicle_[id];
+      if (entry.part != worker) continue;
+      if (entry.what == What::crashed) {
+        draft_.extend("{1}, for {2} crashed {3} before it had acknowledged its batch",
+                      {consumer().name, at_time(id)});
+        return;
+      }
+      if (entry.what != What::failed) continue;
+      draft_.extend("{1}, for {2} failed {3} and with it the whole batch",
+                    {job_words(entry.job), at_time(id)});
+      return;
+    }
+    draft_.extend("{1}, for its batch was not over yet");
+  }
+  static EntryId next_of(EntryId id) { return EntryId{static_cast<std::uint32_t>(id) + 1}; }
+
+  // The lease alone might have done no harm: a late acknowledgment that is accepted keeps the message from
+  // being delivered again, and a record that is written late stops the repeat.
+  void say_what_followed(EntryId end) {
+    const EntryId next = delivery_.next;
+    const auto followed = [&](What what) {
+      return has(what) && (*this)[what] > end && (next == kNoEntry || (*this)[what] < next);
+    };
+    if (followed(What::acknowledgment_lost) && accepts_late(chronicle_[end].part)) {
+      draft_.extend("{1}, and its acknowledgment was lost {2}",
+                    {at_time((*this)[What::acknowledgment_lost])});
+    } else if (followed(What::attempt_stopped)) {
+      StoryDraft loss(chronicle_);
+      Comeback(loss, chronicle_, delivery_, true).say_loss();
+      draft_.extend("{1}, and {2}", {loss});
+    }
+  }
+
+  [[nodiscard]] bool accepts_late(PartId broker) const {
+    return late_ack_of(chronicle_.board(), broker) != LateAck::refused;
+  }
+
+  // Started at once, it would have been done before its lease ended.
+  [[nodiscard]] bool would_have_fit(EntryId lease_end) const {
+    const Time started = chronicle_[(*this)[What::attempt_started]].at;
+    if (!has(What::acknowledged) || started == chronicle_[(*this)[What::received]].at) return false;
+    const Duration lease = chronicle_[lease_end].at - chronicle_[(*this)[What::sent]].at;
+    return chronicle_[(*this)[What::acknowledged]].at - started < lease;
+  }
+
+  [[nodiscard]] bool is_waiting(EntryId end) const {
+    if (!has(What::waiting_for_key) || (*this)[What::waiting_for_key] > end) return false;
+    return (!has(What::suppressed) || (*this)[What::suppressed] > end) &&
+           (!has(What::key_recorded) || (*this)[What::key_recorded] > end);
+  }
+
+  StoryDraft& draft_;
+  const Chronicle& chronicle_;
+  const DeliveryTrack& delivery_;
+  bool tells_stop_;  // why the attempt stopped; else why the message came back
+};
+
+}  // namespace
+
+void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  draft.mention(delivery.given_back());
+  Comeback(draft, chronicle, delivery, false).say();
+}
+
+void say_stop(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  draft.mention(delivery[What::attempt_stopped]);
+  Comeback(draft, chronicle, delivery, true).say_loss();
+}
+
+void say_late_losses(StoryDraft& draft, const Chronicle& chronicle,
+                     const std::vector<DeliveryTrack>& deliveries) {
+  std::set<EntryId> told;
+  for (const DeliveryTrack& delivery : deliveries) {
+    StoryDraft unused(chronicle);
+    const EntryId loss = Comeback(unused, chronicle, delivery, true).late_loss();
+    if (loss == kNoEntry || draft.tells(loss) || !told.insert(loss).second) continue;
+    Comeback(draft.clause(), chronicle, delivery, true).say_loss();
+  }
+}
+
+}  // namespace ackboard

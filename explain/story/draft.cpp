@@ -1,0 +1,363 @@
+#include "explain/story/draft.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "io/text/decimal_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+StoryPiece time_piece(std::string_view english, EntryId entry) {
+  return entry == kNoEntry ? StoryPiece{} : StoryPiece{std::string(translated(english)), entry};
+}
+
+bool is_nothing(const StoryPiece& piece) { return piece.text.empty() && piece.time == kNoEntry; }
+
+// What stands at {1} of a text that has no other place.
+void append_filled(std::string& text, std::string_view words, std::string_view filling) {
+  const std::size_t place = words.find("{1}");
+  text += words.substr(0, place);
+  if (place == std::string_view::npos) return;
+  text += filling;
+  text += words.substr(place + kPlaceLength);
+}
+
+// "{1}, and {2}": the second joins the first.
+void join(std::string& text, std::string_view joint, const std::string& clause) {
+  if (!joint.starts_with("{1}")) {  // some language wants the first elsewhere
+    text = say(joint, {text, clause});
+    return;
+  }
+  joint.remove_prefix(kPlaceLength);
+  const std::size_t place = joint.find("{2}");
+  text += joint.substr(0, place);
+  text += clause;
+  if (place != std::string_view::npos) text += joint.substr(place + kPlaceLength);
+}
+
+}  // namespace
+
+StoryPiece at_time(EntryId entry) { return time_piece(later("at {1}"), entry); }
+StoryPiece until_time(EntryId entry) { return time_piece(later("until {1}"), entry); }
+StoryPiece bare_time(EntryId entry) { return entry == kNoEntry ? StoryPiece{} : StoryPiece{"{1}", entry}; }
+StoryPiece job_words(JobId job) { return {std::string(translated(later("job {1}"))), kNoEntry, job}; }
+StoryPiece count_words(std::string words) { return {std::move(words), kNoEntry, kNoJob, true}; }
+
+void StoryDraft::put_piece(StoryPiece piece) {
+  Clause& clause = clauses_.back();
+  const bool has_blank = !clause.pieces.empty() && clause.pieces.back().text.ends_with(' ');
+  if (has_blank && (is_nothing(piece) || piece.time != kNoEntry)) {
+    clause.pieces.back().text.pop_back();
+    if (piece.time != kNoEntry) piece.text.insert(0, 1, ' ');  // so that it goes where the time is not told
+  }
+  if (is_nothing(piece)) return;
+  clause.pieces.push_back(std::move(piece));
+}
+
+void StoryDraft::put(const StoryPlace& place) {
+  if (place.clause_ == nullptr) return put_piece(place.piece_);
+  for (const StoryPiece& piece : place.clause_->clauses_.front().pieces) put_piece(piece);
+}
+
+void StoryDraft::expand(std::string_view english, std::vector<StoryPiece> so_far,
+                        std::initializer_list<StoryPlace> places, std::size_t first) {
+  const std::string_view text = translated(english);
+  std::size_t from = 0;
+  for (std::size_t at = text.find('{'); at != std::string_view::npos; at = text.find('{', at + 1)) {
+    const std::size_t place = place_at(text, at);
+    if (place == 0 || place >= first + places.size()) continue;
+    if (at > from) put_piece({std::string(text.substr(from, at - from))});
+    from = at + kPlaceLength;
+    if (place < first) {
+      for (StoryPiece& piece : so_far) put_piece(std::move(piece));
+    } else {
+      put(places.begin()[place - first]);
+    }
+  }
+  if (from < text.size()) put_piece({std::string(text.substr(from))});
+  for (const StoryPlace& place : places) {
+    if (place.clause_ != nullptr) {
+      mention_all(*place.clause_);
+      const std::vector<EntryId>& told = place.clause_->clauses_.front().times;
+      clauses_.back().times.insert(clauses_.back().times.end(), told.begin(), told.end());
+    } else if (place.piece_.time != kNoEntry) {
+      mention(place.piece_.time);
+      clauses_.back().times.push_back(place.piece_.time);
+    }
+  }
+}
+
+StoryDraft& StoryDraft::say(std::string_view english, std::initializer_list<StoryPlace> places) {
+  expand(english, {}, places, 1);
+  return *this;
+}
+
+StoryDraft& StoryDraft::extend(std::string_view english, std::initializer_list<StoryPlace> places) {
+  expand(english, std::exchange(clauses_.back().pieces, {}), places, 2);
+  return *this;
+}
+
+StoryDraft& StoryDraft::mention(EntryId entry) {
+  if (entry != kNoEntry) entries_.push_back(entry);
+  return *this;
+}
+
+StoryDraft& StoryDraft::mention_all(const StoryDraft& other) {
+  entries_.insert(entries_.end(), other.entries_.begin(), other.entries_.end());
+  return *this;
+}
+
+StoryDraft& StoryDraft::clause() { return clause(nullptr); }
+
+StoryDraft& StoryDraft::clause(const char* joint) {
+  clauses_.push_back({joint, {}, {}});
+  return *this;
+}
+
+std::string StoryDraft::outline() const { return text(With::no_times); }
+
+EntryId StoryDraft::first_time() const {
+  const std::vector<EntryId>& times = clauses_.front().times;
+  return times.empty() ? kNoEntry : times.front();
+}
+
+EntryId StoryDraft::last_time() const {
+  const std::vector<EntryId>& times = clauses_.front().times;
+  return times.empty() ? kNoEntry : times.back();
+}
+
+std::string StoryDraft::clause_text(const Clause& clause, With with, int decimals) const {
+  std::string text;
+  for (const StoryPiece& piece : clause.pieces) {
+    const bool hides = with == With::placeholders;
+    if (piece.time != kNoEntry) {
+      if (with == With::no_times) continue;
+      append_filled(text, piece.text, hides ? "_" : seconds_text(chronicle_[piece.time].at, decimals) + " s");
+    } else if (piece.job != kNoJob) {
+      append_filled(text, piece.text, hides ? "_" : std::to_string(job_number(piece.job)));
+    } else {
+      text += hides && piece.is_count ? "_" : piece.text;
+    }
+  }
+  return text;
+}
+
+const char* StoryDraft::joint_before(std::size_t clause) const {
+  if (clauses_[clause].joint != nullptr) return clauses_[clause].joint;
+  if (clause == 1) return later("{1}: {2}");
+  const bool last = clause + 1 == clauses_.size() || clauses_[clause + 1].joint != nullptr;
+  return last ? later("{1}, and {2}") : later("{1}, {2}");
+}
+
+std::string StoryDraft::text(With with) const {
+  std::vector<Time> times;
+  for (const Clause& clause : clauses_) {
+    for (const EntryId time : clause.times) times.push_back(chronicle_[time].at);
+  }
+  const int decimals = decimals_to_tell_apart(std::move(times));
+  std::string text = clause_text(clauses_.front(), with, decimals);
+  for (std::size_t at = 1; at < clauses_.size(); ++at)
+    join(text, translated(joint_before(at)), clause_text(clauses_[at], with, decimals));
+  return text;
+}
+
+bool StoryDraft::tells(EntryId time) const {
+  return std::any_of(clauses_.begin(), clauses_.end(), [time](const Clause& clause) {
+    return std::find(clause.times.begin(), clause.times.end(), time) != clause.times.end();
+  });
+}
+
+std::vector<EntryId> StoryDraft::entries() const {
+  std::vector<EntryId> entries = entries_;
+  std::sort(entries.begin(), entries.end());
+  entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
+  return entries;
+}
+
+std::string StoryDraft::sentence() const {
+  std::string sentence = text(With::all) + ".";
+  // "job 4" or "before that" begins it, never a name.
+  if (sentence.front() >= 'a' && sentence.front() <= 'z') sentence.front() -= 'a' - 'A';
+  return sentence;
+}
+
+Story StoryDraft::finish(StoryKind kind, EntryId entry) const {
+  Story story;
+  story.kind = kind;
+  story.job = chronicle_[entry].job;
+  story.message = chronicle_[entry].message;
+  story.entry = entry;
+  story.at = chronicle_[entry].at;
+  story.entries = StoryDraft(*this).mention(entry).entries();
+  story.sentence = sentence();
+  story.pattern = text(With::placeholders) + ".";
+  return story;
+}
+
+namespace {
+
+std::string the_only(const Board& board, PartId part, Role role, const char* words) {
+  const auto others = std::count_if(board.parts.begin(), board.parts.end(),
+                                    [role](const Part& each) { return each.role == role; });
+  return others == 1 ? say(words) : board.parts[index(part)].name;
+}
+
+// Whose they are is said of the first of two steps alone.
+std::string of_whom(const std::string& what, JobId job) {
+  return job == kNoJob ? what : say("{1} of job {2}", {what, job_number(job)});
+}
+
+std::string after_handling(Handled handled, JobId of) {
+  const auto arrived = [of](const char* what) {
+    return say("right after {1} had arrived", {of_whom(say(what), of)});
+  };
+  switch (handled) {
+    case Handled::publish:
+      return arrived(later("a publish"));
+    case Handled::acknowledgment:
+      return arrived(later("an acknowledgment"));
+    case Handled::delivery:
+      return arrived(later("a delivery"));
+    case Handled::request:
+      return arrived(later("a request"));
+    case Handled::confirm:
+      return arrived(later("a confirm"));
+    case Handled::lease_end:
+      return say("right after {1} had ended", {of_whom(say("a lease"), of)});
+    case Handled::connection_loss:
+      return say("right after it had learned of a lost connection");
+    case Handled::subscription:
+      return say("right after a client had connected again");
+    case Handled::dispatch:
+      return say("right after it had sent what was ready");
+    case Handled::reconnection:
+      return say("right after it had connected again");
+    case Handled::work:
+      return of == kNoJob ? say("right after it had done what was asked")
+                          : say("right after it had done what was asked of job {1}", {job_number(of)});
+  }
+  return say("right after something had arrived");
+}
+
+std::string between_steps(const Part& part, std::size_t finished_steps, JobId of) {
+  const bool ends = finished_steps >= part.steps.size();
+  const std::string next = ends ? "" : step_words(part, finished_steps);
+  if (finished_steps == 0) return ends ? "" : say("before {1}", {of_whom(next, of)});
+  const std::string last = of_whom(step_words(part, finished_steps - 1), of);
+  return ends ? say("after {1}", {last}) : say("after {1} and before {2}", {last, next});
+}
+
+}  // namespace
+
+std::string broker_words(const Board& board, PartId broker) {
+  return the_only(board, broker, Role::broker, later("the broker"));
+}
+
+std::string users_words(const Board& board, PartId users) {
+  if (board.parts[index(users)].role != Role::publisher) return board.parts[index(users)].name;
+  return the_only(board, users, Role::publisher, later("the users"));
+}
+
+LateAck late_ack_of(const Board& board, PartId broker) {
+  const auto* params = std::any_cast<BrokerParams>(&board.parts[index(broker)].params);
+  return params == nullptr ? LateAck::refused : params->late_ack;
+}
+
+std::string connection_of(const std::string& owner) {
+  return owner.ends_with('s') ? say("{1}' connection", {owner}) : say("{1}'s connection", {owner});
+}
+
+std::string ordinal(std::size_t number) {
+  static constexpr std::array kWords{later(""),       later("first"), later("second"), later("third"),
+                                     later("fourth"), later("fifth"), later("sixth"),  later("seventh"),
+                                     later("eighth"), later("ninth"), later("tenth")};
+  if (number < kWords.size()) return say(kWords[number]);
+  const std::string digits = rounded_text(Quantity::count, static_cast<std::int64_t>(number));
+  const std::size_t last = number % 10;
+  if (number / 10 % 10 == 1 || last == 0 || last > 3) return say("{1}th", {digits});
+  return last == 1 ? say("{1}st", {digits}) : last == 2 ? say("{1}nd", {digits}) : say("{1}rd", {digits});
+}
+
+std::string nth_time(std::size_t number) {
+  // An 8th, an 11,000th and an 18th, but a 110th.
+  const std::string digits = grouped(std::to_string(number));
+  const std::string first = digits.substr(0, digits.find(','));
+  const bool vowel = first.starts_with('8') || first == "11" || first == "18";
+  return vowel ? say("an {1} time", {ordinal(number)}) : say("a {1} time", {ordinal(number)});
+}
+
+std::string times_text(std::size_t times) {
+  if (times <= 2) return times == 2 ? say("twice") : say("once");
+  return say("{1} times", {rounded_text(Quantity::count, static_cast<std::int64_t>(times))});
+}
+
+std::string nth_try(std::size_t number) {
+  return number == 1 ? say("its only try") : say("its {1} try", {ordinal(number)});
+}
+
+void say_times(StoryDraft& draft, const std::vector<EntryId>& times, bool goes_on) {
+  constexpr std::size_t kShown = 4;
+  const std::size_t count = times.size();
+  const auto time = [&times](std::size_t at) { return bare_time(times[at]); };
+  if (count > kShown) {
+    for (const EntryId each : times) draft.mention(each);
+    goes_on ? draft.say("{1}, {2} and so on", {time(0), time(1)})
+            : draft.say("{1}, {2}, ... and {3}", {time(0), time(1), time(count - 1)});
+  } else if (count == 4) {
+    draft.say("{1}, {2}, {3} and {4}", {time(0), time(1), time(2), time(3)});
+  } else if (count == 3) {
+    draft.say("{1}, {2} and {3}", {time(0), time(1), time(2)});
+  } else if (count == 2) {
+    draft.say("{1} and {2}", {time(0), time(1)});
+  } else {
+    draft.say("{1}", {time(0)});
+  }
+}
+
+namespace {
+
+const Effect& effect_of(const Chronicle& chronicle, EntryId applied) {
+  return chronicle.board().effects_of(chronicle[applied].job)[chronicle[applied].detail];
+}
+
+bool is_named_by_author(const Chronicle& chronicle, EntryId applied) {
+  return effect_of(chronicle, applied).name != chronicle.part_of(applied).kind->effect.noun;
+}
+
+}  // namespace
+
+std::string effect_noun(const Chronicle& chronicle, EntryId applied) {
+  return say(is_named_by_author(chronicle, applied) ? EffectWords{}.noun
+                                                    : chronicle.part_of(applied).kind->effect.noun);
+}
+
+std::string done_words(const Chronicle& chronicle, EntryId applied) {
+  const Effect& effect = effect_of(chronicle, applied);
+  const bool is_named = is_named_by_author(chronicle, applied);
+  return say(effect.done) + (is_named ? " (`" + effect.name + "`)" : "");
+}
+
+std::string step_words(const Part& part, std::size_t step) {
+  const StepKind* kind = part.steps[step].kind;
+  std::size_t alike = 0, place = 0;
+  for (std::size_t at = 0; at < part.steps.size(); ++at) {
+    alike += std::size_t{part.steps[at].kind == kind};
+    if (at == step) place = alike;
+  }
+  return alike > 1 ? say("the {1} step `{2}`", {ordinal(place), kind->name})
+                   : say("step `{1}`", {kind->name});
+}
+
+std::string crash_place(const Part& part, const Entry& crash, JobId of) {
+  if (crash.detail == kCrashedByTime) return {};
+  if ((crash.detail & kCrashedAfterEvent) != 0)
+    return after_handling(static_cast<Handled>(crash.detail & ~kCrashedAfterEvent), of);
+  const std::size_t step = (crash.detail - 1U) / 2;
+  const bool after = (crash.detail - 1U) % 2 == 1;
+  return between_steps(part, step + std::size_t{after}, of);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,356 @@
+// Why a job has an effect once more.
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "explain/story/chronicle.hpp"
+#include "explain/story/comeback.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "explain/story/trouble.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/part_kind.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+// ---- why the record did not stop a repeat ----
+
+bool has_step(const Part& part, StepRole role) {
+  return std::any_of(part.steps.begin(), part.steps.end(),
+                     [role](const BoardStep& step) { return step.kind->role == role; });
+}
+
+// Who keeps the record says so: the consumer's database, or the consumer itself where it has none.
+bool has_unique_record(const Board& board, const Part& consumer) {
+  const bool is_own = consumer.store == kNoLink;
+  const Part& keeper = is_own ? consumer : board.parts[index(board.links[index(consumer.store)].server)];
+  const std::span<const ParamSpec> specs = keeper.kind->params();
+  const auto unique = std::find_if(specs.begin(), specs.end(),
+                                   [](const ParamSpec& spec) { return spec.name == "unique_record"; });
+  return unique == specs.end() || std::get<bool>(unique->get(keeper.params));
+}
+
+// The check of the repeat found nothing.
+std::string why_nothing_found(const DeliveryTrack& first, EntryId checked, const std::string& effect) {
+  const EntryId recorded = first[What::key_recorded];
+  const EntryId committed = first[What::transaction_committed];
+  const EntryId end = std::max(first[What::attempt_stopped], first[What::attempt_ended]);
+  if (recorded != kNoEntry && recorded <= checked && committed > checked)
+    return say("its check found nothing, for the first attempt had not committed its record yet");
+  if (recorded <= checked && end != kNoEntry && end < checked)
+    return say("its check found nothing, for {1} was never recorded", {effect});
+  return say("its check found nothing, for the first attempt had not recorded it yet");
+}
+
+std::string why_not_in_record(KeyOf key) {
+  switch (key) {
+    case KeyOf::message_id:
+      return say("the record knows it by the id of its message, which was another one");
+    case KeyOf::delivery_tag:
+      return say("the record knows it by its delivery tag, which was another one");
+    case KeyOf::fresh:
+    case KeyOf::per_call:
+      return say("the record knows it by a key of that attempt, which was another one");
+    case KeyOf::none:
+    case KeyOf::business_id:
+      break;
+  }
+  return say("the record knows it by its business id, which was another one");
+}
+
+// Somebody else's system knows a payment by the key that it is given, and by nothing of ours.
+std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const std::string& asked) {
+  const auto call =
+      std::find_if(consumer.steps.begin(), consumer.steps.end(), [effect](const BoardStep& step) {
+        return step.kind->role == StepRole::calls && step.effect == effect;
+      });
+  switch (call->key) {
+    case KeyOf::none:
+      return say("no key told {1} that it was the same payment", {asked});
+    case KeyOf::fresh:
+    case KeyOf::per_call:
+      return say("its key was a new one, which could not tell {1} that it was the same payment", {asked});
+    case KeyOf::message_id:
+      return say("its key named the message, not the payment, so {1} took it for another one", {asked});
+    case KeyOf::delivery_tag:
+      return say("its key named the delivery, not the payment, so {1} took it for another one", {asked});
+    case KeyOf::business_id:
+      break;
+  }
+  return say("{1} keeps no keys", {asked});
+}
+
+bool came_with_new_id(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
+  const std::size_t publish = track.message(chronicle[again].message).publish;
+  const EntryId cause = chronicle[track.publishes[publish].published].cause;
+  return cause != kNoEntry && chronicle[cause].what == What::asked_again &&
+         (chronicle[cause].detail & kNewId) != 0;
+}
+
+// Whether both know what the other recorded.
+bool share_record(const Board& board, const Part& one, const Part& other) {
+  if (&one == &other) return true;
+  return one.store != kNoLink && other.store != kNoLink &&
+         board.links[index(one.store)].server == board.links[index(other.store)].server;
+}
+
+// The repeat looked nothing up before its effect, but some step of its handler records the key.
+std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack& first,
+                                 const DeliveryTrack& repeat, EntryId again) {
+  if (!repeat.has(What::key_recorded) || repeat[What::key_recorded] > again) {
+    return say("its key is recorded only after the {1}, in a commit of its own",
+               {effect_noun(chronicle, again)});
+  }
+  const Part& consumer = chronicle.part_of(repeat[What::attempt_started]);
+  const bool was_there = first.has(What::key_recorded) || first.has(What::key_taken_up);
+  if (was_there && !has_unique_record(chronicle.board(), consumer))
+    return say("the record, which has no unique key, let both in");
+  return say("its key was not in the record");
+}
+
+// "nothing remembered the first charge". `before`: the effect that it should have remembered; `again`: the
+// one that it let through; `nth`: which effect of the job that is.
+std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, EntryId before, EntryId again,
+                            std::size_t nth) {
+  const auto consumer_of = [&](EntryId effect) -> const Part& {
+    return chronicle.part_of(track.delivery(chronicle[effect])[What::attempt_started]);
+  };
+  const Part& part = consumer_of(again);
+  const Part& other = consumer_of(before);
+  const Part& asked = chronicle.part_of(again);
+  const DeliveryTrack& first = track.delivery(chronicle[before]);
+  const bool is_forgotten = first.has(What::key_forgotten) && first[What::key_forgotten] < again;
+  const bool remembers =
+      asked.role == Role::called || has_step(part, StepRole::records) || has_step(part, StepRole::looks_up);
+  if (remembers && came_with_new_id(chronicle, track, again)) return say("it came with a new business id");
+  if (is_forgotten)
+    return say("{1} had forgotten its key by then",
+               {asked.role == Role::called ? asked.name : say("the record")});
+  if (asked.role == Role::called) return why_not_recognized(part, chronicle[again].detail, asked.name);
+  const std::string noun = effect_noun(chronicle, before);
+  const std::string effect = nth > 2 ? say("the {1}s before it", {noun}) : say("the first {1}", {noun});
+  if (!remembers) return say("nothing remembered {1}", {effect});
+  if (!share_record(chronicle.board(), part, other)) {
+    return say("the record of {1} knew nothing of {2}, which {3} made", {part.name, effect, other.name});
+  }
+  const DeliveryTrack& repeat = track.delivery(chronicle[again]);
+  if (repeat.has(What::key_taken_up) && repeat[What::key_taken_up] < again)
+    return say("its key was in the record without an answer, so its handler went on");
+  const auto record = std::find_if(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+    return step.kind->role == StepRole::records;
+  });
+  if (record != part.steps.end() && record->key != KeyOf::business_id) return why_not_in_record(record->key);
+  const bool looked = repeat.has(What::key_not_found) && repeat[What::key_not_found] < again;
+  if (looked && has_step(part, StepRole::records)) {
+    return why_nothing_found(first, repeat[What::key_not_found],
+                             nth > 2 ? say("the {1} before it", {noun}) : effect);
+  }
+  if (!has_step(part, StepRole::records)) return say("its check found nothing, for no step records the key");
+  return why_recorded_in_vain(chronicle, first, repeat, again);
+}
+
+// ---- why there was a repeat ----
+
+class Duplicate {
+ public:
+  Duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again)
+      : chronicle_(chronicle), track_(track), again_(again), draft_(chronicle) {
+    const std::vector<EntryId>& all = track.repeats_of.at(chronicle[again].detail);
+    const auto earlier = std::lower_bound(all.begin(), all.end(), again) - all.begin();
+    earlier_ = std::span(all).first(static_cast<std::size_t>(earlier));
+    find_rival();
+  }
+
+  Story tell() {
+    say_head();
+    if (is_same_attempt()) return tell_done_twice();
+    const MessageTrack& one = track_.message(chronicle_[rival_].message);
+    const MessageTrack& other = track_.message(chronicle_[again_].message);
+    if (&one == &other) {
+      say_redeliveries();
+    } else if (one.queue != other.queue && one.publish == other.publish) {
+      say_subscribers(one, other);
+    } else {
+      say_second_copy();
+    }
+    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
+    mention_record();
+    return draft_.finish(StoryKind::duplicate, again_);
+  }
+
+ private:
+  // The earlier effect to tell this one against: the latest of the same message, else the latest.
+  void find_rival() {
+    const auto same = std::find_if(earlier_.rbegin(), earlier_.rend(), [this](EntryId id) {
+      return chronicle_[id].message == chronicle_[again_].message;
+    });
+    rival_ = same == earlier_.rend() ? earlier_.back() : *same;
+  }
+
+  [[nodiscard]] bool is_same_attempt() const {
+    return chronicle_[rival_].message == chronicle_[again_].message &&
+           chronicle_[rival_].delivery == chronicle_[again_].delivery;
+  }
+
+  // No repeat of the broker's: the handler itself does it more than once.
+  Story tell_done_twice() {
+    const DeliveryTrack& delivery = track_.delivery(chronicle_[again_]);
+    const Part& part = chronicle_.part_of(delivery[What::attempt_started]);
+    const std::uint8_t effect = chronicle_[again_].detail;
+    const auto steps = std::count_if(part.steps.begin(), part.steps.end(), [effect](const BoardStep& step) {
+      return has_effect(step.kind->role) && step.effect == effect;
+    });
+    if (steps == 1) return tell_asked_again(part, delivery);
+    draft_.clause().say(
+        "the handler of {1} has {2} steps that do it, and runs each of them for every delivery",
+        {part.name, std::to_string(steps)});
+    return draft_.finish(StoryKind::duplicate, again_);
+  }
+
+  // One call, of which more than one request was carried out.
+  Story tell_asked_again(const Part& consumer, const DeliveryTrack& delivery) {
+    const std::string asked = chronicle_.part_of(again_).name;
+    if (const EntryId lost = delivery[What::answer_lost]; lost != kNoEntry && lost < again_) {
+      draft_.clause().say("the answer of {1} was lost {2}", {asked, at_time(lost)});
+    } else if (const EntryId slow = delivery[What::slowed]; slow != kNoEntry && slow < again_) {
+      say_trouble(draft_.clause(), chronicle_, slow);
+    } else {
+      draft_.clause().say("{1} had not answered in time", {asked});
+    }
+    draft_.clause().say("{1} asked again", {consumer.name});
+    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
+    return draft_.finish(StoryKind::duplicate, again_);
+  }
+
+  void say_head() {
+    const std::size_t nth = earlier_.size() + 1;
+    const StoryPlace job = job_words(track_.job), first = at_time(earlier_.front()), last = at_time(again_);
+    const std::string done = done_words(chronicle_, again_);
+    if (nth == 2) {
+      draft_.say("{1} was {2} {3} and again {4}", {job, done, first, last});
+    } else {
+      draft_.say("{1} was {2} {3} and {4} {5}", {job, done, first, count_words(nth_time(nth)), last});
+    }
+  }
+
+  void say_redeliveries() {
+    const std::uint32_t one = chronicle_[rival_].delivery, other = chronicle_[again_].delivery;
+    const std::uint32_t from = std::min(one, other), to = std::max(one, other);
+    const std::vector<DeliveryTrack>& all = track_.message(chronicle_[again_].message).deliveries;
+    say_comeback(draft_.clause(), chronicle_, all[from - 1]);
+    const bool tells_each = to - from <= 2;
+    for (std::uint32_t number = from + 1; number < to && tells_each; ++number) {
+      say_delivered(all[number - 1], number == from + 1);
+      say_comeback(draft_.clause(), chronicle_, all[number - 1]);
+    }
+    if (!tells_each)
+      draft_.clause().say(
+          "it came back {1} more times",
+          {count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(to - from - 1)))});
+    say_delivered(all[to - 1], to == from + 1);
+    if (other > one) return;
+    const Part& worker = chronicle_.part_of(track_.delivery(chronicle_[again_])[What::attempt_started]);
+    draft_.clause().say("{1} went on with its {2} delivery all the same", {worker.name, ordinal(other)});
+  }
+
+  void say_delivered(const DeliveryTrack& delivery, bool is_next) {
+    const EntryId before = chronicle_[delivery[What::sent]].cause;
+    if (chronicle_[before].what == What::redriven)
+      draft_.clause().say("it was moved out of the dead-letter queue {1}", {at_time(before)});
+    const bool arrived = delivery.has(What::received);  // else it is told next how it was lost
+    const std::string broker = broker_words(chronicle_.board(), chronicle_[delivery[What::sent]].part);
+    const StoryPlace when = at_time(delivery[arrived ? What::received : What::sent]);
+    if (is_next) {
+      draft_.clause().say(arrived ? later("{1} delivered it again {2}") : later("{1} sent it again {2}"),
+                          {broker, when});
+    } else {
+      draft_.clause().say(arrived ? later("{1} delivered it {2} {3}") : later("{1} sent it {2} {3}"),
+                          {broker, count_words(nth_time(delivery.number)), when});
+    }
+  }
+
+  // Each queue has a message of every publish.
+  void say_subscribers(const MessageTrack& one, const MessageTrack& other) {
+    const auto consumer = [&](EntryId effect) {
+      return chronicle_.part_of(track_.delivery(chronicle_[effect])[What::attempt_started]).name;
+    };
+    const auto queue = [&](const MessageTrack& message) {
+      const std::string& name = chronicle_.board().queues[index(message.queue)].name;
+      return name.empty() ? say("the unnamed queue") : say("queue `{1}`", {name});
+    };
+    draft_.clause().say("{1} takes from {2}, {3} from {4}, and both did it",
+                        {consumer(rival_), queue(one), consumer(again_), queue(other)});
+  }
+
+  // The job was published again, and the broker had two messages of it.
+  void say_second_copy() {
+    const MessageTrack& one = track_.message(chronicle_[rival_].message);
+    const MessageTrack& other = track_.message(chronicle_[again_].message);
+    const bool is_newer = other.publish > one.publish;
+    const MessageTrack& newer = is_newer ? other : one;
+    const MessageTrack& older = is_newer ? one : other;
+    const PublishTrack& after = track_.publishes[newer.publish];
+    const EntryId delivered = track_.delivery(chronicle_[is_newer ? again_ : rival_])[What::received];
+    const std::optional<StoryDraft> stop = stop_of_first();
+    const EntryId stopped = stop ? stop->last_time() : kNoEntry;
+    const EntryId published = after.published;
+    if (stop && stopped < published) {
+      say_published_again(draft_, chronicle_, track_, newer.publish, older.publish, *stop);
+    } else {
+      say_published_again(draft_, chronicle_, track_, newer.publish, older.publish);
+    }
+    const bool is_left = stop && stopped > published && !draft_.tells(stopped);
+    if (is_left && stopped < delivered) draft_.clause().say("{1}", {*stop});
+    const std::size_t copy = copy_of(newer);
+    draft_.mention(after.stored).clause();
+    draft_.say(
+        "{1} delivered the {2} copy {3}",
+        {broker_words(chronicle_.board(), chronicle_[after.stored].part),
+         copy == 2 ? StoryPlace(ordinal(copy)) : StoryPlace(count_words(ordinal(copy))), at_time(delivered)});
+    if (is_left && stopped > delivered) draft_.clause().say("{1}", {*stop});
+  }
+
+  // Of those that came to the same broker.
+  [[nodiscard]] std::size_t copy_of(const MessageTrack& message) const {
+    const auto broker = [this](const MessageTrack& each) {
+      return chronicle_.board().queues[index(each.queue)].broker;
+    };
+    return 1 + static_cast<std::size_t>(
+                   std::count_if(track_.messages.data(), &message,
+                                 [&](const MessageTrack& each) { return broker(each) == broker(message); }));
+  }
+
+  // What stopped the attempt of the first effect, unless that came after the second one.
+  [[nodiscard]] std::optional<StoryDraft> stop_of_first() const {
+    const DeliveryTrack& earlier = track_.delivery(chronicle_[rival_]);
+    const EntryId stopped = earlier[What::attempt_stopped];
+    if (stopped == kNoEntry || stopped > again_) return std::nullopt;
+    StoryDraft stop(chronicle_);
+    say_stop(stop, chronicle_, earlier);
+    return stop;
+  }
+
+  void mention_record() {
+    draft_.mention(track_.delivery(chronicle_[again_])[What::key_not_found]);
+    draft_.mention(track_.delivery(chronicle_[rival_])[What::key_recorded]);
+  }
+
+  const Chronicle& chronicle_;
+  const JobTrack& track_;
+  EntryId again_;
+  EntryId rival_ = kNoEntry;
+  std::span<const EntryId> earlier_;  // the same effect
+  StoryDraft draft_;
+};
+
+}  // namespace
+
+Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
+  return Duplicate(chronicle, track, again).tell();
+}
+
+}  // namespace ackboard

@@ -1,0 +1,343 @@
+// Why a measure came out as it did, told by the job that decided it.
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "explain/story/chronicle.hpp"
+#include "explain/story/deciders.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "io/text/decimal_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// ---- what the end of a run cut off: `until` ends it before all that would have happened has ----
+
+// Whether what had not happened by the end of the trace may only have come too late for the run.
+bool ended_by_until(const Chronicle& chronicle) {
+  return chronicle.board().until != kEndless && !chronicle.goes_on();
+}
+
+// "0.39 s": when the run ended. Precondition: ended_by_until.
+std::string end_of_run(const Chronicle& chronicle) {
+  constexpr int kAll = 9;  // of nanoseconds; those that say nothing are left out
+  return seconds_text(kStart + chronicle.board().until, kAll) + " s";
+}
+
+// The crash after which a part was not up again in the run; kNoEntry: it was up.
+EntryId last_crash_of(const Chronicle& chronicle, PartId part) {
+  for (std::size_t at = chronicle.trace().size(); at > 0; --at) {
+    const Entry& entry = chronicle.trace()[at - 1];
+    if (entry.part != part) continue;
+    if (entry.what == What::restarted) return kNoEntry;
+    if (entry.what == What::crashed) return EntryId{static_cast<std::uint32_t>(at)};
+  }
+  return kNoEntry;
+}
+
+// A fault says that this part never comes up again.
+bool may_stay_down(const Board& board, PartId part) {
+  return std::any_of(board.faults.begin(), board.faults.end(), [&](const Fault& fault) {
+    return fault.place == index(part) && fault.kind->is_crash && fault.amount == kEndless;
+  });
+}
+
+// One clause: "the broker crashed at 0.01 s and did not come up again".
+void say_down(StoryDraft& draft, const Chronicle& chronicle, EntryId crash) {
+  const PartId part = chronicle[crash].part;
+  const std::string who = broker_words(chronicle.board(), part);
+  if (ended_by_until(chronicle) && !may_stay_down(chronicle.board(), part)) {
+    draft.say("{1} crashed {2} and was not up again when the run ended at {3}",
+              {who, at_time(crash), end_of_run(chronicle)});
+  } else {
+    draft.say("{1} crashed {2} and did not come up again", {who, at_time(crash)});
+  }
+}
+
+// ---- the job that decided a measure ----
+
+PartId broker_of_users(const Board& board, JobId job) {
+  const auto users = std::find_if(board.parts.begin(), board.parts.end(), [job](const Part& part) {
+    return part.role == Role::publisher && part.first_job <= job &&
+           index(job) < index(part.first_job) + part.jobs;
+  });
+  return board.links[index(users->links.front())].server;
+}
+
+class GoalStory {
+ public:
+  GoalStory(const Chronicle& chronicle, JobId job)
+      : chronicle_(chronicle),
+        track_(chronicle.track(job)),
+        draft_(chronicle),
+        road_(draft_, chronicle, track_) {}
+  GoalStory(const GoalStory&) = delete;  // its road refers to it
+
+  // `how`: {1} the job, {2} what was done, {3} when.
+  Cause tell_applied(const char* how) {
+    const EntryId applied = track_.completed;
+    draft_.say(how, {job(), done_words(chronicle_, applied), at_time(applied)});
+    return tell_road_to(applied);
+  }
+
+  Cause tell_overtaken(JobId overtaker) {
+    const EntryId applied = track_.completed;
+    draft_.say("{1} was {2} {3}, after {4}, which was published later",
+               {job(), done_words(chronicle_, applied), at_time(applied), job_words(overtaker)});
+    return tell_road_to(applied);
+  }
+
+  Cause tell_failed() {
+    const EntryId failed = track_.told_failed;
+    road_.end_at(failed);
+    draft_.say("{1} was reported as failed to its user {2}", {job(), at_time(failed)});
+    if (!track_.effects.empty()) {
+      const EntryId effect = track_.effects.front();
+      draft_.extend("{1}, though it was {2} {3}", {done_words(chronicle_, effect), at_time(effect)});
+    }
+    const std::size_t last = road_.say_publishes(track_.publishes.size() - 1);
+    const PublishTrack& publish = track_.publishes[last];
+    road_.say_publish(publish.refused, later("the broker was full and refused it {1}"));
+    if (!road_.has_come(publish.refused)) say_why_unconfirmed(draft_.clause(), chronicle_, publish, failed);
+    return cause(failed);
+  }
+
+  Cause tell_unsettled(bool is_applied) {
+    waits_for_others_ = false;
+    draft_.say("{1} is still held by the broker", {job()});
+    if (!is_applied)
+      draft_.extend(track_.effects.empty() ? later("{1}, and has no effect")
+                                           : later("{1}, and lacks an effect"));
+    if (ended_unacknowledged()) draft_.extend("{1}, for its handler never acknowledges");
+    return tell_causes();
+  }
+
+  Cause tell_without_effect() {
+    if (track_.publishes.empty()) return tell_unpublished();
+    if (const auto lost = lost_effects(chronicle_, track_); !lost.empty())
+      return of_story(tell_lost_write(chronicle_, track_, lost.front()));
+    for (const MessageTrack& message : track_.messages) {
+      if (message.gone == kNoEntry || chronicle_[message.gone].what != What::dead_lettered) continue;
+      return of_story(tell_dead_letter(chronicle_, track_, message.gone));
+    }
+    waits_for_others_ = false;
+    draft_.say(track_.effects.empty() ? later("{1} has no effect") : later("{1} lacks an effect"), {job()});
+    return tell_causes();
+  }
+
+  // A broker that never comes up again keeps its users from publishing.
+  Cause tell_unpublished() {
+    const Board& board = chronicle_.board();
+    const PartId broker = broker_of_users(board, track_.job);
+    const EntryId crash = last_crash_of(chronicle_, broker);
+    const bool is_ended = ended_by_until(chronicle_);
+    if (crash != kNoEntry && (!is_ended || may_stay_down(board, broker))) {
+      draft_.say("{1} was never published", {job()});
+      say_down(draft_.clause(), chronicle_, crash);
+    } else if (is_ended) {
+      draft_.say("{1} had not been published when the run ended at {2}", {job(), end_of_run(chronicle_)});
+    } else {
+      return {};
+    }
+    return cause(kNoEntry);
+  }
+
+  // It may still be published again, or its publish may still arrive.
+  Cause tell_unconfirmed() {
+    if (track_.publishes.empty()) return tell_unpublished();
+    const PublishTrack& last = track_.publishes.back();
+    const bool is_under_way = last.stored == kNoEntry && last.lost == kNoEntry && last.refused == kNoEntry;
+    draft_.say(is_under_way
+                   ? later("{1}, published {2}, had not reached the broker when the run ended at {3}")
+                   : later("{1}, published {2}, had not been confirmed when the run ended at {3}"),
+               {job(), at_time(last.published), end_of_run(chronicle_)});
+    return cause(kNoEntry);
+  }
+
+  // `stored`: with which the broker held the most.
+  Cause tell_peak(EntryId stored) {
+    road_.end_at(stored);
+    draft_.say("{1} was stored {2} when the broker held the most", {job(), at_time(stored)});
+    return tell_causes(stored);
+  }
+
+  Cause tell_repeated() {
+    std::size_t deliveries = 0;
+    for (const MessageTrack& message : track_.messages) deliveries += message.deliveries.size();
+    if (chronicle_.goes_on()) {
+      draft_.say("{1} was delivered again and again", {job()});
+    } else {
+      draft_.say("{1} was delivered {2}", {job(), times_text(deliveries)});
+    }
+    return tell_causes();
+  }
+
+  Cause tell_drained() {
+    const MessageTrack& last = *std::max_element(
+        track_.messages.begin(), track_.messages.end(),
+        [](const MessageTrack& left, const MessageTrack& right) { return left.gone < right.gone; });
+    draft_.say("{1} left the broker last, {2}", {job(), at_time(last.gone)});
+    const Entry& gone = chronicle_[last.gone];
+    const bool is_settled = gone.what == What::settled;
+    // Which was acknowledged is not always the one that it settled.
+    const std::uint32_t number = is_settled ? chronicle_[gone.cause].delivery : Road::kAllDeliveries;
+    return tell_road_of(last, last.gone, number, last.gone);
+  }
+
+ private:
+  [[nodiscard]] StoryPiece job() const { return job_words(track_.job); }
+
+  // The handler was done with what is still held, and no step of it acknowledged that.
+  [[nodiscard]] bool ended_unacknowledged() const {
+    return std::any_of(track_.messages.begin(), track_.messages.end(), [](const MessageTrack& message) {
+      if (message.gone != kNoEntry || message.deliveries.empty()) return false;
+      const DeliveryTrack& last = message.deliveries.back();
+      return last.has(What::attempt_ended) && !last.has(What::acknowledged) && !last.has(What::marked);
+    });
+  }
+  [[nodiscard]] Cause cause(EntryId decided) const {
+    return {draft_.sentence(), StoryDraft(draft_).mention(decided).entries(), decided};
+  }
+  static Cause of_story(const Story& story) { return {story.sentence, story.entries, story.entry}; }
+
+  Cause tell_road_to(EntryId applied) {
+    const MessageTrack& message = track_.message(chronicle_[applied].message);
+    const std::uint32_t number = chronicle_[applied].delivery;
+    return tell_road_of(message, applied, number, message.deliveries[number - 1][What::attempt_started]);
+  }
+
+  // What came before `end`, and before that delivery, of one message alone: other copies had no part in it.
+  // What others met with matters only until `started`.
+  Cause tell_road_of(const MessageTrack& message, EntryId end, std::uint32_t number, EntryId started) {
+    road_.end_at(end);
+    road_.add_comebacks(message, number);
+    if (!road_.has_comebacks()) road_.add_losses(message.publish > 0, started);
+    road_.say_publishes(message.publish);
+    road_.say_meanwhile(Road::kAtTheEnd);
+    return cause(end);
+  }
+
+  // Of a head that names no moment, `decided` is kNoEntry.
+  Cause tell_causes(EntryId decided = kNoEntry) {
+    for (const MessageTrack& message : track_.messages) road_.add_comebacks(message);
+    // A publish may be lost with its connection to a broker that crashed.
+    const EntryId down = waits_for_others_ ? kNoEntry : crash_of_its_broker();
+    if (!road_.has_comebacks() && down == kNoEntry)
+      road_.add_losses(!waits_for_others_ || road_.tells_publishing(), decided);
+    const std::size_t last = road_.say_publishes(track_.publishes.size() - 1);
+    road_.say_publish(track_.publishes[last].lost, later("its publish was lost {1}"));
+    road_.say_publish(track_.publishes[last].refused, later("the broker was full and refused it {1}"));
+    if (down != kNoEntry) {
+      road_.say_meanwhile(down);
+      say_down(draft_.clause(), chronicle_, down);
+    }
+    road_.say_meanwhile(Road::kAtTheEnd);
+    if (!waits_for_others_) say_end_of_run();
+    return cause(decided);
+  }
+
+  // After which the broker that holds it was not up again.
+  [[nodiscard]] EntryId crash_of_its_broker() const {
+    const auto held = std::find_if(track_.messages.begin(), track_.messages.end(),
+                                   [](const MessageTrack& message) { return message.gone == kNoEntry; });
+    if (held == track_.messages.end()) return kNoEntry;
+    return last_crash_of(chronicle_, chronicle_[track_.publishes[held->publish].stored].part);
+  }
+
+  // Nothing befell it: there was not the time.
+  void say_end_of_run() {
+    if (!draft_.is_head_alone() || !ended_by_until(chronicle_)) return;
+    draft_.clause().say("it was published {1}", {at_time(track_.publishes.front().published)});
+    draft_.clause().say("the run ended at {1}", {end_of_run(chronicle_)});
+  }
+
+  const Chronicle& chronicle_;
+  const JobTrack track_;
+  StoryDraft draft_;
+  Road road_;
+  bool waits_for_others_ = true;  // what befell other jobs may have held it up
+};
+
+Cause tell_held(const Chronicle& chronicle, const Deciders& deciders) {
+  const bool is_applied =
+      deciders.held != deciders.never_applied && chronicle.track(*deciders.held).completed != kNoEntry;
+  return GoalStory(chronicle, *deciders.held).tell_unsettled(is_applied);
+}
+
+Cause tell_never_applied(const Chronicle& chronicle, const Deciders& deciders) {
+  if (deciders.held == deciders.never_applied) return tell_held(chronicle, deciders);
+  GoalStory story(chronicle, *deciders.never_applied);
+  if (deciders.told_failed == deciders.never_applied) return story.tell_failed();
+  return story.tell_without_effect();
+}
+
+// Of a broker that holds something, or to which something may still come.
+std::optional<Cause> tell_not_drained(const Chronicle& chronicle, const Deciders& deciders) {
+  if (deciders.held) return tell_held(chronicle, deciders);
+  if (deciders.unconfirmed && ended_by_until(chronicle))
+    return GoalStory(chronicle, *deciders.unconfirmed).tell_unconfirmed();
+  return std::nullopt;
+}
+
+// What a kind of measure tells before all others; nothing: what is told of all.
+std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deciders, ToldBy told_by) {
+  const auto story = [&](const std::optional<JobId>& job) { return GoalStory(chronicle, *job); };
+  switch (told_by) {
+    case ToldBy::told_failed:
+      if (deciders.told_failed) return story(deciders.told_failed).tell_failed();
+      break;
+    case ToldBy::told_wrong:
+      if (deciders.told_wrong) return story(deciders.told_wrong).tell_failed();
+      break;
+    case ToldBy::half_done:
+      if (deciders.half_done) return story(deciders.half_done).tell_without_effect();
+      break;
+    case ToldBy::out_of_order:
+      if (deciders.out_of_order) return story(deciders.out_of_order).tell_overtaken(*deciders.overtaker);
+      break;
+    case ToldBy::queue_peak:
+      if (const EntryId peak = peak_of(chronicle); peak != kNoEntry)
+        return story(chronicle[peak].job).tell_peak(peak);
+      break;
+    case ToldBy::held:
+      return tell_not_drained(chronicle, deciders);
+    case ToldBy::drained:
+      if (auto cause = tell_not_drained(chronicle, deciders)) return cause;
+      if (deciders.last_gone) return story(deciders.last_gone).tell_drained();
+      break;
+    case ToldBy::slowest:
+      if (deciders.slowest)
+        return story(deciders.slowest).tell_applied(later("{1} waited longest, until it was {2} {3}"));
+      break;
+    case ToldBy::repeated:
+    case ToldBy::duplicate:
+      if (deciders.repeated) return story(deciders.repeated).tell_repeated();
+      break;
+    default:
+      break;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on) {
+  if (told_by == ToldBy::nothing) return {};
+  const Chronicle chronicle(board, trace, goes_on);
+  const Deciders deciders(chronicle);
+  if (auto cause = tell_first(chronicle, deciders, told_by)) return *cause;
+  if (deciders.never_applied) return tell_never_applied(chronicle, deciders);
+  // A repeat that there was not has no cause.
+  const bool counts_what_was_not = told_by == ToldBy::told_failed || told_by == ToldBy::told_wrong ||
+                                   told_by == ToldBy::half_done || told_by == ToldBy::repeated;
+  if (counts_what_was_not || !deciders.last_applied) return {};
+  return GoalStory(chronicle, *deciders.last_applied).tell_applied(later("{1} was {2} last, {3}"));
+}
+
+std::string tell_measure(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on) {
+  return tell_cause(board, trace, told_by, goes_on).sentence;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,481 @@
+// Why an accepted job lacks an effect, and why a message was set aside.
+#include <algorithm>
+#include <utility>
+
+#include "explain/story/comeback.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "sim/parts/users.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
+  if (track.publishes.empty()) return false;
+  if (track.confirmed != kNoEntry) return true;  // though asked for again and then refused
+  const Part& users = chronicle.part_of(track.publishes.front().published);
+  const std::span<const EntryId> entries = chronicle.entries_of(track.job);
+  const auto count = [&](What what) {
+    return std::count_if(entries.begin(), entries.end(), [&](EntryId id) {
+      return chronicle[id].what == what && &chronicle.part_of(id) == &users;
+    });
+  };
+  return !awaits_confirms(users) && count(What::published) > count(What::told_failed);
+}
+
+const std::vector<Effect>& effects_due(const Chronicle& chronicle, const JobTrack& track) {
+  return chronicle.board().effects_of(track.job);
+}
+
+// Whose consumers are to do it. A job that nobody does anything for lacks an effect all the same, of the
+// first.
+QueueId queue_of(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
+  const std::vector<Effect>& due = effects_due(chronicle, track);
+  if (effect < due.size()) return due[effect].queue;
+  const Board& board = chronicle.board();
+  const Part& users = chronicle.part_of(track.publishes.front().published);
+  return board.parts[index(board.links[index(users.links.front())].server)].queues.front();
+}
+
+bool is_at_consumer(const DeliveryTrack& delivery) {
+  return delivery.has(What::received) && !delivery.has(What::discarded) &&
+         !delivery.has(What::attempt_stopped) && !delivery.has(What::attempt_ended);
+}
+
+// Whether something may still bring what the consumers of a queue are to do: a message, a publish, or
+// whatever lies before their hands who publish to it.
+bool is_held(const Chronicle& chronicle, const JobTrack& track, QueueId queue) {
+  const BrokerQueue& own = chronicle.board().queues[index(queue)];
+  for (const PublishTrack& publish : track.publishes) {
+    const bool travels = publish.lost == kNoEntry && publish.stored == kNoEntry &&
+                         publish.refused == kNoEntry && publish.ignored == kNoEntry;
+    if (travels && broker_of_publish(chronicle.board(), chronicle[publish.published]) == own.broker)
+      return true;
+  }
+  if (!own.fed_by.empty() && !track.in_outbox.empty()) return true;
+  const bool has_some =
+      std::any_of(track.messages.begin(), track.messages.end(), [queue](const MessageTrack& message) {
+        return message.queue == queue &&
+               (message.gone == kNoEntry ||
+                std::any_of(message.deliveries.begin(), message.deliveries.end(), is_at_consumer));
+      });
+  return has_some || std::any_of(own.fed_by.begin(), own.fed_by.end(),
+                                 [&](QueueId above) { return is_held(chronicle, track, above); });
+}
+
+bool is_set_aside(const Chronicle& chronicle, const JobTrack& track, QueueId queue) {
+  const std::vector<QueueId>& above = chronicle.board().queues[index(queue)].fed_by;
+  return std::any_of(track.messages.begin(), track.messages.end(),
+                     [&](const MessageTrack& message) {
+                       return message.queue == queue && chronicle[message.gone].what == What::dead_lettered;
+                     }) ||
+         std::any_of(above.begin(), above.end(),
+                     [&](QueueId each) { return is_set_aside(chronicle, track, each); });
+}
+
+// The broker did not want to keep it any longer, whatever tries were left.
+bool has_outstayed(const Chronicle& chronicle, EntryId gone) {
+  const What why = chronicle[chronicle[gone].cause].what;
+  return why == What::overflowed || why == What::expired;
+}
+
+// `when`: kNoEntry if that is told already.
+void say_outstayed(StoryDraft& draft, const Chronicle& chronicle, EntryId gone, EntryId when) {
+  const std::string broker = broker_words(chronicle.board(), chronicle[gone].part);
+  draft.say(chronicle[chronicle[gone].cause].what == What::overflowed
+                ? later("the queue of {1} was full {2}, and this was its oldest message")
+                : later("it had waited in {1} for too long {2}"),
+            {broker, at_time(when)});
+}
+
+class LostWrite {
+ public:
+  LostWrite(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect)
+      : chronicle_(chronicle), track_(track), effect_(effect), draft_(chronicle) {}
+
+  Story tell() {
+    say_head();
+    if (track_.messages.empty()) return tell_unstored();
+    const MessageTrack& last = last_gone();
+    const bool is_further = last.queue != queue_of(chronicle_, track_, effect_);
+    if (is_further && chronicle_[last.gone].what == What::settled) return tell_unpublished(last);
+    switch (chronicle_[last.gone].what) {
+      case What::dropped:
+        return tell_dropped(last);
+      case What::lost_in_crash:
+        return tell_forgotten(last);
+      case What::skipped:
+        return tell_skipped(last);
+      default:
+        return tell_settled(last);
+    }
+  }
+
+ private:
+  // Where a job is to have several effects, it is said which one is missing, and what there is.
+  void say_head() {
+    const std::vector<Effect>& effects = effects_due(chronicle_, track_);
+    const StoryPlace job = job_words(track_.job);
+    if (effects.size() < 2) return void(draft_.say("{1} was lost", {job}));
+    const std::string missing = missing_effect(effects);
+    if (track_.effects.empty()) return void(draft_.say("{1} lost its {2}", {job, missing}));
+    const EntryId there = track_.effects.front();
+    draft_.say("{1} was {2} {3}, but its {4} is lost",
+               {job, done_words(chronicle_, there), at_time(there), missing});
+  }
+
+  // Of which queue is said where the consumers of several queues do the same.
+  [[nodiscard]] std::string missing_effect(const std::vector<Effect>& effects) const {
+    const Effect& missing = effects[effect_];
+    const auto alike = std::count_if(effects.begin(), effects.end(),
+                                     [&](const Effect& each) { return each.name == missing.name; });
+    const std::string& queue = chronicle_.board().queues[index(missing.queue)].name;
+    if (alike < 2) return say("effect `{1}`", {missing.name});
+    if (!queue.empty()) return say("effect `{1}` of queue `{2}`", {missing.name, queue});
+    const Board& board = chronicle_.board();
+    const LinkId consumer = board.queues[index(missing.queue)].consumers.front();
+    return say("effect `{1}` of {2}",
+               {missing.name, board.parts[index(board.links[index(consumer)].client)].drafted});
+  }
+
+  Story finish(EntryId entry) { return draft_.finish(StoryKind::lost_write, entry); }
+
+  // Of the queue whose consumers were to do it.
+  [[nodiscard]] const MessageTrack& last_gone() const {
+    const QueueId queue = queue_of(chronicle_, track_, effect_);
+    const auto rank = [queue](const MessageTrack& message) {
+      return std::pair(message.queue == queue, message.gone);
+    };
+    return *std::max_element(
+        track_.messages.begin(), track_.messages.end(),
+        [&](const MessageTrack& left, const MessageTrack& right) { return rank(left) < rank(right); });
+  }
+
+  [[nodiscard]] std::string broker(EntryId entry) const {
+    return broker_words(chronicle_.board(), chronicle_[entry].part);
+  }
+
+  // It never came to the broker whose consumers were to do it: who handled it before did not publish it.
+  Story tell_unpublished(const MessageTrack& message) {
+    const QueueId queue = queue_of(chronicle_, track_, effect_);
+    const PartId next = chronicle_.board().queues[index(queue)].broker;
+    const std::string& where = chronicle_.board().parts[index(next)].name;
+    for (const PublishTrack& publish : track_.publishes) {
+      const Entry& entry = chronicle_[publish.ignored];
+      if (entry.what == What::unrouted && entry.part == next) return tell_unrouted(publish);
+      if (entry.what == What::ignored && entry.part == next) return tell_ignored(publish);
+    }
+    for (const DeliveryTrack& delivery : message.deliveries) {
+      if (!delivery.has(What::attempt_stopped) || !delivery.has(What::transaction_committed)) continue;
+      say_stop(draft_.clause(), chronicle_, delivery);
+      draft_.extend("{1}, after its commit and before it had published it to {2}", {where});
+    }
+    const DeliveryTrack& last = message.deliveries.back();
+    if (last.has(What::suppressed)) {
+      draft_.clause().say("the repeat was stopped, for its key was recorded").mention(last[What::suppressed]);
+    } else {
+      draft_.clause().say("{1} forgot it {2}", {broker(message.gone), at_time(message.gone)});
+    }
+    draft_.clause().say("nobody published it to {1}", {where});
+    return finish(message.gone);
+  }
+
+  // Whose publish the broker had stored last, of those that look like this job to it. kNoJob: it does not
+  // compare what is in them, or they differ.
+  [[nodiscard]] JobId job_of_same_content(EntryId ignored) const {
+    const Board& board = chronicle_.board();
+    const PartId broker = chronicle_[ignored].part,
+                 from = chronicle_[track_.publishes.front().published].part;
+    const Part& users = board.parts[index(from)];
+    const bool is_alike = board.params<UsersParams>(from).content == Content::alike;
+    if (!is_alike || board.params<BrokerParams>(broker).known_by != KnownBy::content) return kNoJob;
+    for (std::size_t at = index(ignored) - 1; at-- > 0;) {
+      const Entry& entry = chronicle_.trace()[at];
+      const bool is_theirs =
+          entry.job >= users.first_job && index(entry.job) < index(users.first_job) + users.jobs;
+      if (entry.what == What::stored && entry.part == broker && is_theirs && entry.job != track_.job &&
+          !has_new_amount(entry))
+        return entry.job;
+    }
+    return kNoJob;
+  }
+
+  [[nodiscard]] bool has_new_amount(const Entry& stored) const {
+    const Entry& asked = chronicle_[chronicle_[stored.cause].cause];
+    return asked.what == What::asked_again && (asked.detail & kNewAmount) != 0;
+  }
+
+  Story tell_ignored(const PublishTrack& publish) {
+    if (const JobId other = job_of_same_content(publish.ignored); other != kNoJob) {
+      draft_.clause().say("it had the same content as {1}, by which {2} knows repeats",
+                          {job_words(other), broker(publish.ignored)});
+    }
+    draft_.clause().say("{1} took it for a repeat {2}, confirmed it and dropped it",
+                        {broker(publish.ignored), at_time(publish.ignored)});
+    return finish(publish.ignored);
+  }
+
+  Story tell_unrouted(const PublishTrack& publish) {
+    draft_.clause().say("{1} had no queue for it {2}", {broker(publish.ignored), at_time(publish.ignored)});
+    draft_.clause().say("whoever does not say `mandatory` is told that all is well");
+    return finish(publish.ignored);
+  }
+
+  // Only without confirms is such a job accepted, or where the broker took it for another one.
+  Story tell_unstored() {
+    const PublishTrack& publish = track_.publishes.back();
+    draft_.mention(publish.published);
+    if (publish.refused != kNoEntry) {
+      draft_.clause().say("{1} was full {2} and refused it",
+                          {broker(publish.refused), at_time(publish.refused)});
+      draft_.clause().say("without confirms nobody was told");
+      return finish(publish.refused);
+    }
+    if (chronicle_[publish.ignored].what == What::unrouted) return tell_unrouted(publish);
+    if (publish.ignored != kNoEntry) return tell_ignored(publish);
+    draft_.clause();
+    say_lost_publish(publish);
+    draft_.clause().say("without confirms nobody noticed");
+    return finish(publish.lost);
+  }
+
+  void say_lost_publish(const PublishTrack& publish) {
+    const Entry& lost = chronicle_[publish.lost];
+    const std::string users = users_words(chronicle_.board(), chronicle_[publish.published].part);
+    if (chronicle_.board().parts[index(lost.part)].role == Role::broker) {
+      draft_.say("its publish {1} went over a connection that was already lost",
+                 {at_time(publish.published)});
+    } else if (was_disconnected(publish.published)) {
+      draft_.say("{1} published it {2} while their connection was down", {users, at_time(publish.published)});
+    } else if (took_its_connection(chronicle_, publish.lost)) {
+      draft_.say("its publish was lost with {1} {2}", {connection_of(users), at_time(publish.lost)});
+    } else {
+      draft_.say("its publish was lost {1}", {at_time(publish.lost)});
+    }
+  }
+
+  [[nodiscard]] bool was_disconnected(EntryId published) const {
+    for (std::size_t at = index(published); at-- > 0;) {
+      const Entry& entry = chronicle_.trace()[at];
+      if (entry.part != chronicle_[published].part) continue;
+      if (entry.what == What::reconnected) return false;
+      if (entry.what == What::connection_lost) return true;
+    }
+    return false;
+  }
+
+  Story tell_dropped(const MessageTrack& message) {
+    say_comebacks(draft_, chronicle_, message.deliveries);
+    if (has_outstayed(chronicle_, message.gone)) {
+      say_outstayed(draft_.clause(), chronicle_, message.gone, message.gone);
+      return finish(message.gone);
+    }
+    draft_.clause().say("{1} dropped it {2} after {3}, for there is no dead-letter queue",
+                        {broker(message.gone), at_time(message.gone), nth_try(message.deliveries.size())});
+    say_late_losses(draft_, chronicle_, message.deliveries);
+    return finish(message.gone);
+  }
+
+  Story tell_forgotten(const MessageTrack& message) {
+    draft_.mention(chronicle_[message.gone].cause);
+    draft_.clause().say(message.deliveries.empty() ? later("{1} crashed {2} before it had delivered it")
+                                                   : later("{1} crashed {2} before it was settled"),
+                        {broker(message.gone), at_time(message.gone)});
+    draft_.clause().say(why_forgotten(message));
+    return finish(message.gone);
+  }
+
+  [[nodiscard]] const char* why_forgotten(const MessageTrack& message) const {
+    const Part& broker = chronicle_.part_of(message.gone);
+    if (std::any_cast<BrokerParams>(&broker.params)->outlives_crash == OutlivesCrash::nothing)
+      return later("it keeps messages only in its memory");
+    return awaits_confirms(chronicle_.part_of(track_.publishes.front().published))
+               ? later("what is not persistent does not outlive that")
+               : later("without confirms no message outlives that");
+  }
+
+  Story tell_skipped(const MessageTrack& message) {
+    say_comebacks(draft_, chronicle_, message.deliveries);
+    draft_.clause().say("its group had committed no position, so it began {1} behind all that was there",
+                        {at_time(message.gone)});
+    return finish(message.gone);
+  }
+
+  // It was not acknowledged itself, but a position stands for all before it.
+  Story tell_passed_over(const MessageTrack& message) {
+    const DeliveryTrack& last = track_.delivery(chronicle_[message.gone]);
+    const EntryId commit = chronicle_[message.gone].kept_by;
+    if (last.has(What::attempt_stopped) && last[What::attempt_stopped] < message.gone)
+      say_stop(draft_.clause(), chronicle_, last);
+    draft_.clause().say(chronicle_.part_of(message.gone).queue_kind->has_positions
+                            ? later("the position that was committed with {1} {2} stood for it too")
+                            : later("the acknowledgment of {1} {2} stood for it too"),
+                        {job_words(chronicle_[commit].job), at_time(commit)});
+    return finish(message.gone);
+  }
+
+  // A client library acknowledged what it handed out, whatever became of it.
+  Story tell_unhandled(const MessageTrack& message, const DeliveryTrack& last) {
+    const Board& board = chronicle_.board();
+    const bool is_known = chronicle_[last[What::sent]].detail < 255;  // one that names its link
+    const std::string consumer =
+        is_known ? board.parts[index(board.links[chronicle_[last[What::sent]].detail].client)].name
+                 : ackboard::say("its consumer");
+    draft_.clause().say("the client library of {1} acknowledged it {2} before it was handled",
+                        {consumer, at_time(last[What::acknowledged])});
+    if (const EntryId end = chronicle_[last[What::discarded]].cause; chronicle_[end].what == What::crashed)
+      draft_.clause().say("{1} crashed {2}", {consumer, at_time(end)});
+    draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+    return finish(message.gone);
+  }
+
+  Story tell_settled(const MessageTrack& message) {
+    const bool is_passed_over = chronicle_[message.gone].kept_by != kNoEntry &&
+                                !track_.delivery(chronicle_[message.gone]).has(What::acknowledged);
+    if (is_passed_over) return tell_passed_over(message);
+    // The acknowledgment of an earlier delivery may have settled a later one.
+    const DeliveryTrack& last = track_.delivery(chronicle_[chronicle_[message.gone].cause]);
+    if (!last.has(What::attempt_started)) return tell_unhandled(message, last);
+    const Part& consumer = chronicle_.part_of(last[What::attempt_started]);
+    const auto effect = std::find_if(
+        consumer.steps.begin(), consumer.steps.end(),
+        [this](const BoardStep& step) { return has_effect(step.kind->role) && step.effect == effect_; });
+    if (effect == consumer.steps.end()) {
+      draft_.clause().say("it was acknowledged {1} by a handler that has no effect",
+                          {at_time(last[What::acknowledged])});
+      return finish(message.gone);
+    }
+    if (last.has(What::suppressed)) return tell_recorded_first(message, last);
+    if (effect->kind->role == StepRole::calls && last.has(What::recognized)) {
+      draft_.clause().say("its key was one that {1} knew from another payment {2} and took it for",
+                          {chronicle_.part_of(last[What::recognized]).name, at_time(last[What::recognized])});
+      return finish(message.gone);
+    }
+    draft_.clause().say(
+        "it was acknowledged {1} before {2}",
+        {at_time(last[What::acknowledged]), step_words(consumer, step_that_counts(consumer, effect))});
+    if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
+    draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+    return finish(message.gone);
+  }
+
+  using StepPlace = std::vector<BoardStep>::const_iterator;
+
+  // The effect, or where that was done before the acknowledgment the commit of its transaction.
+  static std::size_t step_that_counts(const Part& consumer, StepPlace effect) {
+    const auto with = [&](StepPlace from, StepRole role) {
+      return std::find_if(from, consumer.steps.end(),
+                          [role](const BoardStep& step) { return step.kind->role == role; });
+    };
+    const auto acknowledged = with(consumer.steps.begin(), StepRole::acknowledges);
+    const auto commit = with(acknowledged, StepRole::closes);
+    const bool is_pending = effect < acknowledged && commit != consumer.steps.end();
+    return static_cast<std::size_t>((is_pending ? commit : effect) - consumer.steps.begin());
+  }
+
+  // Others had recorded the same key, in a table that they share: no repeat at all.
+  [[nodiscard]] const DeliveryTrack* recorded_by_others(const DeliveryTrack& stopped) const {
+    const DeliveryTrack* others = nullptr;
+    for (const MessageTrack& each : track_.messages) {
+      for (const DeliveryTrack& delivery : each.deliveries) {
+        if (!delivery.has(What::key_recorded) || delivery[What::key_recorded] > stopped[What::suppressed])
+          continue;
+        if (each.queue == track_.message(stopped.message).queue) return nullptr;
+        others = &delivery;
+      }
+    }
+    return others;
+  }
+
+  // The repeat was stopped by a key whose effect never came.
+  Story tell_recorded_first(const MessageTrack& message, const DeliveryTrack& repeat) {
+    if (const DeliveryTrack* const others = recorded_by_others(repeat)) {
+      draft_.clause().say(
+          "{1} took it for a repeat {2}, for {3} had recorded the same key in the table that they share",
+          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed]),
+           chronicle_.part_of((*others)[What::attempt_started]).name});
+      return finish(message.gone);
+    }
+    const DeliveryTrack* stopped_later = nullptr;
+    for (const MessageTrack& each : track_.messages) {
+      for (const DeliveryTrack& delivery : each.deliveries) {
+        if (!delivery.has(What::key_recorded) || delivery.has(What::rolled_back)) continue;
+        draft_.mention(delivery[What::key_recorded]);
+        if (was_redelivered_first(delivery, repeat)) {
+          say_comeback(draft_.clause(), chronicle_, delivery);
+          stopped_later = &delivery;
+        } else if (delivery.has(What::attempt_stopped)) {
+          say_stop(draft_.clause(), chronicle_, delivery);
+        }
+      }
+    }
+    draft_.clause().say("{1} delivered it again {2}",
+                        {broker(repeat[What::sent]), at_time(repeat[What::received])});
+    draft_.clause().say("that repeat was stopped, for its key was recorded although it was never {1}",
+                        {say(effects_due(chronicle_, track_)[effect_].done)});
+    draft_.mention(repeat[What::suppressed]);
+    if (stopped_later != nullptr) say_stop(draft_.clause(), chronicle_, *stopped_later);
+    return finish(message.gone);
+  }
+
+  // Its lease ended and the repeat came while it was still handled; what stopped it came after that.
+  static bool was_redelivered_first(const DeliveryTrack& delivery, const DeliveryTrack& repeat) {
+    return delivery.has(What::lease_ended) && delivery.has(What::attempt_stopped) &&
+           delivery.message == repeat.message && repeat[What::received] < delivery[What::attempt_stopped];
+  }
+
+  const Chronicle& chronicle_;
+  const JobTrack& track_;
+  std::uint8_t effect_;
+  StoryDraft draft_;
+};
+
+}  // namespace
+
+std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
+  std::vector<std::uint8_t> lost;
+  if (!is_accepted(chronicle, track)) return lost;
+  const auto judge = [&](std::size_t effect, QueueId queue) {
+    if (!is_held(chronicle, track, queue) && !is_set_aside(chronicle, track, queue))
+      lost.push_back(static_cast<std::uint8_t>(effect));
+  };
+  const std::size_t due = std::max<std::size_t>(effects_due(chronicle, track).size(), 1);
+  for (std::size_t effect = 0; effect < due; ++effect) {
+    const bool is_there = effect < track.repeats_of.size() && !track.repeats_of[effect].empty();
+    if (!is_there) judge(effect, queue_of(chronicle, track, effect));
+  }
+  return lost;
+}
+
+Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect) {
+  return LostWrite(chronicle, track, effect).tell();
+}
+
+// ---- why a message was set aside ----
+
+Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
+  StoryDraft draft(chronicle);
+  const MessageTrack& message = track.message(chronicle[set_aside].message);
+  const std::size_t tries = chronicle[set_aside].delivery;
+  if (has_outstayed(chronicle, set_aside)) {
+    draft.say("{1} was dead-lettered {2}", {job_words(track.job), at_time(set_aside)});
+    say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
+  } else {
+    draft.say("{1} was dead-lettered {2} after {3}",
+              {job_words(track.job), at_time(set_aside), nth_try(tries)});
+  }
+  const bool is_copy = track.messages.size() > 1 && message.publish > 0;
+  if (is_copy) say_published_again(draft, chronicle, track, message.publish, message.publish - 1);
+  say_comebacks(draft, chronicle, message.deliveries);
+  if (track.effects.empty()) say_late_losses(draft, chronicle, message.deliveries);
+  if (track.effects.empty()) return draft.finish(StoryKind::dead_lettered, set_aside);
+  const EntryId effect = track.effects.front();
+  draft.clause("{1}, though {2}")
+      .say(effect < set_aside ? later("it had been {1} {2}") : later("it was {1} {2} all the same"),
+           {done_words(chronicle, effect), at_time(effect)});
+  return draft.finish(StoryKind::dead_lettered, set_aside);
+}
+
+}  // namespace ackboard

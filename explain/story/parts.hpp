@@ -1,0 +1,21 @@
+// The stories of each kind. story.cpp decides which there are.
+#pragma once
+
+#include "explain/story/chronicle.hpp"
+#include "explain/story/story.hpp"
+
+namespace ackboard {
+
+// `again`: an entry applied_again.
+Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again);
+
+// The effects that the job lacks, by their place in Part::effects of its broker, if it was accepted and
+// nothing holds it any more; else none. A job that is to have no effect lacks one all the same: whatever it
+// was to be is lost.
+std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track);
+Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect);
+
+// `set_aside`: an entry dead_lettered.
+Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside);
+
+}  // namespace ackboard

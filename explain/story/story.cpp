@@ -1,0 +1,353 @@
+#include "explain/story/story.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "explain/story/chronicle.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+using AskToGoOn = std::function<bool()>;
+
+void tell_all_of(const Chronicle& chronicle, JobId job, const AskToGoOn& keep_going,
+                 std::vector<Story>& stories) {
+  const auto entries = chronicle.entries_of(job);
+  const auto count = [&](What what) {
+    return std::count_if(entries.begin(), entries.end(),
+                         [&](EntryId id) { return chronicle[id].what == what; });
+  };
+  const std::size_t due = chronicle.board().effects_of(job).size();
+  const bool fine = due > 0 && count(What::applied) == static_cast<std::ptrdiff_t>(due) &&
+                    count(What::applied_again) == 0 && count(What::dead_lettered) == 0;
+  if (fine || entries.empty()) return;
+  const JobTrack track = chronicle.track(job);
+  for (const EntryId id : entries) {
+    const bool is_again = chronicle[id].what == What::applied_again;
+    // One that was moved back is no dead letter any more.
+    const bool is_set_aside =
+        chronicle[id].what == What::dead_lettered && track.message(chronicle[id].message).gone == id;
+    if ((is_again || is_set_aside) && keep_going && !keep_going()) return;
+    if (is_again) stories.push_back(tell_duplicate(chronicle, track, id));
+    if (is_set_aside) stories.push_back(tell_dead_letter(chronicle, track, id));
+  }
+  for (const std::uint8_t effect : lost_effects(chronicle, track))
+    stories.push_back(tell_lost_write(chronicle, track, effect));
+}
+
+void sort_by_time(std::vector<Story>& stories) {
+  std::sort(stories.begin(), stories.end(),
+            [](const Story& left, const Story& right) { return left.entry < right.entry; });
+}
+
+}  // namespace
+
+std::string_view name_of(StoryKind kind) {
+  switch (kind) {
+    case StoryKind::duplicate:
+      return "duplicate";
+    case StoryKind::lost_write:
+      return "lost_write";
+    case StoryKind::dead_lettered:
+      return "dead_lettered";
+  }
+  return {};
+}
+
+std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace,
+                                const AskToGoOn& keep_going) {
+  const Chronicle chronicle(board, trace);
+  std::vector<Story> stories;
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    if (keep_going && !keep_going()) break;
+    tell_all_of(chronicle, JobId{job}, keep_going, stories);
+  }
+  sort_by_time(stories);
+  return stories;
+}
+
+std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace, JobId job,
+                                const AskToGoOn& keep_going) {
+  const Chronicle chronicle(board, trace);
+  std::vector<Story> stories;
+  tell_all_of(chronicle, job, keep_going, stories);
+  sort_by_time(stories);
+  return stories;
+}
+
+std::optional<StoryKind> kind_of_story(const MeasureKind& measure) {
+  switch (measure.told_by) {
+    case ToldBy::duplicate:
+      return StoryKind::duplicate;
+    case ToldBy::lost_write:
+      return StoryKind::lost_write;
+    case ToldBy::dead_letter:
+      return StoryKind::dead_lettered;
+    default:
+      return std::nullopt;
+  }
+}
+
+std::string ExplainedMiss::sentence() const {
+  std::string text;
+  for (const GoalResult& result : goals) {
+    text += (text.empty() ? "" : "; ") + std::string(result.goal.measure->label) + ": " +
+            measure_text(result.goal, result.value) + " (goal: " + goal_phrase(result.goal) + ")";
+  }
+  return text + "." + (cause.empty() ? "" : " " + cause);
+}
+
+std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const Entry> trace,
+                                             const std::vector<GoalResult>& goals,
+                                             const std::vector<Story>& stories, bool goes_on) {
+  std::vector<ExplainedMiss> missed;
+  for (const GoalResult& result : goals) {
+    const MeasureKind& measure = *result.goal.measure;
+    const std::optional<StoryKind> kind = kind_of_story(measure);
+    const bool is_told = kind && std::any_of(stories.begin(), stories.end(),
+                                             [&](const Story& story) { return story.kind == *kind; });
+    if (result.met || is_told) continue;
+    std::string cause = tell_cause(board, trace, measure.told_by, goes_on).sentence;
+    const bool is_story = std::any_of(stories.begin(), stories.end(),
+                                      [&](const Story& story) { return story.sentence == cause; });
+    if (is_story) cause.clear();  // told already
+    const auto same = std::find_if(missed.begin(), missed.end(),
+                                   [&](const ExplainedMiss& each) { return each.cause == cause; });
+    if (same == missed.end()) {
+      missed.push_back({{result}, std::move(cause)});
+    } else {
+      same->goals.push_back(result);
+    }
+  }
+  return missed;
+}
+
+namespace {
+
+bool is_hit_at_crossing(const Entry& entry, const FaultPoint& point, const JobTrack& track) {
+  if (entry.job != point.job || entry.what != loss_of(Crossing{point.what})) return false;
+  if (entry.message == kNoMessage) return entry.delivery == point.copy;
+  return track.message(entry.message).copy == point.copy && entry.delivery == point.number;
+}
+
+bool is_hit_by_crash(const Entry& entry, const FaultPoint& point) {
+  if (entry.what != What::crashed || index(entry.part) != point.place) return false;
+  const int where = point.question == Question::step_boundary ? crashed_at_step(point.step, point.after)
+                                                              : kCrashedAfterEvent | point.what;
+  return entry.detail == where;
+}
+
+// With what entry a fault shows itself that neither loses nor crashes anything.
+bool is_hit_otherwise(const Entry& entry, const FaultPoint& point) {
+  if (point.question == Question::membership)
+    return entry.what == What::heartbeats_lost && entry.detail == link_detail(LinkId{point.place});
+  if (entry.job != point.job || index(entry.part) != point.place) return false;
+  if (point.question == Question::working) return entry.what == What::slowed;
+  if (point.question == Question::asking_again) return entry.what == What::asked_again;
+  return entry.what == What::threw || entry.what == What::error_answered;
+}
+
+// Of several crashes at such a place the one at this job is it, if there is one.
+EntryId hit_of(const Chronicle& chronicle, const FaultPoint& point) {
+  const bool crosses = is_of_link(point.question) && point.question != Question::membership;
+  const bool crashes = point.question == Question::step_boundary || point.question == Question::event_handled;
+  const JobTrack track = crosses ? chronicle.track(point.job) : JobTrack{};
+  EntryId hit = kNoEntry;
+  for (std::size_t at = 1; at <= chronicle.trace().size(); ++at) {
+    const EntryId id{static_cast<std::uint32_t>(at)};
+    const Entry& entry = chronicle[id];
+    const bool is_it = crosses   ? is_hit_at_crossing(entry, point, track)
+                       : crashes ? is_hit_by_crash(entry, point)
+                                 : is_hit_otherwise(entry, point);
+    if (!is_it) continue;
+    if (hit == kNoEntry) hit = id;
+    const bool is_of_job = entry.cause != kNoEntry && chronicle[entry.cause].job == point.job;
+    if (!crashes || is_of_job) return id;
+  }
+  return hit;
+}
+
+std::vector<EntryId> untold_hits(const Chronicle& chronicle, const std::vector<Injection>& faults,
+                                 const Cause& cause) {
+  std::vector<EntryId> hits;
+  for (const Injection& fault : faults) {
+    const EntryId hit = hit_of(chronicle, fault.point);
+    const bool is_told = std::binary_search(cause.entries.begin(), cause.entries.end(), hit);
+    if (hit != kNoEntry && !is_told) hits.push_back(hit);
+  }
+  std::sort(hits.begin(), hits.end());
+  hits.erase(std::unique(hits.begin(), hits.end()), hits.end());  // two faults may be one crash
+  return hits;
+}
+
+// {1}: what the sentence begins with.
+const char* opening(const Cause& cause, EntryId first) {
+  if (cause.decided == kNoEntry) return later("meanwhile, {1}");
+  return first < cause.decided ? later("before that, {1}") : later("after that, {1}");
+}
+
+}  // namespace
+
+std::string tell_untold_faults(const Board& board, std::span<const Entry> trace,
+                               const std::vector<Injection>& faults, const Cause& cause) {
+  const Chronicle chronicle(board, trace);
+  const std::vector<EntryId> hits = untold_hits(chronicle, faults, cause);
+  if (hits.empty()) return {};
+  StoryDraft draft(chronicle);
+  say_crash_or_loss(draft, chronicle, hits.front(), kNoJob);
+  draft.extend(opening(cause, hits.front()));
+  for (auto hit = hits.begin() + 1; hit != hits.end(); ++hit)
+    say_crash_or_loss(draft.clause("{1}, and {2}"), chronicle, *hit, kNoJob);
+  return draft.sentence();
+}
+
+namespace {
+
+// "job 4, delivery 1": what is the first of its kind anyway is left out.
+std::string subject(const FaultPoint& point, bool is_publish) {
+  std::string text = say("job {1}", {job_number(point.job)});
+  if (point.copy > 1)
+    text = is_publish ? say("{1}, publish {2}", {text, point.copy})
+                      : say("{1}, message {2}", {text, point.copy});
+  return point.number > 0 ? say("{1}, delivery {2}", {text, point.number}) : text;
+}
+
+// {1}: the job.
+const char* words_of(Crossing crossing) {
+  switch (crossing) {
+    case Crossing::publish:
+      return later("the publish of {1}");
+    case Crossing::confirm:
+      return later("the confirm of {1}");
+    case Crossing::delivery:
+      return later("delivery {2} of {1}");
+    case Crossing::acknowledgment:
+      return later("the acknowledgment of {1}");
+    case Crossing::request:
+      return later("the request of {1}");
+    case Crossing::answer:
+      return later("the answer of {1}");
+  }
+  return "";
+}
+
+std::string crossing_words(const Board& board, const FaultPoint& point) {
+  const Crossing what{point.what};
+  const Link& link = board.links[point.place];
+  const bool asks = what == Crossing::request || what == Crossing::answer;
+  FaultPoint named = point;
+  if (what == Crossing::delivery) named.number = 0;  // "the delivery of job 4, delivery 2" would say it twice
+  std::string job = subject(named, what == Crossing::publish || what == Crossing::confirm);
+  if (point.request > 1) job = say("{1}, request {2}", {job, point.request});
+  if (asks) job = say("{1}, step {2}", {job, board.parts[index(link.client)].steps[point.step].kind->name});
+  const std::string crossing = asks && point.request == 0  // it has no answer
+                                   ? say("the rollback of {1}", {job})
+                                   : say(words_of(what), {job, point.number});
+  const bool has_comma = crossing.find(',') != std::string::npos;
+  if (point.question == Question::connection)
+    return has_comma ? say("disconnect with {1}, on {2}", {crossing, link.name})
+                     : say("disconnect with {1} on {2}", {crossing, link.name});
+  return has_comma ? say("lose {1}, on {2}", {crossing, link.name})
+                   : say("lose {1} on {2}", {crossing, link.name});
+}
+
+std::string step_words(const Board& board, const FaultPoint& point) {
+  const Part& part = board.parts[point.place];
+  const auto alike = std::count_if(part.steps.begin(), part.steps.end(),
+                                   [&](const BoardStep& step) { return step.kind_index == point.what; });
+  std::string step(step_kinds()[point.what]->name);
+  if (alike > 1) step = say("{1} (step {2})", {step, point.step + 1});
+  return say(
+      point.after ? later("crash {1} after step {2} of {3}") : later("crash {1} before step {2} of {3}"),
+      {part.name, step, subject(point, false)});
+}
+
+std::string step_that_asked(const Board& board, const FaultPoint& point) {
+  for (const LinkId link : board.parts[point.place].links) {
+    const Part& client = board.parts[index(board.links[index(link)].client)];
+    if (point.step < client.steps.size()) return std::string(client.steps[point.step].kind->name);
+  }
+  return {};
+}
+
+std::string handled_words(const Board& board, const FaultPoint& point) {
+  const std::string& part = board.parts[point.place].name;
+  const auto of_job = [&](const char* words) { return say(words, {part, subject(point, false)}); };
+  // The first connection is there from the start, so connection 2 is the first that comes after a loss.
+  const auto of_connection = [&](const char* words) {
+    return say(words, {part, say("connection {1} of {2}", {point.number, board.links[point.copy].name})});
+  };
+  switch (Handled{point.what}) {
+    case Handled::publish:
+      return say("crash {1} just after it took in the publish of {2}", {part, subject(point, true)});
+    case Handled::confirm:
+      return say("crash {1} just after it had the confirm of {2}", {part, subject(point, true)});
+    case Handled::acknowledgment:
+      return of_job(later("crash {1} just after it took in the acknowledgment of {2}"));
+    case Handled::lease_end:
+      return of_job(later("crash {1} just after the lease of {2} ended"));
+    case Handled::connection_loss:
+      return of_connection(later("crash {1} just after it noticed the loss of {2}"));
+    case Handled::subscription:
+      return of_connection(later("crash {1} just after the subscription over {2}"));
+    case Handled::dispatch:
+      return of_job(later("crash {1} just after it handed out {2}"));
+    case Handled::delivery:
+      return of_job(later("crash {1} just after it received {2}"));
+    case Handled::request:
+      return say("crash {1} just after it was asked by step {2} of {3}",
+                 {part, step_that_asked(board, point), subject(point, false)});
+    case Handled::work:
+      return say("crash {1} just after it did what step {2} of {3} asked",
+                 {part, step_that_asked(board, point), subject(point, false)});
+    case Handled::reconnection:
+      break;
+  }
+  return of_connection(later("crash {1} just after it opened {2}"));
+}
+
+std::string failure_words(const Board& board, const FaultPoint& point) {
+  const Part& part = board.parts[point.place];
+  if (part.role != Role::called)
+    return say("let step {1} of {2} fail at {3}",
+               {step_kinds()[point.what]->name, subject(point, false), part.name});
+  return say(point.after ? later("let {1} answer {2} with an error after its work")
+                         : later("let {1} answer {2} with an error"),
+             {part.name, subject(point, false)});
+}
+
+}  // namespace
+
+std::string fault_words(const Board& board, const Injection& fault) {
+  const FaultPoint& point = fault.point;
+  switch (point.question) {
+    case Question::crossing:
+    case Question::connection:
+      return crossing_words(board, point);
+    case Question::membership:
+      return say("rebalance before the acknowledgment of {1} comes from {2}",
+                 {subject(point, false), board.parts[index(board.links[point.place].client)].name});
+    case Question::step_boundary:
+      return step_words(board, point);
+    case Question::answering:
+      return failure_words(board, point);
+    case Question::working:
+      return say("slow {1} at {2}", {board.parts[point.place].name, subject(point, false)});
+    case Question::asking_again:
+      return say("ask for job {1} again after {2}", {job_number(point.job), exact_text(fault.amount)});
+    case Question::event_handled:
+    case Question::travelling:
+    case Question::moment:
+    case Question::routing:
+      break;
+  }
+  return handled_words(board, point);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,290 @@
+#include "io/scenario/scenario.hpp"
+
+#include <algorithm>
+
+#include "io/document/error_limit.hpp"
+#include "io/document/patch.hpp"
+#include "io/document/spot.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/scenario/problem_origins.hpp"
+#include "io/scenario/scenario_notes.hpp"
+#include "io/scenario/standard_words.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/goal_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// The road from a text to a scenario: parse, change (--set), judge the head, then each variant by itself.
+
+constexpr std::string_view kVariants = "variants";
+constexpr std::string_view kGoals = "goals";
+constexpr std::string_view kSearch = "search";
+constexpr std::uint64_t kLargestSeed = INT64_MAX;
+constexpr std::size_t kMostProblems = 20'000;  // after which no further variant is judged
+
+class ScenarioReader {
+ public:
+  ScenarioReader(Node root, const ReadOptions& options) : root_(std::move(root)), options_(options) {}
+
+  ReadResult read(std::vector<Problem> parsing) {
+    problems_.add_of_text(std::move(parsing));
+    std::vector<Problem> of_file;
+    change_file(of_file);
+    standardize_words(root_);
+    const Spot document{root_, {}, of_file};
+    document.refuse_others(scenario_members());
+    ScenarioHead head = read_head(document);
+    head.seed = chosen_seed(head.seed, of_file);
+    const std::vector<VariantPatch> patches = read_variant_patches(document, head.name);
+    const std::optional<Spot> level = document.find(kLevelMember);
+    if (level && options_.read_level) options_.read_level(document, *level);
+    check_chosen_variants(patches, of_file);
+    name_settings(of_file, options_.set);
+    problems_.add(std::move(of_file));
+    const Node* variants = root_.find(kVariants);
+    notes_.add_labels(variants, patches);
+    Scenario scenario{std::move(head.name),
+                      std::move(head.summary),
+                      head.seed,
+                      read_variants(patches),
+                      variants != nullptr && !variants->members.empty(),
+                      {},
+                      level.has_value(),
+                      std::move(head.show)};
+    scenario.notes = notes_.take();
+    name_settings(scenario.notes, options_.set);
+
+    ReadResult result{std::nullopt, problems_.merged()};
+    cut_to_error_limit(result.problems);
+    if (result.problems.empty()) result.scenario = std::move(scenario);
+    return result;
+  }
+
+ private:
+  // Those of --set that do not wait for the variants.
+  void change_file(std::vector<Problem>& problems) {
+    for (const auto& [path, text] : options_.set) {
+      const std::string_view first = std::string_view(path).substr(0, path.find('.'));
+      if (is_one_of(variable_members(), first)) continue;
+      auto problem = is_one_of(scenario_members(), first) ? unknown_variant(path) : unknown_path(path, first);
+      if (!problem) problem = set_text(root_, path, text);
+      if (problem) problems.push_back(std::move(*problem));
+    }
+  }
+
+  // Most who name a part mean one of its parameters.
+  [[nodiscard]] std::optional<Problem> unknown_path(const std::string& path, std::string_view first) const {
+    const Node* board = root_.find("board");
+    if (board != nullptr && board->find(first) != nullptr) {
+      return Problem{{},
+                     path,
+                     in_quotes(first) + " is a part; the path to its parameters begins with \"board\".",
+                     "board." + path};
+    }
+    return Problem{{},
+                   path,
+                   "There is nothing named " + in_quotes(first) +
+                       " in a scenario; expected a path that begins with " + choice_text(scenario_members()) +
+                       '.',
+                   nearest_name(first, scenario_members())};
+  }
+
+  // A variant may be set as a whole; something within one is set in a variant that is there.
+  [[nodiscard]] std::optional<Problem> unknown_variant(std::string_view path) const {
+    constexpr std::string_view kWay = "variants.";
+    if (!path.starts_with(kWay)) return std::nullopt;
+    const std::string_view rest = path.substr(kWay.size());
+    const std::size_t dot = rest.find('.');
+    if (dot == std::string_view::npos) return std::nullopt;
+    const std::string_view name = rest.substr(0, dot);
+    std::vector<std::string_view> names;
+    if (const Node* variants = root_.find("variants")) {
+      for (const Member& member : variants->members) names.push_back(member.name);
+    }
+    if (is_one_of(names, name)) return std::nullopt;
+    return no_variant(std::string(path), name, names);
+  }
+
+  static Problem no_variant(std::string path, std::string_view name,
+                            const std::vector<std::string_view>& names) {
+    std::string sentence = "There is no variant named " + in_quotes(name);
+    if (!names.empty()) sentence += "; expected " + choice_text(names);
+    return {{}, std::move(path), sentence + '.', nearest_name(name, names)};
+  }
+
+  std::uint64_t chosen_seed(std::uint64_t of_file, std::vector<Problem>& problems) const {
+    const std::uint64_t seed = options_.seed.value_or(of_file);
+    if (seed > kLargestSeed) {
+      problems.push_back({{}, "seed", "Expected a seed from 0 to 9223372036854775807.", {}});
+    }
+    return seed;
+  }
+
+  void check_chosen_variants(const std::vector<VariantPatch>& patches, std::vector<Problem>& problems) const {
+    std::vector<std::string_view> names;
+    for (const VariantPatch& patch : patches) names.push_back(patch.name);
+    for (const std::string& wanted : options_.variants) {
+      if (is_one_of(names, wanted)) continue;
+      problems.push_back(no_variant(std::string(kVariants), wanted, names));
+    }
+  }
+
+  [[nodiscard]] bool is_chosen(const std::string& variant) const {
+    const std::vector<std::string>& chosen = options_.variants;
+    return chosen.empty() || std::find(chosen.begin(), chosen.end(), variant) != chosen.end();
+  }
+
+  // Judges all, and keeps those that were asked for. Where very much is wrong it is the same in most
+  // variants, and the others can wait until that is mended.
+  std::vector<Variant> read_variants(const std::vector<VariantPatch>& patches) {
+    const Node base = without_others(root_, variable_members());
+    ProblemOrigins origins(base, problems_of);
+    const std::vector<Setting> of_variants = settings_of_variants();
+    std::vector<Variant> variants;
+    std::size_t wrong = 0;
+    for (const VariantPatch& patch : patches) {
+      if (wrong > kMostProblems) break;
+      std::vector<Problem> problems;
+      notes_.add_removals(base, patch);
+      const std::span<const Setting> settings =
+          is_chosen(patch.name) ? std::span<const Setting>(of_variants) : std::span<const Setting>();
+      notes_.add_overridden(patch, settings);
+      Node document = changed(base, patch.changes, settings, problems);
+      std::optional<Variant> variant = read_variant(patch, Spot{document, {}, problems}, &lists_);
+      origins.settle(problems, patch.changes, settings);
+      name_settings(problems, options_.set);
+      wrong += problems.size();
+      problems_.add_of_variant(patch.name, std::move(problems));
+      if (!variant) continue;
+      variant->document = std::move(document);
+      variant->doubts = doubts_of(base, *variant, settings);
+      const Node* of_file = base.find("faults");
+      variant->replaces_faults =
+          of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
+      notes_.add(*variant);
+      if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
+    }
+    return variants;
+  }
+
+  // Those of --set that are applied after a variant's patch.
+  [[nodiscard]] std::vector<Setting> settings_of_variants() const {
+    std::vector<Setting> settings;
+    for (const Setting& setting : options_.set) {
+      const std::string_view first = std::string_view(setting.first).substr(0, setting.first.find('.'));
+      if (is_one_of(variable_members(), first)) settings.push_back(setting);
+    }
+    return settings;
+  }
+
+  static std::vector<Problem> problems_of(const Node& document) {
+    std::vector<Problem> problems;
+    read_variant({}, Spot{document, {}, problems}, nullptr);
+    return problems;
+  }
+
+  static std::optional<Variant> read_variant(const VariantPatch& patch, const Spot& document,
+                                             KnownLists* known) {
+    const std::optional<Spot> goals = document.find(kGoals);
+    const std::optional<Spot> search = document.find(kSearch);
+    std::optional<Board> board = read_board(document, known);
+    std::vector<Goal> goals_read = goals ? read_goals(*goals) : std::vector<Goal>();
+    if (search) check_search(*search);
+    if (!board) return std::nullopt;
+    if (goals) check_effects(*goals, *board);
+    if (const auto searched = search ? search->find(kGoals) : std::nullopt) check_effects(*searched, *board);
+    add_implied_goals(goals_read, *board);
+    return Variant{patch, std::move(*board), std::move(goals_read), {}};
+  }
+
+  // A goal on an effect that no job has would always be met.
+  static void check_effects(const Spot& goals, const Board& board) {
+    const std::vector<std::string_view> names = effect_names(board);
+    for (const Member& member : goals.node.members) {
+      const MeasureKind* measure = find_measure_kind(member.name);
+      if (measure == nullptr || measure->effect.empty()) continue;
+      if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
+      goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +
+                                      "; expected " + choice_text(names) + ".");
+    }
+  }
+
+  static void check_search(const Spot& search) {
+    static constexpr std::string_view kGoalMembers[] = {kGoals};
+    if (!search.expect(Node::Kind::object,
+                       "an object, such as {\"goals\": {\"completion_time\": \"< 45 s\"}}"))
+      return;
+    search.refuse_others(kGoalMembers);
+    if (const std::optional<Spot> goals = search.find(kGoals)) (void)read_goals(*goals);
+  }
+
+  // `settings`: those of --set. Who sets all goals anew there means it.
+  static std::vector<std::string> doubts_of(const Node& base, const Variant& variant,
+                                            std::span<const Setting> settings) {
+    std::vector<std::string> doubts, gone;
+    const Node* of_file = base.find(kGoals);
+    const Node* own = variant.document.find(kGoals);
+    const bool are_set = std::any_of(settings.begin(), settings.end(),
+                                     [](const Setting& setting) { return setting.first == kGoals; });
+    for (std::size_t at = 0; of_file != nullptr && !are_set && at < of_file->members.size(); ++at) {
+      const std::string& name = of_file->members[at].name;
+      if (own != nullptr && own->find(name) != nullptr) continue;
+      gone.push_back(in_quotes(name));
+    }
+    if (!gone.empty()) {
+      doubts.push_back(std::string(gone.size() == 1 ? "the file's goal on " : "the file's goals on ") +
+                       listed(gone) + (gone.size() == 1 ? " was" : " were") +
+                       " removed (write \"any\" to accept every value)");
+    }
+    // Who says that duplicates may be any means it; who says it of the cost has said nothing yet.
+    const bool any_written = std::any_of(variant.goals.begin(), variant.goals.end(), [](const Goal& goal) {
+      return !goal.is_implied && (!goal.is_any() || goal.measure->told_by == ToldBy::duplicate);
+    });
+    if (!any_written && doubts.empty())
+      doubts.push_back("it has no goals; add one, such as \"duplicates\": \"none\"");
+    for (const Goal& goal : variant.goals) {
+      if (!goal.is_always_met(variant.board)) continue;
+      doubts.push_back("every value meets its goal on " + in_quotes(goal.measure->name) +
+                       "; write \"any\" if you intend that");
+    }
+    return doubts;
+  }
+
+  Node root_;
+  const ReadOptions& options_;
+  ProblemList problems_;
+  NoteCollector notes_;
+  KnownLists lists_;
+};
+
+}  // namespace
+
+Variant for_search(Variant variant) {
+  const Node* search = variant.document.find(kSearch);
+  if (search == nullptr) return variant;
+  Node changes;
+  changes.kind = Node::Kind::object;
+  if (const Node* goals = search->find(kGoals))
+    changes.members.own().push_back({std::string(kGoals), goals->place, *goals});
+  variant.document = merge_patch(std::move(variant.document), changes);
+  std::erase_if(variant.document.members.own(), [](const Member& member) { return member.name == kSearch; });
+  std::vector<Problem> none;  // it was judged when the scenario was read
+  const Spot document{variant.document, {}, none};
+  variant.goals = read_goals(*document.find(kGoals));
+  add_implied_goals(variant.goals, variant.board);
+  return variant;
+}
+
+ReadResult read_scenario(std::string_view text, const ReadOptions& options) {
+  ParsedDocument document = parse_document(text);
+  if (!document.root) {
+    cut_to_error_limit(document.problems);
+    return {std::nullopt, std::move(document.problems)};
+  }
+  return ScenarioReader(std::move(*document.root), options).read(std::move(document.problems));
+}
+
+}  // namespace ackboard

@@ -1,0 +1,83 @@
+// Scenarios: JSON files that hold a board, its faults and goals, and variants of them to compare.
+//
+// Everything is judged before anything runs: a scenario is there exactly if nothing was wrong, and of what
+// was wrong all is told at once, with its place. What parts, faults, protocols and measures a file may name,
+// and with which parameters, is read off their declarations.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "io/document/document.hpp"
+#include "sim/board.hpp"
+#include "sim/goals.hpp"
+
+namespace ackboard {
+
+struct Spot;
+
+inline constexpr std::string_view kLevelMember = "level";
+
+// What a variant says of itself.
+struct VariantHead {
+  std::string name;          // "default" in a file without variants
+  std::string label;         // for people; the variant's name if the file gives none
+  bool expect_miss = false;  // it is there to fail: "expect": "miss"
+  std::vector<const MeasureKind*>
+      expected_misses{};  // of {"miss": ["duplicates"]}: these at least; empty: any
+};
+
+// A named change to the rest of the file, already applied.
+struct Variant : VariantHead {
+  Board board;
+  std::vector<Goal> goals;  // the implied ones last
+  Node
+      document;  // what the board and the goals were read from: the file's members with the variant's changes
+  // Why it would prove nothing that the goals are met, as far as the file shows it: nobody wrote one, one was
+  // taken away or is always met. Each as the end of a sentence.
+  std::vector<std::string> doubts{};
+  bool replaces_faults = false;  // the file has faults that it does not meet, for it brings its own list
+};
+
+struct Scenario {
+  std::string name;
+  std::string summary;
+  std::uint64_t seed = 1;
+  std::vector<Variant> variants;  // in the order of the file, at least one
+  bool states_variants = true;    // else the one variant is called "default"
+  // What is right, but hardly what was meant: a value that makes no difference in any variant of the file, a
+  // goal that is always met or never. Sorted by place.
+  std::vector<Problem> notes;
+  bool is_level = false;                   // the file has the member "level"
+  std::vector<const MeasureKind*> show{};  // measures that tables are to have, besides those with a goal
+};
+
+// What the command line changes.
+struct ReadOptions {
+  std::optional<std::uint64_t> seed{};  // stronger than the file's and than one in `set`
+  // Dotted paths and values, in this order. "variants.name..." changes a variant's patch, another path every
+  // variant that is read after its patch was applied.
+  std::vector<std::pair<std::string, std::string>> set{};
+  std::vector<std::string> variants{};  // by name; empty: all
+  // Reads and validates the member "level", if the file has one. Without it, that member is ignored.
+  std::function<void(const Spot& document, const Spot& level)> read_level{};
+};
+
+struct ReadResult {
+  std::optional<Scenario> scenario;
+  std::vector<Problem> problems;  // sorted by place; empty exactly if there is a scenario
+};
+
+// The variant with the goals that a search judges by: its own, changed by the file's "search": {"goals":
+// ...}.
+Variant for_search(Variant variant);
+
+// Never throws on bad input. Variants that the options leave out are judged too, as the file has them.
+ReadResult read_scenario(std::string_view text, const ReadOptions& options);
+
+}  // namespace ackboard

@@ -1,0 +1,183 @@
+#include "io/scenario/scenario_notes.hpp"
+
+#include <algorithm>
+
+#include "io/document/document.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+
+namespace ackboard {
+namespace {
+
+// What a variant sets and --set sets anew: --set is stronger, and a variant may lose by it what it is there
+// for.
+
+// The value at a dotted path; nullptr if an object on the way does not have it.
+const Node* value_at(const Node& root, std::string_view path) {
+  const Node* node = &root;
+  while (node != nullptr && !path.empty()) {
+    const std::size_t dot = std::min(path.find('.'), path.size());
+    node = node->find(path.substr(0, dot));
+    path.remove_prefix(std::min(dot + 1, path.size()));
+  }
+  return node;
+}
+
+// The single values of a patch that lie under `node`, with their paths.
+void add_values(const Node& node, const std::string& path, const std::string& setting,
+                std::vector<Problem>& overridden) {
+  if (node.kind != Node::Kind::object) {
+    overridden.push_back({node.place, path, "is replaced by --set " + setting, {}});
+    return;
+  }
+  for (const Member& member : node.members)
+    add_values(member.value, path + "." + member.name, setting, overridden);
+}
+
+// `settings`: dotted paths and values that are applied after the patch.
+std::vector<Problem> overridden_values(const VariantPatch& patch,
+                                       std::span<const std::pair<std::string, std::string>> settings) {
+  std::vector<Problem> overridden;
+  for (const auto& [path, value] : settings) {
+    const Node* node = value_at(patch.changes, path);
+    if (node != nullptr)
+      add_values(*node, longer_path("variants", patch.name) + "." + path, path, overridden);
+  }
+  return overridden;
+}
+
+// Members that a merge patch (RFC 7396) removes although they are not there: right by the standard, and most
+// often a misspelled name.
+
+using Members = std::map<std::string_view, const Node*>;
+
+// None of what is no object: a patch puts one in its place.
+Members members_of(const Node* node) {
+  Members members;
+  if (node == nullptr) return members;
+  for (const Member& member : node->members) members.emplace(member.name, &member.value);
+  return members;
+}
+
+std::string nearest_member(std::string_view name, const Members& members) {
+  std::vector<std::string_view> names;
+  for (const auto& [each, value] : members) names.push_back(each);
+  return nearest_name(name, names);
+}
+
+void look_into(const Node* target, const Node& patch, const std::string& path, std::vector<Problem>& found) {
+  const Members members = members_of(target);
+  for (const Member& change : patch.members) {
+    const auto at = members.find(change.name);
+    const bool is_there = at != members.end();
+    const std::string there = longer_path(path, change.name);
+    if (change.value.kind == Node::Kind::object) {
+      look_into(is_there ? at->second : nullptr, change.value, there, found);
+    } else if (change.value.kind == Node::Kind::null && !is_there) {
+      found.push_back({change.place, there,
+                       "removes nothing: there is no " + in_quotes(change.name) + " here",
+                       nearest_member(change.name, members)});
+    }
+  }
+}
+
+// `path`: that of the patch. Each with the nearest name that could be removed.
+std::vector<Problem> vain_removals(const Node& target, const Node& patch, const std::string& path) {
+  std::vector<Problem> found;
+  look_into(&target, patch, path, found);
+  return found;
+}
+
+std::string why_pointless(const Goal& goal) {
+  if (goal.is_never_met()) return say("can never be met: no possible value satisfies it");
+  if (goal.is_always_met()) return say("is always met: every possible value satisfies it");
+  return {};
+}
+
+}  // namespace
+
+void NoteCollector::add(const Variant& variant) {
+  const Board& board = variant.board;
+  if (const Node* parts = variant.document.find("board")) {
+    for (std::size_t at = 0; at < board.parts.size() && at < parts->members.size(); ++at) {
+      const Member& member = parts->members[at];
+      const PartKind& kind = *board.parts[at].kind;
+      add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
+    }
+  }
+  if (const Node* links = variant.document.find("links")) {
+    for (std::size_t at = 0; at < board.links.size() && at < links->items.size(); ++at) {
+      add_params(board, at, link_params(), links->items[at], "links." + std::to_string(at));
+    }
+  }
+  if (const Node* faults = variant.document.find("faults")) {
+    for (std::size_t at = 0; at < board.faults.size() && at < faults->items.size(); ++at) {
+      add_params(board, at, board.faults[at].kind->params(), faults->items[at],
+                 "faults." + std::to_string(at));
+    }
+  }
+  add_goals(variant);
+}
+
+void NoteCollector::add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
+                               const Node& object, const std::string& path, decltype(PartKind::lacks) lacks) {
+  for (const ParamSpec& spec : specs) {
+    const Node* value = object.find(spec.name);
+    if (value == nullptr || (spec.in_vain == nullptr && lacks == nullptr)) continue;
+    Sentence why = spec.in_vain == nullptr ? Sentence{} : spec.in_vain(board, element);
+    if (why.empty() && lacks != nullptr) why = lacks(board, element, spec.name);
+    add_value(*value, path + '.' + std::string(spec.name), said(why));
+  }
+}
+
+void NoteCollector::add_goals(const Variant& variant) {
+  const Node* goals = variant.document.find("goals");
+  for (const Goal& goal : variant.goals) {
+    if (goal.is_implied) continue;
+    const Node* value = goals->find(goal.measure->name);
+    add_value(*value, "goals." + std::string(goal.measure->name), why_pointless(goal));
+  }
+}
+
+void NoteCollector::add_value(const Node& node, const std::string& path, std::string why) {
+  const auto [at, is_new] = values_.try_emplace({node.place, path}, why);
+  if (!is_new && why.empty()) at->second.clear();
+}
+
+void NoteCollector::add_labels(const Node* variants, const std::vector<VariantPatch>& patches) {
+  std::map<std::string_view, std::string_view> first;  // label -> variant
+  for (const VariantPatch& patch : patches) {
+    const auto [at, is_new] = first.try_emplace(patch.label, patch.name);
+    const Node* variant = is_new || variants == nullptr ? nullptr : variants->find(patch.name);
+    if (variant == nullptr) continue;
+    const Node* label = variant->find("label");
+    notes_.push_back(
+        {label != nullptr ? label->place : variant->place,
+         longer_path("variants", patch.name) + ".label",
+         "is also the label of variant " + in_quotes(at->second) + ", so their columns look the same",
+         {}});
+  }
+}
+
+void NoteCollector::add_removals(const Node& file, const VariantPatch& patch) {
+  const std::string path = longer_path("variants", patch.name);
+  for (Problem& removal : vain_removals(file, patch.changes, path)) notes_.push_back(std::move(removal));
+}
+
+void NoteCollector::add_overridden(const VariantPatch& patch,
+                                   std::span<const std::pair<std::string, std::string>> settings) {
+  for (Problem& value : overridden_values(patch, settings)) notes_.push_back(std::move(value));
+}
+
+std::vector<Problem> NoteCollector::take() {
+  for (auto& [key, why] : values_) {
+    if (!why.empty()) notes_.push_back({key.first, key.second, std::move(why), {}});
+  }
+  std::stable_sort(notes_.begin(), notes_.end(),
+                   [](const Problem& left, const Problem& right) { return left.place < right.place; });
+  return std::move(notes_);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,245 @@
+#include "io/scenario/variants.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "io/document/error_limit.hpp"
+#include "io/document/patch.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::array<std::string_view, 15> kScenarioMembers{
+    "$schema", "version", "name",  "summary", "seed",     "board", "links", "faults",
+    "goals",   "show",    "until", "search",  "variants", "level", "try"};
+constexpr std::array<std::string_view, 6> kVariableMembers{"board", "links", "faults",
+                                                           "goals", "until", "search"};
+constexpr std::array<std::string_view, 9> kVariantMembers{"label",       "expect", "board", "links", "faults",
+                                                          "more_faults", "goals",  "until", "search"};
+
+void check_version(const Spot& document) {
+  const std::optional<Spot> version = document.find("version");
+  if (!version) return document.complain("\"version\" is missing; expected \"version\": 1.");
+  const auto number = version->node.is_number() ? parse_amount(Quantity::count, plain_number(version->node))
+                                                : Parsed<std::int64_t>{};
+  const bool known = number && *number.value == 1;
+  if (!known) version->complain_expected("version 1, the only one that this program reads");
+}
+
+const MeasureKind* read_measure_name(const Spot& spot) {
+  if (!spot.expect(Node::Kind::string, "the name of a measure")) return nullptr;
+  const MeasureKind* measure = find_measure_kind(spot.node.text);
+  if (measure == nullptr) spot.complain_no_such("measure", names_of(measure_kinds()));
+  return measure;
+}
+
+std::string read_name(const Spot& document) {
+  const std::optional<Spot> name = document.find("name");
+  if (!name) {
+    document.complain("\"name\" is missing; expected a short name of the scenario.");
+    return {};
+  }
+  if (!name->expect(Node::Kind::string, "a string, the name of the scenario")) return {};
+  if (name->node.text.empty()) name->complain("The name is empty.");
+  return name->node.text;
+}
+
+std::string read_text(const Spot& document, std::string_view member) {
+  const std::optional<Spot> text = document.find(member);
+  return text && text->expect(Node::Kind::string, "a string") ? text->node.text : std::string();
+}
+
+std::uint64_t read_seed(const Spot& document) {
+  const std::optional<Spot> seed = document.find("seed");
+  if (!seed) return ScenarioHead{}.seed;
+  const auto number = seed->node.is_number() ? parse_amount(Quantity::count, plain_number(seed->node))
+                                             : Parsed<std::int64_t>{};
+  if (number) return static_cast<std::uint64_t>(*number.value);
+  seed->complain_expected("a whole number from 0 to 9223372036854775807");
+  return 0;
+}
+
+}  // namespace
+
+std::span<const std::string_view> scenario_members() { return kScenarioMembers; }
+std::span<const std::string_view> variable_members() { return kVariableMembers; }
+
+namespace {
+
+// What a variant may hold: those, "label", "expect" and "more_faults".
+std::span<const std::string_view> variant_members() { return kVariantMembers; }
+
+}  // namespace
+
+bool is_one_of(std::span<const std::string_view> names, std::string_view name) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+namespace {
+
+std::vector<const MeasureKind*> read_shown(const Spot& document) {
+  std::vector<const MeasureKind*> shown;
+  const std::optional<Spot> list = document.find("show");
+  if (!list || !list->expect(Node::Kind::array, "a list of measures, such as [\"monthly_cost\"]"))
+    return shown;
+  for (std::size_t at = 0; at < list->node.items.size() && !has_too_many_errors(document.problems); ++at) {
+    if (const MeasureKind* measure = read_measure_name(list->at(at))) shown.push_back(measure);
+  }
+  return shown;
+}
+
+}  // namespace
+
+ScenarioHead read_head(const Spot& document) {
+  check_version(document);
+  read_text(document, "$schema");
+  ScenarioHead head;
+  head.name = read_name(document);
+  head.summary = read_text(document, "summary");
+  head.seed = read_seed(document);
+  head.show = read_shown(document);
+  return head;
+}
+
+namespace {
+
+constexpr std::size_t kMostVariants = 10'000;
+
+// Each variant has a board of its own, so a file of 100 KB could take gigabytes and minutes.
+constexpr std::size_t kMostElements = 1'000'000;
+
+// Its parts, links and faults.
+std::size_t elements_of(const Node& document) {
+  std::size_t count = 0;
+  for (const std::string_view name : {"board", "links", "faults"}) {
+    const Node* list = document.find(name);
+    if (list != nullptr) count += list->items.size() + list->members.size();
+  }
+  return count;
+}
+
+std::string read_label(const Spot& variant, const std::string& name) {
+  const std::optional<Spot> label = variant.find("label");
+  if (!label || !label->expect(Node::Kind::string, "a string, the label of the variant")) return name;
+  return label->node.text.empty() ? name : label->node.text;
+}
+
+constexpr std::string_view kMoreFaults = "more_faults";
+
+// "meet", "miss", or {"miss": "duplicates"}, which says what it is there to show.
+void read_expectation(const Spot& variant, VariantHead& head) {
+  static constexpr std::string_view kExpectations[] = {"meet", "miss"};
+  static constexpr std::string_view kMiss[] = {"miss"};
+  const std::optional<Spot> expect = variant.find("expect");
+  if (!expect) return;
+  const std::string form =
+      choice_text(kExpectations) + ", or the goal that must fail: {\"miss\": \"duplicates\"}";
+  if (expect->node.kind != Node::Kind::object) {
+    if (!expect->expect(Node::Kind::string, form)) return;
+    head.expect_miss = expect->node.text == "miss";
+    if (!is_one_of(kExpectations, expect->node.text))
+      expect->complain_expected(form, nearest_name(expect->node.text, kExpectations));
+    return;
+  }
+  expect->refuse_others(kMiss);
+  const std::optional<Spot> missed = expect->find("miss");
+  if (!missed) return expect->complain("\"miss\" is missing; expected " + form + '.');
+  head.expect_miss = true;
+  const bool is_list = missed->node.kind == Node::Kind::array;
+  if (is_list && missed->node.items.empty()) missed->complain("Expected at least one measure.");
+  for (std::size_t at = 0; at < (is_list ? missed->node.items.size() : 1); ++at) {
+    if (has_too_many_errors(variant.problems)) break;
+    const MeasureKind* measure = read_measure_name(is_list ? missed->at(at) : *missed);
+    if (measure != nullptr) head.expected_misses.push_back(measure);
+  }
+}
+
+void check_members(const Spot& variant) {
+  for (const Member& member : variant.node.members) {
+    if (has_too_many_errors(variant.problems)) break;
+    if (is_one_of(variant_members(), member.name)) continue;
+    if (is_one_of(scenario_members(), member.name)) {
+      variant.complain_name(
+          member, "A variant cannot change " + in_quotes(member.name) + "; set it at the top of the file.");
+    } else {
+      variant.complain_unknown(member, variant_members());
+    }
+  }
+}
+
+VariantPatch read_patch(const std::string& name, const Spot& variant) {
+  check_members(variant);
+  VariantPatch patch;
+  patch.name = name;
+  patch.label = read_label(variant, name);
+  read_expectation(variant, patch);
+  patch.changes = without_others(variant.node, variable_members());
+  const std::optional<Spot> more = variant.find(kMoreFaults);
+  if (more && more->expect(Node::Kind::array, "a list of faults"))
+    patch.changes.members.own().push_back({std::string(kMoreFaults), more->node.place, more->node});
+  return patch;
+}
+
+VariantPatch unchanged(const std::string& label) {
+  VariantPatch patch;
+  patch.name = "default";
+  patch.label = label;
+  patch.changes.kind = Node::Kind::object;
+  return patch;
+}
+
+}  // namespace
+
+std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::string& scenario_name) {
+  const std::optional<Spot> variants = document.find("variants");
+  if (!variants) return {unchanged(scenario_name)};
+  std::vector<VariantPatch> patches;
+  if (!variants->expect(Node::Kind::object, "an object of variants")) return patches;
+  if (variants->node.members.size() > kMostVariants) {
+    variants->complain("The file has more than the limit of 10,000 variants.");
+    return patches;
+  }
+  if (variants->node.members.size() * elements_of(document.node) > kMostElements) {
+    variants->complain(
+        "All variants together have more than the limit of 1,000,000 parts, links and faults.");
+    return patches;
+  }
+  for (const Member& member : variants->node.members) {
+    const Spot variant = variants->at(member);
+    if (member.name.empty()) variants->complain_name(member, "A variant needs a name.");
+    if (!variant.expect(Node::Kind::object, "an object with what the variant changes")) continue;
+    patches.push_back(read_patch(member.name, variant));
+  }
+  if (variants->node.members.empty()) patches.push_back(unchanged(scenario_name));
+  return patches;
+}
+
+void add_more_faults(Node& document) {
+  const Node* more = document.find(kMoreFaults);
+  if (more == nullptr) return;
+  const Node added = *more;
+  std::erase_if(document.members.own(), [](const Member& member) { return member.name == kMoreFaults; });
+  Node* faults = document.find("faults");
+  if (faults == nullptr) {
+    document.members.own().push_back({"faults", added.place, added});
+  } else {
+    std::vector<Node>& items = faults->items.own();
+    items.insert(items.end(), added.items.begin(), added.items.end());
+  }
+}
+
+Node without_others(const Node& object, std::span<const std::string_view> names) {
+  Node kept;
+  kept.kind = Node::Kind::object;
+  kept.place = object.place;
+  for (const Member& member : object.members) {
+    if (is_one_of(names, member.name)) kept.members.push_back(member);
+  }
+  return kept;
+}
+
+}  // namespace ackboard

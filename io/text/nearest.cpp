@@ -1,0 +1,193 @@
+#include "io/text/nearest.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <limits>
+#include <utility>
+
+#include "io/text/spelling.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::size_t kLongestName = 64;    // beyond it, counting edits is slow and says nothing
+constexpr std::size_t kShortestPrefix = 3;  // "p" begins too many names
+constexpr std::size_t kPrefixCost = 1000;   // worse than any number of edits
+constexpr std::size_t kTooFar = std::numeric_limits<std::size_t>::max();
+
+std::string simplified(std::string_view name) {
+  std::string out = lower_case(with_plain_spaces(name));
+  std::erase_if(out, is_word_separator);
+  return out;
+}
+
+// Damerau and Levenshtein's distance, in its "optimal string alignment" form: a swap of neighbours is one
+// edit. Neither is longer than kLongestName.
+std::size_t edits(std::string_view left, std::string_view right) {
+  std::array<std::array<std::size_t, kLongestName + 1>, 3> rows{};
+  std::size_t* before_last = rows[0].data();
+  std::size_t* last = rows[1].data();
+  std::size_t* row = rows[2].data();
+  for (std::size_t column = 0; column <= right.size(); ++column) last[column] = column;
+  for (std::size_t line = 1; line <= left.size(); ++line) {
+    row[0] = line;
+    for (std::size_t column = 1; column <= right.size(); ++column) {
+      const bool same = left[line - 1] == right[column - 1];
+      row[column] = std::min({last[column] + 1, row[column - 1] + 1, last[column - 1] + (same ? 0U : 1U)});
+      const bool swapped = line > 1 && column > 1 && left[line - 1] == right[column - 2] &&
+                           left[line - 2] == right[column - 1];
+      if (swapped) row[column] = std::min(row[column], before_last[column - 2] + 1);
+    }
+    std::swap(before_last, last);
+    std::swap(last, row);
+  }
+  return last[right.size()];
+}
+
+// How far the candidate is from the name; kTooFar if it is no likely meaning.
+std::size_t cost(const std::string& wrong, const std::string& candidate) {
+  if (wrong == candidate) return 0;
+  const std::size_t shorter = std::min(wrong.size(), candidate.size());
+  const std::size_t longer = std::max(wrong.size(), candidate.size());
+  const std::size_t limit = (longer + 1) / 3;
+  if (longer <= kLongestName && longer - shorter <= limit) {
+    const std::size_t count = edits(wrong, candidate);
+    if (count <= limit && count < shorter) return count;
+  }
+  const bool begins = wrong.starts_with(candidate) || candidate.starts_with(wrong);
+  return begins && shorter >= kShortestPrefix ? kPrefixCost + longer - shorter : kTooFar;
+}
+
+// A word with several meanings has a line for each: the one that is possible at a place is meant there.
+constexpr TheirWord kTheirWords[] = {
+    {"basic.ack", "ack"},
+    {"delete_message", "ack"},
+    {"nack", "on_failure"},
+    {"nack", "requeue"},
+    {"basic.nack", "on_failure"},
+    {"reject", "on_failure"},
+    {"reject", "refuse"},
+    {"dead_letter", "refuse"},
+    {"discard", "refuse"},
+    {"basic.reject", "on_failure"},
+    {"requeue", "on_failure"},
+    {"visibility_timeout", "lease"},
+    {"ack_deadline", "lease"},
+    {"lock_duration", "lease"},
+    {"ack_wait", "lease"},
+    {"max_poll_records", "batch"},
+    {"max_poll_interval", "poll_timeout"},
+    {"max_poll_interval_ms", "poll_timeout"},
+    {"session_timeout_ms", "session_timeout"},
+    {"auto_commit_interval_ms", "commit_every"},
+    {"enable_auto_commit", "commit_every"},
+    {"auto_offset_reset", "begins_at"},
+    {"heartbeat", "renew_every"},
+    {"max_receive_count", "tries"},
+    {"delivery_limit", "tries"},
+    {"max_deliver", "tries"},
+    {"max_delivery_attempts", "tries"},
+    {"max_delivery_count", "tries"},
+    {"retries", "tries"},
+    {"retries", "requests"},
+    {"max_retries", "requests"},
+    {"dlq", "dead_letter_queue"},
+    {"dlx", "dead_letter_queue"},
+    {"redrive_policy", "dead_letter_queue"},
+    {"dead_letter_exchange", "dead_letter_queue"},
+    {"dead_letter_topic", "dead_letter_queue"},
+    {"delay_seconds", "requeue_after"},
+    {"retry_delay", "requeue_after"},
+    {"backoff", "requeue_after"},
+    {"backoff", "retry_pause"},
+    {"qos", "prefetch"},
+    {"prefetch_count", "prefetch"},
+    {"max_messages", "prefetch"},
+    {"batch_size", "batch"},
+    {"max_number_of_messages", "batch"},
+    {"report_batch_item_failures", "lists_failures"},
+    {"batch_item_failures", "lists_failures"},
+    {"concurrency", "workers"},
+    {"threads", "workers"},
+    {"instances", "replicas"},
+    {"pods", "replicas"},
+    {"publisher_confirms", "confirms"},
+    {"confirm_select", "confirms"},
+    {"idempotency_key", "key"},
+    {"idempotency_key", "business_id"},
+    {"payment_id", "business_id"},
+    {"order_id", "business_id"},
+    {"uuid", "fresh"},
+    {"deduplication_id", "key"},
+    {"unique_constraint", "unique_record"},
+    {"unique_index", "unique_record"},
+    {"consumer", "worker"},
+    {"lambda", "worker"},
+    {"function", "worker"},
+    {"producer", "users"},
+    {"publisher", "users"},
+    {"client", "users"},
+    {"rabbitmq", "broker"},
+    {"rabbitmq", "amqp"},
+    {"sqs", "broker"},
+    {"postgres", "database"},
+    {"postgresql", "database"},
+    {"postgres", "sql"},
+    {"postgresql", "sql"},
+    {"mysql", "database"},
+    {"mysql", "sql"},
+    {"psp", "payment_provider"},
+    {"stripe", "payment_provider"},
+    {"kill", "crash"},
+    {"restart", "crash"},
+    {"partition", "disconnect"},
+    {"drop", "lose"},
+    {"drop", "refuse"},
+    {"delay", "slow"},
+    {"latency", "slow"},
+    {"timeout", "slow"},
+    {"error", "fail"},
+    {"exception", "fail"},
+    {"duplicate", "repeat"},
+    {"insert_key", "record"},
+    {"http_request", "call"},
+    {"charge", "call"},
+    {"begin_transaction", "begin"},
+};
+
+// Its name here, if it is a candidate. `is_known`: it is a word of theirs, so its spelling says nothing.
+std::string_view translated(const std::string& name, std::span<const std::string_view> candidates,
+                            bool& is_known) {
+  for (const TheirWord& word : kTheirWords) {
+    if (simplified(word.theirs) != name) continue;
+    is_known = true;
+    const auto found = std::find(candidates.begin(), candidates.end(), word.ours);
+    if (found != candidates.end()) return *found;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::span<const TheirWord> their_words() { return kTheirWords; }
+
+std::string nearest_name(std::string_view wrong, std::span<const std::string_view> candidates) {
+  const std::string name = simplified(wrong);
+  if (name.empty()) return {};
+  bool is_known = false;
+  const std::string_view ours = translated(name, candidates, is_known);
+  if (!ours.empty()) return std::string(ours);
+  std::string_view nearest;
+  std::size_t least = kTooFar;
+  for (const std::string_view candidate : candidates) {
+    const std::size_t distance = cost(name, simplified(candidate));
+    if (is_known && distance > 0 && !candidate.starts_with(wrong)) continue;
+    if (distance >= least) continue;
+    least = distance;
+    nearest = candidate;
+  }
+  return std::string(nearest);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,301 @@
+// How a handler is written: the name of a preset, or a list of steps and what each of them states.
+#include <algorithm>
+#include <type_traits>
+#include <vector>
+
+#include "io/document/error_limit.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+#include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
+#include "sim/handler.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::string_view kStepForm =
+    "a step, such as \"check\", {\"step\": \"check\", \"takes\": \"1 ms\"} or {\"step\": \"effect\", "
+    "\"name\": \"ledger\"}";
+std::vector<std::string_view> preset_names() {
+  std::vector<std::string_view> names;
+  for (const HandlerPreset& preset : handler_presets()) names.push_back(preset.name);
+  return names;
+}
+
+const StepKind* read_step_kind(const Spot& spot) {
+  if (!spot.expect(Node::Kind::string, kStepForm)) return nullptr;
+  const StepKind* kind = find_step_kind(spot.node.text);
+  if (kind == nullptr) spot.complain_no_such("step", names_of(step_kinds()));
+  return kind;
+}
+
+// ---- what a step can state, besides its name
+
+bool is_any(StepRole) { return true; }
+bool has_own_effect(StepRole role) { return role == StepRole::applies; }
+bool calls(StepRole role) { return role == StepRole::calls; }
+bool looks_at_record(StepRole role) { return role == StepRole::looks_up || role == StepRole::records; }
+
+struct StepMember {
+  ParamSpec spec;
+  bool (*fits)(StepRole);
+  std::string_view fits_only;  // a sentence for a step that it does not fit
+  void (*read)(const ParamSpec&, const Spot&, HandlerStep&);
+  // As it stands in a file; empty: not stated.
+  std::string (*text)(const HandlerStep&);
+};
+
+template <class Number, std::optional<Number> HandlerStep::*Field>
+void read_number(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
+  const Quantity quantity = spec.type == ParamType::duration ? Quantity::duration : Quantity::count;
+  if (const auto amount = read_amount(spec, quantity, spot)) step.*Field = Number{*amount};
+}
+
+// One of a list of words, as the enumerator at its place.
+template <auto Field>
+void read_word(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
+  using Word = typename std::remove_reference_t<decltype(step.*Field)>::value_type;
+  if (!spot.expect(Node::Kind::string, choice_text(spec.choices))) return;
+  const auto at = std::find(spec.choices.begin(), spec.choices.end(), spot.node.text);
+  if (at == spec.choices.end()) return spot.complain_no_such("value", spec.choices);
+  step.*Field = static_cast<Word>(at - spec.choices.begin());
+}
+
+template <auto Field>
+std::string word_text(std::span<const std::string_view> words, const HandlerStep& step) {
+  return step.*Field ? in_quotes(words[static_cast<std::size_t>(*(step.*Field))]) : "";
+}
+
+void read_effect_name(const ParamSpec&, const Spot& spot, HandlerStep& step) {
+  if (!spot.expect(Node::Kind::string, "a string, the name of the effect")) return;
+  if (!is_effect_name(spot.node.text))
+    return spot.complain_expected(
+        "a name of up to 40 lower-case letters and digits, with \"_\" between them, such as \"ledger_row\"");
+  step.name = spot.node.text;
+}
+
+constexpr std::string_view kWaysToDo[] = {"add", "set"};
+
+void read_does(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
+  if (!spot.expect(Node::Kind::string, choice_text(spec.choices))) return;
+  const bool sets = spot.node.text == "set";
+  if (!sets && spot.node.text != "add") return spot.complain_no_such("value", spec.choices);
+  step.sets = sets;
+}
+
+constexpr std::string_view kOnlyCalls = "Only a call waits for a response and retries";
+constexpr std::string_view kOnlyRecord =
+    "Only a step that uses the deduplication table has a subscriber in its key";
+constexpr std::string_view kOnlyEffects = "Only a step that has an effect names it";
+
+const StepMember kStepMembers[] = {
+    {{.name = "name",
+      .type = ParamType::name,
+      .meaning = "The name of the effect. Steps with the same name apply the same effect, so the second is a "
+                 "duplicate.",
+      .unset = "the part's own effect, such as `charge`"},
+     has_effect,
+     kOnlyEffects,
+     read_effect_name,
+     [](const HandlerStep& step) { return step.name.empty() ? "" : in_quotes(step.name); }},
+    {{.name = "takes",
+      .type = ParamType::duration,
+      .meaning = "How long the step takes. Its work is done at the end.",
+      .unset = "`handling_time` for an effect, otherwise 0 s"},
+     is_any,
+     {},
+     read_number<Duration, &HandlerStep::takes>,
+     [](const HandlerStep& step) { return step.takes ? in_quotes(exact_text(*step.takes)) : ""; }},
+    {{.name = "does",
+      .type = ParamType::choice,
+      .meaning =
+          "add: each application counts. set: the write is idempotent, so repeating it is not a duplicate.",
+      .unset = "add",
+      .choices = kWaysToDo},
+     has_own_effect,
+     "Only an effect adds or sets",
+     read_does,
+     [](const HandlerStep& step) { return std::string(step.sets ? "\"set\"" : ""); }},
+    {{.name = "to",
+      .type = ParamType::part,
+      .meaning = "The database, service, provider or broker that the step uses.",
+      .unset = "the only suitable linked part"},
+     is_any,
+     {},
+     [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
+       if (spot.expect(Node::Kind::string, "the name of a part")) step.to = spot.node.text;
+     },
+     [](const HandlerStep& step) { return step.to.empty() ? "" : in_quotes(step.to); }},
+    {{.name = "key",
+      .type = ParamType::choice,
+      .meaning = "The deduplication key, or the idempotency key of a call. business_id: one per job. "
+                 "message_id: one per message. delivery_tag: one per delivery. fresh: new for each request. "
+                 "per_call: new for each call, and reused by its retries.",
+      .unset = "none for a call, otherwise business_id",
+      .choices = key_names()},
+     has_key,
+     "Only a step that identifies a job has a key",
+     read_word<&HandlerStep::key>,
+     [](const HandlerStep& step) { return word_text<&HandlerStep::key>(key_names(), step); }},
+    {{.name = "subscriber",
+      .type = ParamType::boolean,
+      .meaning = "If true, the deduplication key includes the queue. If false, two services that share a "
+                 "table mistake each other's keys for their own.",
+      .unset = "true"},
+     looks_at_record,
+     kOnlyRecord,
+     [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
+       if (spot.expect(Node::Kind::boolean, "true or false")) step.is_shared = !spot.node.boolean;
+     },
+     [](const HandlerStep& step) { return std::string(step.is_shared ? "false" : ""); }},
+    {{.name = "requests",
+      .type = ParamType::count,
+      .standard = kUsualRequests,
+      .least = std::int64_t{1},
+      .most = std::int64_t{100},
+      .meaning = "Maximum attempts of the call before the handler fails.",
+      .source = "Ackboard's choice: two retries"},
+     calls,
+     kOnlyCalls,
+     read_number<std::int64_t, &HandlerStep::requests>,
+     [](const HandlerStep& step) { return step.requests ? std::to_string(*step.requests) : ""; }},
+    {{.name = "timeout",
+      .type = ParamType::duration,
+      .standard = kUsualTimeout,
+      .least = Duration{1ms},
+      .meaning = "How long each attempt waits for a response.",
+      .source = "Ackboard's choice; stripe-node waits for 80 s"},
+     calls,
+     kOnlyCalls,
+     read_number<Duration, &HandlerStep::timeout>,
+     [](const HandlerStep& step) { return step.timeout ? in_quotes(exact_text(*step.timeout)) : ""; }},
+    {{.name = "on_409",
+      .type = ParamType::choice,
+      .meaning = "What to do on 409: the first request with this key is still in progress.",
+      .unset = "retry",
+      .choices = after_answer_names()},
+     calls,
+     kOnlyCalls,
+     read_word<&HandlerStep::on_409>,
+     [](const HandlerStep& step) { return word_text<&HandlerStep::on_409>(after_answer_names(), step); }},
+    {{.name = "on_422",
+      .type = ParamType::choice,
+      .meaning = "What to do on 422: this key was used with a different amount.",
+      .unset = "refuse",
+      .choices = after_answer_names()},
+     calls,
+     kOnlyCalls,
+     read_word<&HandlerStep::on_422>,
+     [](const HandlerStep& step) { return word_text<&HandlerStep::on_422>(after_answer_names(), step); }},
+    {{.name = "on_error",
+      .type = ParamType::choice,
+      .meaning = "What to do when the called part returns an error.",
+      .unset = "retry",
+      .choices = after_answer_names()},
+     calls,
+     kOnlyCalls,
+     read_word<&HandlerStep::on_error>,
+     [](const HandlerStep& step) { return word_text<&HandlerStep::on_error>(after_answer_names(), step); }},
+};
+
+void read_step_object(const Spot& spot, HandlerStep& step) {
+  static const std::vector<std::string_view> names = [] {
+    std::vector<std::string_view> all{"step"};
+    for (const StepMember& member : kStepMembers) all.push_back(member.spec.name);
+    return all;
+  }();
+  spot.refuse_others(names);
+  const std::optional<Spot> name = spot.find("step");
+  if (!name) spot.complain("\"step\" is missing; expected " + std::string(kStepForm) + ".");
+  if (name) step.kind = read_step_kind(*name);
+  for (const StepMember& member : kStepMembers) {
+    const std::optional<Spot> value = spot.find(member.spec.name);
+    if (!value) continue;
+    if (step.kind != nullptr && !member.fits(step.kind->role)) {
+      value->complain(std::string(member.fits_only) + "; " + in_quotes(step.kind->name) + " does not.");
+    } else {
+      member.read(member.spec, *value, step);
+    }
+  }
+}
+
+// A list of steps that are right one by one may still not be able to run.
+void complain_about_order(const Spot& spot, const Handler& handler) {
+  for (const HandlerFault& fault : check_handler(handler)) {
+    if (fault.step >= handler.steps.size()) {
+      spot.complain(say(fault.message, {say("The handler")}) + '.');
+      continue;
+    }
+    const std::string step =
+        say("Step {1}, {2},", {fault.step + 1, in_quotes(handler.steps[fault.step].kind->name)});
+    spot.at(fault.step).complain(say(fault.message, {step}) + '.');
+  }
+}
+
+}  // namespace
+
+std::vector<ParamSpec> step_params(const StepKind& kind) {
+  std::vector<ParamSpec> params;
+  for (const StepMember& member : kStepMembers) {
+    if (member.fits(kind.role)) params.push_back(member.spec);
+  }
+  return params;
+}
+
+std::string handler_form() {
+  const HandlerPreset& example = handler_presets().front();
+  std::string steps;
+  for (const std::string_view step : example.steps) {
+    steps += (steps.empty() ? "\"" : ", \"") + std::string(step) + '"';
+  }
+  return "the name of a preset, such as \"" + std::string(example.name) +
+         "\", or a list of steps, such as [" + steps + ']';
+}
+
+std::optional<HandlerStep> read_handler_step(const Spot& spot) {
+  HandlerStep step;
+  if (spot.node.kind == Node::Kind::object) {
+    read_step_object(spot, step);
+  } else {
+    step.kind = read_step_kind(spot);
+  }
+  return step.kind != nullptr ? std::optional(step) : std::nullopt;
+}
+
+std::string handler_step_text(const HandlerStep& step) {
+  const std::string name = in_quotes(step.kind->name);
+  if (step == HandlerStep{step.kind, std::nullopt}) return name;
+  std::string text = "{\"step\": " + name;
+  for (const StepMember& member : kStepMembers) {
+    if (const std::string value = member.text(step); !value.empty())
+      text += ", " + in_quotes(member.spec.name) + ": " + value;
+  }
+  return text + '}';
+}
+
+std::optional<Handler> read_handler(const Spot& spot) {
+  if (spot.node.kind == Node::Kind::string) {
+    std::optional<Handler> handler = handler_preset(spot.node.text);
+    if (!handler) spot.complain_no_such("handler", preset_names());
+    return handler;
+  }
+  if (!spot.expect(Node::Kind::array, handler_form())) return std::nullopt;
+  const std::size_t problems = spot.problems.size();
+  Handler handler;
+  for (std::size_t item = 0; item < spot.node.items.size() && !has_too_many_errors(spot.problems); ++item) {
+    if (const auto step = read_handler_step(spot.at(item))) handler.steps.push_back(*step);
+  }
+  if (has_too_many_errors(spot.problems)) return std::nullopt;
+  if (spot.problems.size() == problems) complain_about_order(spot, handler);
+  return spot.problems.size() == problems ? std::optional(std::move(handler)) : std::nullopt;
+}
+
+std::string handler_text(const Handler& handler) {
+  if (!handler.preset.empty()) return std::string(handler.preset);
+  std::string text;
+  for (const HandlerStep& step : handler.steps) text += (text.empty() ? "" : ", ") + handler_step_text(step);
+  return '[' + text + ']';
+}
+
+}  // namespace ackboard

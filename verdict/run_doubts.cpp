@@ -1,0 +1,53 @@
+#include "verdict/run_doubts.hpp"
+
+#include <algorithm>
+#include <any>
+
+#include "io/values/value_text.hpp"
+#include "sim/parts/broker.hpp"
+#include "sim/queues/products.hpp"
+
+namespace ackboard {
+namespace {
+
+bool asks_for(const Variant& variant, std::string_view measure) {
+  return std::any_of(variant.goals.begin(), variant.goals.end(),
+                     [measure](const Goal& goal) { return goal.measure->name == measure; });
+}
+
+}  // namespace
+
+std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure) {
+  const auto result = std::find_if(report.measures.begin(), report.measures.end(),
+                                   [&](const MeasureResult& each) { return each.measure->name == measure; });
+  return result == report.measures.end() ? std::nullopt : result->value;
+}
+
+bool is_settled(const RunReport& report) {
+  return value_of(report, "settled").value_or(report.outcome.ending == Ending::drained ? 1 : 0) != 0;
+}
+
+std::vector<std::string> doubts_of(const Variant& variant, const RunReport& report) {
+  std::vector<std::string> doubts = variant.doubts;
+  for (const std::size_t at : idle_faults(variant.board, report.faults)) {
+    doubts.push_back("`faults." + std::to_string(at) + "` (" + fault_text(variant.board.faults[at]) +
+                     ") was never triggered; if that is intended, add \"optional\": true to it");
+  }
+  for (const Part& part : variant.board.parts) {
+    if (part.role != Role::broker || !asks_for(variant, "order_kept")) continue;
+    const auto& params = *std::any_cast<BrokerParams>(&part.params);
+    if (!params.product || promises_order(*params.product) || params.message_groups) continue;
+    doubts.push_back(std::string(queue_product_names()[static_cast<std::size_t>(*params.product)]) +
+                     " does not guarantee order, so the real broker may reorder these messages");
+  }
+  // Real ones come again as soon as the consumer restarts, or when the broker has waited long enough.
+  const bool holds_messages = is_settled(report) && !value_of(report, "drain_time");
+  if (holds_messages && !asks_for(variant, "drain_time")) {
+    doubts.push_back(
+        "a broker or an outbox still holds messages at the end of the run; add a goal on drain_time, or "
+        "\"drain_time\": \"any\" if that is intended");
+  }
+  return doubts;
+}
+
+}  // namespace ackboard
