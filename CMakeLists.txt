@@ -64,6 +64,12 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_L
   target_compile_options(ackboard_warnings INTERFACE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)
 endif()
 
+string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
+set(ackboard_is_sanitized OFF)
+if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize")
+  set(ackboard_is_sanitized ON)
+endif()
+
 # A static library that is compiled as one translation unit. Most of a file's compile time goes into the headers and
 # templates that all files share, so names in unnamed namespaces must differ within a library. Browser builds use smaller
 # units, which the linker can leave out. CI also checks each file alone, so that a missing include shows.
@@ -83,6 +89,17 @@ function(ackboard_library name)
   endif()
 endfunction()
 
+# Of the copies of an inline function, the linker keeps the first. This puts the named libraries before the program's own
+# files, in the given order, so that an unoptimized or unsanitized copy does not replace theirs.
+function(ackboard_link_first target)
+  foreach(library IN LISTS ARGN)
+    if(TARGET ackboard_${library} AND NOT EMSCRIPTEN)
+      target_link_options(${target} PRIVATE $<TARGET_OBJECTS:ackboard_${library}>)
+    endif()
+  endforeach()
+endfunction()
+set(core sim io explain verdict levels)
+
 # Adds the output of a custom command to a library. Without a target of its own, the command would wait for the libraries
 # that this one links, and the libraries would compile one after the other.
 function(ackboard_generated_source target source)
@@ -93,7 +110,7 @@ function(ackboard_generated_source target source)
 endfunction()
 
 # sim <- io <- explain <- verdict <- levels <- cli, gui. tests/layers_test.cpp rejects an include that points back.
-foreach(folder sim io explain verdict levels)
+foreach(folder IN LISTS core)
   file(GLOB_RECURSE ${folder}_sources CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 
@@ -106,6 +123,10 @@ ackboard_library(ackboard_sim SOURCES ${sim_sources} LINK ackboard_headers Threa
 target_compile_options(ackboard_sim PRIVATE
   $<$<CONFIG:Release>:$<IF:$<BOOL:${EMSCRIPTEN}>,-O2,-O3 -fno-tree-vectorize>>
   $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=80 --param=max-inline-insns-auto=60>)
+# The preset `asan` leaves out the checks of pointers, which take long to compile. The engine has them.
+if(ackboard_is_sanitized AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-fno-sanitize=null")
+  target_compile_options(ackboard_sim PRIVATE -fsanitize=undefined)
+endif()
 # What is read before a run, and not in it, or only on few boards, only has to be small where it is sent to browsers.
 if(EMSCRIPTEN)
   set(before_a_run ${sim_sources})
@@ -113,11 +134,10 @@ if(EMSCRIPTEN)
        "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|steps|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|consumer_group|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   set_source_files_properties(${before_a_run} PROPERTIES COMPILE_OPTIONS -Oz)
 endif()
-set(quickly $<$<CONFIG:Release>:-Og>)
-ackboard_library(ackboard_io QUICK ${quickly} SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
-ackboard_library(ackboard_explain QUICK ${quickly} SOURCES ${explain_sources} LINK ackboard_io)
-ackboard_library(ackboard_verdict QUICK ${quickly} SOURCES ${verdict_sources} LINK ackboard_explain)
-ackboard_library(ackboard_levels QUICK ${quickly} SOURCES ${levels_sources} LINK ackboard_verdict)
+ackboard_library(ackboard_io QUICK -Og SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
+ackboard_library(ackboard_explain QUICK -Og SOURCES ${explain_sources} LINK ackboard_io)
+ackboard_library(ackboard_verdict QUICK -Og SOURCES ${verdict_sources} LINK ackboard_explain)
+ackboard_library(ackboard_levels QUICK -Og SOURCES ${levels_sources} LINK ackboard_verdict)
 
 # The levels become part of the library: it reads no file at run time, so a build for the web has them too.
 file(GLOB level_data CONFIGURE_DEPENDS levels/data/*.json levels/retired/*.json)
@@ -188,7 +208,8 @@ else()
   list(FILTER cli_sources EXCLUDE REGEX "/cli/try_[a-z_]+[.]cpp$")
 endif()
 
-ackboard_library(ackboard_cli QUICK -O0 SOURCES ${cli_sources} LINK ackboard_levels ${try_libraries} CLI11::CLI11)
+ackboard_library(ackboard_cli QUICK $<IF:$<BOOL:${ackboard_is_sanitized}>,-Og,-O0> SOURCES ${cli_sources}
+                 LINK ackboard_levels ${try_libraries} CLI11::CLI11)
 target_compile_definitions(ackboard_cli PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
 file(GLOB page_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/page/*")
 ackboard_embed(ackboard_cli page_files ${page_files})
@@ -204,6 +225,7 @@ endif()
 
 add_executable(ackboard cli/main.cpp)
 target_link_libraries(ackboard PRIVATE ackboard_cli ackboard_warnings)
+ackboard_link_first(ackboard ${core})
 if(TARGET ackboard_api)
   add_dependencies(ackboard ackboard_api)  # so that `cmake --install` works once the command is built
 endif()
@@ -243,6 +265,7 @@ elseif(ackboard_has_player)
   target_compile_definitions(ackboard_player_app PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
   add_executable(ackboard-player "${player_main_source}")
   target_link_libraries(ackboard-player PRIVATE ackboard_player_app ackboard_warnings)
+  ackboard_link_first(ackboard-player ${core})
 endif()
 
 if(ACKBOARD_STATIC)

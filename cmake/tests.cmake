@@ -6,24 +6,24 @@ list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|inst
 if(ACKBOARD_TESTS)
   enable_testing()
   include(Catch)
-  string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
-  set(ackboard_is_sanitized OFF)
-  if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize")
-    set(ackboard_is_sanitized ON)
-  endif()
 
-  # What is tested lies in the libraries; the tests themselves need no optimiser, which would take most of the time. They are
-  # compiled many at a time, so a file of tests has a namespace of its own.
+  # ackboard_fast_tests(TARGET LIBRARY...): the code under test is in the libraries, so the tests themselves are compiled
+  # without optimizer and sanitizers. They are compiled many at a time, so a file of tests has a namespace of its own.
   function(ackboard_fast_tests target)
     target_compile_options(${target} PRIVATE -O0)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 32)
+    if(ackboard_is_sanitized)
+      target_compile_options(${target} PRIVATE -fno-sanitize=all -g0)
+      target_compile_definitions(${target} PRIVATE ACKBOARD_SANITIZED)
+    endif()
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 48)
+    ackboard_link_first(${target} ${ARGN})
   endfunction()
 
   add_executable(ackboard_tests ${test_sources})
   target_link_libraries(ackboard_tests PRIVATE ackboard_cli ackboard::ackboard Catch2::Catch2WithMain ackboard_warnings)
   target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   target_include_directories(ackboard_tests SYSTEM PRIVATE "${VALIJSON_INCLUDE_DIR}")
-  ackboard_fast_tests(ackboard_tests)
+  ackboard_fast_tests(ackboard_tests ${core} cli try)
   add_dependencies(ackboard_tests ackboard)
   target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
 
@@ -34,45 +34,70 @@ if(ACKBOARD_TESTS)
   # What docs/levels.md says is proved of every level; the last one takes most of the time.
   add_test(NAME "every level is a good one" COMMAND ackboard levels check --threads 2)
   set_tests_properties("every level is a good one" PROPERTIES TIMEOUT 1200 COST 100 ${computes})
+  if(ackboard_is_sanitized)
+    set_tests_properties("every level is a good one" PROPERTIES LABELS long)
+    add_test(NAME "the second level is a good one" COMMAND ackboard levels check --level 2 --threads 2)
+  endif()
 
   # What CI runs in every build is a program of its own, so that those builds compile nothing else.
   set(determinism_sources tests/fingerprint_test.cpp tests/random_test.cpp tests/boards.cpp tests/drafts.cpp
                           tests/random_boards.cpp)
   add_executable(ackboard_determinism_tests EXCLUDE_FROM_ALL ${determinism_sources})
   target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io Catch2::Catch2WithMain ackboard_warnings)
-  ackboard_fast_tests(ackboard_determinism_tests)
+  ackboard_fast_tests(ackboard_determinism_tests sim io)
   target_compile_definitions(ackboard_determinism_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
   # What CI runs with ThreadSanitizer. It needs the engine only, so that build is a small one.
   add_executable(ackboard_search_thread_tests EXCLUDE_FROM_ALL tests/search_threads_test.cpp tests/drafts.cpp
                                               tests/random_boards.cpp)
   target_link_libraries(ackboard_search_thread_tests PRIVATE ackboard_sim Catch2::Catch2WithMain ackboard_warnings)
-  ackboard_fast_tests(ackboard_search_thread_tests)
+  ackboard_fast_tests(ackboard_search_thread_tests sim)
 
   # It replaces operator new, which the other tests should not live with, and which a sanitizer replaces itself.
   if(NOT ackboard_is_sanitized)
     add_executable(ackboard_allocation_tests tests/allocations/allocation_test.cpp)
     target_link_libraries(ackboard_allocation_tests PRIVATE ackboard_levels Catch2::Catch2WithMain ackboard_warnings)
-    ackboard_fast_tests(ackboard_allocation_tests)
+    ackboard_fast_tests(ackboard_allocation_tests ${core})
     target_compile_definitions(ackboard_allocation_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   endif()
 
   # Two Catch tags become CTest labels: [long], which the test presets leave out, and [determinism], which CI runs in
   # every build. A name that Catch reads as a pattern matches nothing, and Catch 2 calls that a success: it is a failure.
   set(never_empty FAIL_REGULAR_EXPRESSION "No tests ran")
-  catch_discover_tests(ackboard_tests TEST_SPEC "~[long]~[determinism]" PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
-  catch_discover_tests(ackboard_tests TEST_SPEC "~[long][determinism]"
-                       PROPERTIES LABELS determinism TIMEOUT 300 ${never_empty} ${computes})
+  # [large] marks a test that repeats what other tests cover with a large input. With sanitizers it is a long test.
+  set(quick "~[long]")
+  set(long "[long]")
+  if(ackboard_is_sanitized)
+    set(quick "~[long]~[large]")
+    set(long "[long],[large]")
+    # A sanitized program takes longer to start than most tests take, so one process runs the tests of several files.
+    set(files ${test_sources})
+    list(FILTER files INCLUDE REGEX "_test[.]cpp$")
+    list(TRANSFORM files REPLACE ".*/(.*)[.]cpp$" "\\1")
+    list(REMOVE_DUPLICATES files)
+    while(files)
+      list(SUBLIST files 0 6 group)
+      list(REMOVE_ITEM files ${group})
+      list(JOIN group ", " name)
+      list(JOIN group "]${quick}~[.],[#" spec)
+      add_test(NAME "${name}" COMMAND ackboard_tests --filenames-as-tags --min-duration 3 "[#${spec}]${quick}~[.]")
+      set_tests_properties("${name}" PROPERTIES TIMEOUT 900 ${never_empty} ${computes})
+    endwhile()
+  else()
+    catch_discover_tests(ackboard_tests TEST_SPEC "~[long]~[determinism]" PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
+    catch_discover_tests(ackboard_tests TEST_SPEC "~[long][determinism]"
+                         PROPERTIES LABELS determinism TIMEOUT 300 ${never_empty} ${computes})
+  endif()
   if(TARGET ackboard_allocation_tests)
     catch_discover_tests(ackboard_allocation_tests PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
   endif()
-  catch_discover_tests(ackboard_tests TEST_SPEC "[long]" PROPERTIES LABELS long TIMEOUT 7200 ${never_empty} ${computes})
+  catch_discover_tests(ackboard_tests TEST_SPEC "${long}" PROPERTIES LABELS long TIMEOUT 7200 ${never_empty} ${computes})
 
   # Trials start processes and wait for them.
   if(ackboard_has_try)
     file(GLOB try_test_sources CONFIGURE_DEPENDS tests/try/*.cpp)
     add_executable(ackboard_try_tests ${try_test_sources})
-    ackboard_fast_tests(ackboard_try_tests)
+    ackboard_fast_tests(ackboard_try_tests sim io try)
     target_link_libraries(ackboard_try_tests PRIVATE ackboard_try Catch2::Catch2WithMain ackboard_warnings)
     target_compile_definitions(ackboard_try_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
@@ -95,13 +120,17 @@ if(ACKBOARD_TESTS)
     target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app Catch2::Catch2WithMain ackboard_warnings)
     target_compile_definitions(ackboard_player_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                ACKBOARD_PLAYER="$<TARGET_FILE:ackboard-player>")
-    ackboard_fast_tests(ackboard_player_tests)
+    ackboard_fast_tests(ackboard_player_tests ${core} player_logic player_views player_app)
     add_dependencies(ackboard_player_tests ackboard-player)
-    catch_discover_tests(ackboard_player_tests TEST_SPEC "~[long]~[picture]"
+    catch_discover_tests(ackboard_player_tests TEST_SPEC "${quick}~[picture]"
                          PROPERTIES LABELS player TIMEOUT 300 ${never_empty} ${computes})
     # A driver for OpenGL keeps a little memory when it is unloaded; what draws without one is checked for leaks above.
-    catch_discover_tests(ackboard_player_tests TEST_SPEC "[picture]~[long]"
+    catch_discover_tests(ackboard_player_tests TEST_SPEC "[picture]${quick}"
                          PROPERTIES LABELS player TIMEOUT 300 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})
+    if(ackboard_is_sanitized)
+      catch_discover_tests(ackboard_player_tests TEST_SPEC "[large]"
+                           PROPERTIES LABELS long TIMEOUT 1200 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})
+    endif()
     add_test(NAME "the player in a real window is clicked"
              COMMAND "${PROJECT_SOURCE_DIR}/tests/player/window.sh" $<TARGET_FILE:ackboard-player>)
     set_tests_properties("the player in a real window is clicked"

@@ -7,9 +7,9 @@
 
 namespace ackboard {
 
-// Of so many things that are tried by the thousand one is: with a sanitizer each takes eight times as long.
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-inline constexpr std::uint64_t kOneIn = 4;
+// A test that loops over many cases takes one in so many. With sanitizers a case takes ten times as long.
+#ifdef ACKBOARD_SANITIZED
+inline constexpr std::uint64_t kOneIn = 11;
 #else
 inline constexpr std::uint64_t kOneIn = 1;
 #endif

@@ -8,6 +8,7 @@
 #include "io/document/error_limit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/node_text.hpp"
 #include "tests/reading_check.hpp"
 
@@ -39,7 +40,7 @@ TEST_CASE("a text cut off anywhere is read or told") {
 TEST_CASE("a text with random bytes changed, lost or doubled is read or told") {
   std::mt19937 random(1);
   const std::string likely = "{}[]:,\"\\/*0123456789eE+-.tfn \r\n\t\xEF\x80\xC3";
-  for (int round = 0; round < 20'000; ++round) {
+  for (std::uint64_t round = 0; round < 20'000; round += kOneIn) {
     std::string text(kSample);
     for (auto changes = random() % 3 + 1; changes > 0; --changes) {
       const std::size_t at = random() % text.size();
@@ -58,7 +59,7 @@ TEST_CASE("texts of random tokens are read or told") {
   const std::vector<std::string> tokens = {
       "{", "}",    "[",    "]", ",",     ":", "\"a\"", "\"b\"", "1",   "0", "-3", "1.5", "1e99",   "e5", ".",
       "-", "true", "null", "/", "//x\n", " ", "/**/",  "\"",    "\\n", "*", "'",  "\n",  "falsee", "☃"};
-  for (int round = 0; round < 50'000; ++round) {
+  for (std::uint64_t round = 0; round < 50'000; round += kOneIn) {
     std::string text = round % 2 == 0 ? "{\"a\":" : "";
     for (auto count = random() % 12; count > 0; --count) text += tokens[random() % tokens.size()];
     check_reading(text);

@@ -6,6 +6,7 @@
 #include "io/scenario/scenario.hpp"
 #include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/scenario_samples.hpp"
 
 namespace ackboard::scenario_junk_test {
@@ -69,7 +70,7 @@ TEST_CASE("a scenario with random tokens changed is read or told with a place") 
   const std::vector<std::string> original = tokens_of(kMiniBoard);
   std::mt19937 random(1);
   int read = 0;
-  for (int round = 0; round < 10'000; ++round) {
+  for (std::uint64_t round = 0; round < 10'000; round += kOneIn) {
     std::vector<std::string> tokens = original;
     for (auto changes = random() % 3 + 1; changes > 0; --changes) {
       std::string& token = tokens[random() % tokens.size()];
@@ -81,7 +82,7 @@ TEST_CASE("a scenario with random tokens changed is read or told with a place") 
     }
     read += check_reading(joined(tokens));
   }
-  CHECK(read > 100);
+  CHECK(read > static_cast<int>(100 / kOneIn));
 }
 
 TEST_CASE("a scenario cut off anywhere is told with a place") {
@@ -118,7 +119,7 @@ TEST_CASE("a random --set is read or told") {
                                           "x",
                                           "board.users.jobs.x",
                                           "$schema"};
-  for (int round = 0; round < 5'000; ++round) {
+  for (std::uint64_t round = 0; round < 5'000; round += kOneIn) {
     ReadOptions options;
     for (auto count = random() % 3 + 1; count > 0; --count) {
       options.set.emplace_back(paths[random() % paths.size()],

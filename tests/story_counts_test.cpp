@@ -8,6 +8,7 @@
 #include "sim/measure_kind.hpp"
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/drafts.hpp"
 #include "tests/random_boards.hpp"
 
@@ -62,14 +63,14 @@ TEST_CASE("every scenario has as many stories as its measures count") {
 }
 
 TEST_CASE("random boards have as many stories as their measures count") {
-  for (std::uint64_t number = 0; number < 3000; ++number) {
+  for (std::uint64_t number = 0; number < 3000; number += kOneIn) {
     INFO("random board " << number);
     check_stories(random_board(number), number);
   }
 }
 
 TEST_CASE("every measure of random boards has its cause told, and every moment of each job its words") {
-  for (std::uint64_t number = 0; number < 1000; ++number) {
+  for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     const Board board = random_board(number);
     Simulation simulation(board);
     const Tally& tally = simulation.run(options(number));

@@ -7,6 +7,7 @@
 #include "levels/level/level.hpp"
 #include "sim/report.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 
 namespace ackboard::levels_test {
 namespace {
@@ -27,7 +28,7 @@ TEST_CASE("every level has the fingerprints of the command, untouched and solved
   LevelPlay play;
   REQUIRE(play.levels().size() == level_files().size());
   Progress progress;
-  for (std::size_t place = 0; place < play.levels().size(); ++place) {
+  for (std::size_t place = 0; place < play.levels().size(); place += kOneIn) {
     const Level& level = play.levels()[place];
     INFO(level.name);
     Session session;

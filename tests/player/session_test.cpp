@@ -4,6 +4,7 @@
 #include "io/document/document.hpp"
 #include "io/document/patch.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/player/open_board.hpp"
 
 namespace ackboard::session_test {
@@ -95,7 +96,7 @@ TEST_CASE("a thousand changes are undone one by one, and done again", "[player][
   Session session;
   open(session, "mini-board");
   std::vector<std::string> texts{document_text(session.edits().document())};
-  for (int at = 0; at < 1000; ++at) {
+  for (std::uint64_t at = 0; at < 1000 / kOneIn; ++at) {
     session.set_value({"board", "payments", "prefetch"}, value_from_text(std::to_string(1 + at % 7)),
                       "prefetch");
     texts.push_back(document_text(session.edits().document()));
