@@ -12,11 +12,27 @@ import re
 import shlex
 import subprocess
 import sys
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-LARGE_HEADERS = ("CLI/CLI.hpp", "nlohmann/json.hpp", "tests/catch.hpp", "sim/board.hpp")
+# From the most to the least worth precompiling.
+LARGE_HEADERS = ("CLI/CLI.hpp", "nlohmann/json.hpp", "tests/catch.hpp", "sim/catalog.hpp", "sim/board.hpp",
+                 "sim/simulation.hpp", "io/scenario/scenario.hpp", "gui/views/player.hpp", "explain/story/story.hpp",
+                 "tests/cli_session.hpp", "tests/player/driver.hpp")
+FEWEST_USERS = 5  # of a precompiled header, which takes about as long to make as four files take to check
+# Instantiates, once, the templates that every user of the JSON library needs.
+JSON_IN_USE = """
+template <class Json> inline void use_json(const std::string& text) {
+  Json json = Json::parse(text);
+  json[text] = {{"text", text}, {"flag", true}, {"number", 1}};
+  json.push_back(Json::array());
+  for (const auto& item : json.items()) static_cast<void>(item.value() == json.at("text"));
+  json = json.dump() + json.template get<std::string>();
+}
+inline void use_json() { use_json<nlohmann::json>({}), use_json<nlohmann::ordered_json>({}); }
+"""
 INCLUDE = re.compile(r'^#include [<"]([^>"]+)[>"]', re.MULTILINE)
 
 
@@ -27,8 +43,15 @@ def includes_of(path: Path) -> frozenset[str]:
     return frozenset(names.union(*(includes_of(ROOT / name) for name in names if (ROOT / name).is_file())))
 
 
-def large_headers_of(source: str) -> tuple[str, ...]:
-    return tuple(name for name in LARGE_HEADERS if name in includes_of(Path(source)))
+def headers_to_precompile(sources: list[str]) -> dict[str, tuple[str, ...]]:
+    """The large headers of each file, without the last ones where too few files include the same."""
+    chosen = {source: tuple(name for name in LARGE_HEADERS if name in includes_of(Path(source))) for source in sources}
+    for length in range(len(LARGE_HEADERS), 0, -1):
+        users = Counter(chosen.values())
+        for source, headers in chosen.items():
+            if len(headers) == length and users[headers] < FEWEST_USERS:
+                chosen[source] = headers[:-1]
+    return chosen
 
 
 def flags_of(command: str) -> list[str]:
@@ -50,11 +73,12 @@ def main() -> int:
 
     precompiled: dict[tuple[str, ...], Path] = {}
     preparations, checks = [], []
-    for source, flags in commands.items():
-        headers = large_headers_of(source)
+    for source, headers in headers_to_precompile(list(commands)).items():
+        flags = commands[source]
         if headers and headers not in precompiled:
             header = folder / f"large-{len(precompiled)}.hpp"
-            header.write_text("".join(f'#include "{name}"\n' for name in headers), encoding="utf-8")
+            text = "".join(f'#include "{name}"\n' for name in headers)
+            header.write_text(text + (JSON_IN_USE if "nlohmann/json.hpp" in headers else ""), encoding="utf-8")
             precompiled[headers] = header.with_suffix(".pch")
             shared_flags = [flag for flag in flags if not flag.startswith("-D")]
             preparations.append([*shared_flags, "-fpch-instantiate-templates", "-x", "c++-header", str(header),
