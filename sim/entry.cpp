@@ -1,121 +1,120 @@
 #include "sim/entry.hpp"
 
-#include <array>
+#include <cstddef>
 
 namespace ackboard {
+namespace {
 
-std::string_view name_of(What what) {
-  static constexpr std::array<std::string_view, kLastWhat + 1> kNames{
-      "",
-      "published",
-      "publish_lost",
-      "stored",
-      "refused",
-      "confirm_lost",
-      "confirmed",
-      "told_failed",
-      "sent",
-      "delivery_lost",
-      "received",
-      "discarded",
-      "attempt_started",
-      "transaction_begun",
-      "key_not_found",
-      "key_recorded",
-      "effect_done",
-      "transaction_committed",
-      "rolled_back",
-      "applied",
-      "applied_again",
-      "suppressed",
-      "waiting_for_key",
-      "acknowledged",
-      "acknowledgment_lost",
-      "settled",
-      "settled_nothing",
-      "lease_ended",
-      "returned",
-      "dead_lettered",
-      "dropped",
-      "attempt_stopped",
-      "attempt_ended",
-      "connection_lost",
-      "connection_closed",
-      "reconnected",
-      "subscribed",
-      "crashed",
-      "restarted",
-      "lost_in_crash",
-      "called",
-      "request_lost",
-      "answer_lost",
-      "recognized",
-      "still_busy",
-      "failed",
-      "unchanged",
-      "asked_again",
-      "slowed",
-      "threw",
-      "error_answered",
-      "rejected",
-      "marked",
-      "key_forgotten",
-      "link_cut",
-      "link_silent",
-      "commit_refused",
-      "result_saved",
-      "key_taken_up",
-      "work_begun",
-      "member_gone",
-      "partition_moved",
-      "skipped",
-      "reopened",
-      "heartbeats_lost",
-      "renewed",
-      "polled_late",
-      "put_in_outbox",
-      "ignored",
-      "overflowed",
-      "expired",
-      "given_up_on",
-      "unrouted",
-      "redriven",
-  };
-  const auto at = static_cast<std::size_t>(what);
-  return at < kNames.size() ? kNames[at] : std::string_view{};
+// True if row N describes the event with the number N + 1, and has a name and a sentence.
+constexpr bool are_complete_and_in_order(std::span<const EventKind> kinds) {
+  std::size_t number = 0;
+  for (const EventKind& kind : kinds) {
+    if (static_cast<std::size_t>(kind.what) != ++number) return false;
+    if (kind.name.empty() || kind.sentence.empty()) return false;
+  }
+  return number + 1 == static_cast<std::size_t>(What::end_of_built_in);
 }
 
-std::string_view trouble_of(What what) {
-  switch (what) {
-    case What::slowed:
-      return "{1} was slow {2}";
-    case What::threw:
-      return "{1} ended in an error {2}";
-    case What::error_answered:
-      return "{1} answered with an error {2}";
-    case What::still_busy:
-      return "{1} was still busy with the first request {2}";
-    case What::request_lost:
-      return "{1} sent a request that was lost {2}";
-    case What::answer_lost:
-      return "{1} sent an answer that was lost {2}";
-    case What::commit_refused:
-      return "{1} refused the commit {2}";
-    case What::crashed:
-      return "{1} crashed {2}";
-    case What::heartbeats_lost:
-      return "{1} was taken for dead {2}";
-    case What::polled_late:
-      return "{1} had worked for too long on what it had read {2}";
-    case What::given_up_on:
-      return "{1} closed the connection {2}";
-    case What::link_cut:
-      return "{1} lost its link {2}";
-    case What::link_silent:
-      return "{1} had a link that fell silent {2}";
-    default:
-      return {};
-  }
+}  // namespace
+
+std::span<const EventKind> event_kinds() {
+  using enum EventCategory;
+  constexpr bool kEndsStep = true;
+  static constexpr EventKind kKinds[] = {
+      {What::published, "published", "published it", routine},
+      {What::publish_lost, "publish_lost", "the publish was lost", loss},
+      {What::stored, "stored", "stored it", routine},
+      {What::refused, "refused", "refused it, for it is full", warning},
+      {What::confirm_lost, "confirm_lost", "the confirm was lost", loss},
+      {What::confirmed, "confirmed", "had the confirm", routine},
+      {What::told_failed, "told_failed", "gave it up as failed", warning},
+      {What::sent, "sent", "sent it", routine},
+      {What::delivery_lost, "delivery_lost", "the delivery was lost", loss},
+      {What::received, "received", "received it", routine},
+      {What::discarded, "discarded", "dropped it from its buffer", connection},
+      {What::attempt_started, "attempt_started", "began to handle it", routine},
+      {What::transaction_begun, "transaction_begun", "began a transaction", routine, kEndsStep},
+      {What::key_not_found, "key_not_found", "looked its key up and found nothing", routine, kEndsStep},
+      {What::key_recorded, "key_recorded", "recorded its key", routine, kEndsStep},
+      {What::effect_done, "effect_done", "made a change in its open transaction", routine, kEndsStep},
+      {What::transaction_committed, "transaction_committed", "committed the transaction", routine, kEndsStep},
+      {What::rolled_back, "rolled_back", "rolled the transaction back", warning},
+      {What::applied, "applied", "applied its effect", routine, kEndsStep},
+      {What::applied_again, "applied_again", "applied its effect again: a duplicate", damage, kEndsStep},
+      {What::suppressed, "suppressed", "found its key recorded: a repeat, which it stopped", warning},
+      {What::waiting_for_key, "waiting_for_key", "waited for another attempt that held its key", warning},
+      {What::acknowledged, "acknowledged", "acknowledged it", routine, kEndsStep},
+      {What::acknowledgment_lost, "acknowledgment_lost", "the acknowledgment was lost", loss},
+      {What::settled, "settled", "had the acknowledgment and forgot the message", routine},
+      {What::settled_nothing, "settled_nothing", "the acknowledgment settled nothing", connection},
+      {What::lease_ended, "lease_ended", "the lease ended: it can be delivered again", warning},
+      {What::returned, "returned", "put it back into its queue", warning},
+      {What::dead_lettered, "dead_lettered", "set it aside as a dead letter", damage},
+      {What::dropped, "dropped", "dropped it, for there is no dead-letter queue", damage},
+      {What::attempt_stopped, "attempt_stopped", "stopped handling it", connection},
+      {What::attempt_ended, "attempt_ended", "was done with it", routine},
+      {What::connection_lost, "connection_lost", "lost its connection", connection},
+      {What::connection_closed, "connection_closed", "learned that a connection was lost", connection},
+      {What::reconnected, "reconnected", "connected again", connection},
+      {What::subscribed, "subscribed", "serves a client again", connection},
+      {What::crashed, "crashed", "crashed", loss, false, "{1} crashed {2}"},
+      {What::restarted, "restarted", "was up again", routine},
+      {What::lost_in_crash, "lost_in_crash", "forgot it in the crash, for it had never confirmed it", damage},
+      {What::called, "called", "asked for it", routine},
+      {What::request_lost, "request_lost", "the request was lost", loss, false,
+       "{1} sent a request that was lost {2}"},
+      {What::answer_lost, "answer_lost", "the answer was lost", loss, false,
+       "{1} sent an answer that was lost {2}"},
+      {What::recognized, "recognized", "knew the key, did nothing, and gave its first answer again", warning},
+      {What::still_busy, "still_busy", "knew the key, and was still busy with it", warning, false,
+       "{1} was still busy with the first request {2}"},
+      {What::failed, "failed", "could not go on with it", warning},
+      {What::unchanged, "unchanged", "set what was set already, so nothing changed", warning, kEndsStep},
+      {What::asked_again, "asked_again", "asked for it once more", warning},
+      {What::slowed, "slowed", "was slow with it", warning, false, "{1} was slow {2}"},
+      {What::threw, "threw", "ran into an error", warning, false, "{1} ended in an error {2}"},
+      {What::error_answered, "error_answered", "answered with an error", warning, false,
+       "{1} answered with an error {2}"},
+      {What::rejected, "rejected", "took it back for good: its handler had refused it", warning},
+      {What::marked, "marked", "marked it as done, to be acknowledged with its batch", routine, kEndsStep},
+      {What::key_forgotten, "key_forgotten", "forgot its key, which was kept long enough", warning},
+      {What::link_cut, "link_cut", "lost its link", connection, false, "{1} lost its link {2}"},
+      {What::link_silent, "link_silent", "had a link that fell silent", connection, false,
+       "{1} had a link that fell silent {2}"},
+      {What::commit_refused, "commit_refused",
+       "refused the commit, for another transaction had recorded the key", warning, false,
+       "{1} refused the commit {2}"},
+      {What::result_saved, "result_saved", "saved the answer with its key", routine, kEndsStep},
+      {What::key_taken_up, "key_taken_up", "found its key without an answer, and went on", routine,
+       kEndsStep},
+      {What::work_begun, "work_begun", "began with it", routine},
+      {What::member_gone, "member_gone", "divided the partitions anew, without one of the group", connection},
+      {What::partition_moved, "partition_moved", "gave its partition to another reader", connection},
+      {What::skipped, "skipped", "skipped it, for its group begins behind it", warning},
+      {What::reopened, "reopened", "had it again, though it had been settled", warning},
+      {What::heartbeats_lost, "heartbeats_lost", "was taken for dead by its group", connection, false,
+       "{1} was taken for dead {2}"},
+      {What::renewed, "renewed", "gave it a new lease, for its consumer needed more time", routine},
+      {What::polled_late, "polled_late", "had worked for too long, and left its group", connection, false,
+       "{1} had worked for too long on what it had read {2}"},
+      {What::put_in_outbox, "put_in_outbox", "put a message for others into its outbox", routine},
+      {What::ignored, "ignored", "took it for a repeat: confirmed it and kept nothing", warning},
+      {What::overflowed, "overflowed", "had too many messages waiting, and this was the oldest", warning},
+      {What::expired, "expired", "found it too old", warning},
+      {What::given_up_on, "given_up_on", "closed a connection", connection, false,
+       "{1} closed the connection {2}"},
+      {What::unrouted, "unrouted", "had no queue for it, and nobody will get it", warning},
+      {What::redriven, "redriven", "had it moved out of its dead-letter queue", warning},
+  };
+  static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
+  return kKinds;
+}
+
+const EventKind& event_kind(What what) {
+  static constexpr EventKind kNoEvent{};
+  const std::span<const EventKind> kinds = event_kinds();
+  const auto number = static_cast<std::size_t>(what);
+  return number >= 1 && number <= kinds.size() ? kinds[number - 1] : kNoEvent;
 }
 
 }  // namespace ackboard

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string_view>
 
 #include "sim/ids.hpp"
@@ -9,7 +10,7 @@
 
 namespace ackboard {
 
-// The numbers enter fingerprints: they are never changed or reused.
+// The numbers enter fingerprints: they are never changed or reused. Each has a row in event_kinds().
 enum class What : std::uint8_t {
   published = 1,           // users sent a job; `delivery` says which publish of it, from 1
   publish_lost = 2,        // it will not reach the broker
@@ -85,14 +86,36 @@ enum class What : std::uint8_t {
   given_up_on = 71,      // the broker closes a connection; `detail`: its link
   unrouted = 72,         // no queue takes this publish
   redriven = 73,         // somebody has moved this message out of the dead-letter queue
+  end_of_built_in,       // not an event; stays last
 };
 
-std::string_view name_of(What what);  // published, publish_lost, ...
-inline constexpr int kLastWhat = 73;
+// Decides how a view shows an event for which it has no special case. Job timelines, the player's log and
+// exported traces show every category. Summaries, such as the story on a page, show the last three.
+enum class EventCategory : std::uint8_t {
+  routine,     // also happens in a run without faults
+  connection,  // a connection or a consumer group changed, or work ended with its connection
+  warning,     // unusual, but not a wrong result in itself: an error, a timeout, a detected duplicate
+  loss,        // a message was lost on a link, or a component crashed
+  damage,      // an effect was duplicated, or a broker gave up a message
+};
 
-// What kept something from ending well, told of the part where it is noted, {1}: "{1} was slow {2}", where
-// {2} is the time. Empty: an entry of this kind is no trouble.
-std::string_view trouble_of(What what);
+// What a view needs to explain and draw one kind of trace event. The texts are keys of the translations.
+struct EventKind {
+  What what{};
+  std::string_view name{};      // in exported traces: "key_recorded"
+  std::string_view sentence{};  // follows the component's name, and "it" is the job: "recorded its key"
+  EventCategory category = EventCategory::routine;
+  bool ends_step = false;  // the handler has finished its current step
+  // Names the event as the cause of a failure: "{1} was slow {2}", where {1} is the component and {2} the
+  // time. Empty if explanations should look further back for the cause.
+  std::string_view trouble{};
+};
+
+// All kinds of events, in the order of their numbers.
+std::span<const EventKind> event_kinds();
+// Returns an empty row for a number that no event has, such as that of a default-constructed Entry.
+const EventKind& event_kind(What what);
+inline std::string_view name_of(What what) { return event_kind(what).name; }
 
 struct Entry {
   Time at{};

@@ -3,17 +3,6 @@
 #include <algorithm>
 
 namespace ackboard {
-namespace {
-
-bool finishes_step(What what) {
-  constexpr std::array kAll{What::transaction_begun,     What::key_not_found, What::key_recorded,
-                            What::effect_done,           What::applied,       What::applied_again,
-                            What::transaction_committed, What::acknowledged,  What::marked,
-                            What::result_saved,          What::unchanged,     What::key_taken_up};
-  return std::find(kAll.begin(), kAll.end(), what) != kAll.end();
-}
-
-}  // namespace
 
 void StepCount::read(What what) {
   if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
@@ -26,7 +15,7 @@ void StepCount::read(What what) {
     return;
   }
   if (what == What::transaction_committed) by_commit_ = pending_;
-  done_ += std::size_t{finishes_step(what)};
+  done_ += std::size_t{event_kind(what).ends_step};
 }
 
 namespace {
@@ -55,9 +44,9 @@ class JobReader {
     }
     const bool begins = entry.what == What::sent || entry.what == What::received;
     if (begins && entry.delivery > 1) message.deliveries[entry.delivery - 2].next = id;
-    message.deliveries[entry.delivery - 1].steps.read(entry.what);
-    EntryId& first = message.deliveries[entry.delivery - 1].first[static_cast<std::size_t>(entry.what)];
-    if (first == kNoEntry) first = id;
+    DeliveryTrack& delivery = message.deliveries[entry.delivery - 1];
+    delivery.steps.read(entry.what);
+    if (!delivery.has(entry.what)) delivery.first.emplace_back(entry.what, id);
   }
 
   JobTrack take() { return std::move(track_); }
@@ -146,6 +135,13 @@ class JobReader {
 };
 
 }  // namespace
+
+EntryId DeliveryTrack::operator[](What what) const {
+  for (const auto& [kind, id] : first) {
+    if (kind == what) return id;
+  }
+  return kNoEntry;
+}
 
 std::size_t JobTrack::place_of(MessageId id) const {
   const auto place = std::lower_bound(messages.begin(), messages.end(), id,

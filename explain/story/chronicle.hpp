@@ -2,10 +2,10 @@
 // What stories are told from.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "sim/board.hpp"
@@ -32,12 +32,12 @@ struct DeliveryTrack {
   JobId job = kNoJob;
   MessageId message = kNoMessage;
   std::uint32_t number = 0;  // from 1
-  std::array<EntryId, kLastWhat + 1> first{};
+  std::vector<std::pair<What, EntryId>> first;
   EntryId next = kNoEntry;  // the arrival of the message's next delivery, else its sending; what set it aside
   StepCount steps;          // of its attempt
 
   // kNoEntry if that did not happen.
-  [[nodiscard]] EntryId operator[](What what) const { return first[static_cast<std::size_t>(what)]; }
+  [[nodiscard]] EntryId operator[](What what) const;
   [[nodiscard]] bool has(What what) const { return (*this)[what] != kNoEntry; }
   // The broker took it back: its lease ended, its connection was lost, its handler gave it back, or the
   // broker forgot that it had been acknowledged.

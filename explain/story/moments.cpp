@@ -9,140 +9,6 @@
 namespace ackboard {
 namespace {
 
-// Words that are the same every time; empty where they are not.
-std::string_view plain_words(What what) {
-  switch (what) {
-    case What::publish_lost:
-      return later("the publish was lost");
-    case What::stored:
-      return later("stored it");
-    case What::refused:
-      return later("refused it, for it is full");
-    case What::put_in_outbox:
-      return later("put a message for others into its outbox");
-    case What::unrouted:
-      return later("had no queue for it, and nobody will get it");
-    case What::redriven:
-      return later("had it moved out of its dead-letter queue");
-    case What::ignored:
-      return later("took it for a repeat: confirmed it and kept nothing");
-    case What::overflowed:
-      return later("had too many messages waiting, and this was the oldest");
-    case What::expired:
-      return later("found it too old");
-    case What::given_up_on:
-      return later("closed a connection");
-    case What::confirm_lost:
-      return later("the confirm was lost");
-    case What::confirmed:
-      return later("had the confirm");
-    case What::told_failed:
-      return later("gave it up as failed");
-    case What::delivery_lost:
-      return later("the delivery was lost");
-    case What::received:
-      return later("received it");
-    case What::attempt_started:
-      return later("began to handle it");
-    case What::transaction_begun:
-      return later("began a transaction");
-    case What::key_not_found:
-      return later("looked its key up and found nothing");
-    case What::key_recorded:
-      return later("recorded its key");
-    case What::transaction_committed:
-      return later("committed the transaction");
-    case What::rolled_back:
-      return later("rolled the transaction back");
-    case What::suppressed:
-      return later("found its key recorded: a repeat, which it stopped");
-    case What::waiting_for_key:
-      return later("waited for another attempt that held its key");
-    case What::acknowledged:
-      return later("acknowledged it");
-    case What::acknowledgment_lost:
-      return later("the acknowledgment was lost");
-    case What::settled:
-      return later("had the acknowledgment and forgot the message");
-    case What::lease_ended:
-      return later("the lease ended: it can be delivered again");
-    case What::returned:
-      return later("put it back into its queue");
-    case What::dead_lettered:
-      return later("set it aside as a dead letter");
-    case What::dropped:
-      return later("dropped it, for there is no dead-letter queue");
-    case What::attempt_stopped:
-      return later("stopped handling it");
-    case What::attempt_ended:
-      return later("was done with it");
-    case What::connection_lost:
-      return later("lost its connection");
-    case What::reconnected:
-      return later("connected again");
-    case What::restarted:
-      return later("was up again");
-    case What::called:
-      return later("asked for it");
-    case What::request_lost:
-      return later("the request was lost");
-    case What::answer_lost:
-      return later("the answer was lost");
-    case What::recognized:
-      return later("knew the key, did nothing, and gave its first answer again");
-    case What::still_busy:
-      return later("knew the key, and was still busy with it");
-    case What::failed:
-      return later("could not go on with it");
-    case What::unchanged:
-      return later("set what was set already, so nothing changed");
-    case What::asked_again:
-      return later("asked for it once more");
-    case What::slowed:
-      return later("was slow with it");
-    case What::threw:
-      return later("ran into an error");
-    case What::error_answered:
-      return later("answered with an error");
-    case What::rejected:
-      return later("took it back for good: its handler had refused it");
-    case What::marked:
-      return later("marked it as done, to be acknowledged with its batch");
-    case What::partition_moved:
-      return later("gave its partition to another reader");
-    case What::member_gone:
-      return later("divided the partitions anew, without one of the group");
-    case What::heartbeats_lost:
-      return later("was taken for dead by its group");
-    case What::polled_late:
-      return later("had worked for too long, and left its group");
-    case What::renewed:
-      return later("gave it a new lease, for its consumer needed more time");
-    case What::skipped:
-      return later("skipped it, for its group begins behind it");
-    case What::reopened:
-      return later("had it again, though it had been settled");
-    case What::key_forgotten:
-      return later("forgot its key, which was kept long enough");
-    case What::link_cut:
-      return later("lost its link");
-    case What::link_silent:
-      return later("had a link that fell silent");
-    case What::commit_refused:
-      return later("refused the commit, for another transaction had recorded the key");
-    case What::key_taken_up:
-      return later("found its key without an answer, and went on");
-    case What::work_begun:
-      return later("began with it");
-    case What::result_saved:
-      return later("saved the answer with its key");
-    case What::lost_in_crash:
-      return later("forgot it in the crash, for it had never confirmed it");
-    default:
-      return {};
-  }
-}
-
 const char* vain_for_message(What gone) {
   switch (gone) {
     case What::settled:
@@ -169,14 +35,6 @@ std::string MomentWords::of(EntryId id) const {
   return which.empty() ? words : words + " (" + which + ")";
 }
 
-// An entry without words of its own is told by its name.
-std::string words_for(What what) {
-  const std::string_view plain = plain_words(what);
-  std::string words(plain.empty() ? name_of(what) : plain);
-  if (plain.empty()) std::replace(words.begin(), words.end(), '_', ' ');
-  return say(words);
-}
-
 std::string MomentWords::of_connection(const Entry& entry) const {
   const auto client = [&] { return part_of(chronicle_[entry.cause]).name; };
   switch (entry.what) {
@@ -187,7 +45,7 @@ std::string MomentWords::of_connection(const Entry& entry) const {
     case What::crashed:
       return crash_words(entry);
     default:
-      return words_for(entry.what);
+      return say(event_kind(entry.what).sentence);
   }
 }
 
@@ -209,15 +67,18 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
   const PartKind& kind = *part_of(entry).kind;
   switch (entry.what) {
     case What::published:
-      return entry.delivery > 1 ? say("published it again") : say("published it");
+      if (entry.delivery > 1) return say("published it again");
+      break;
     case What::publish_lost:
       if (kind.role == Role::broker) return say("did not get the publish, for its connection was gone");
       break;
     case What::sent:
-      return entry.delivery > 1 ? say("sent it again") : say("sent it");
+      if (entry.delivery > 1) return say("sent it again");
+      break;
     case What::discarded:
-      return chronicle_[entry.cause].what == What::sent ? say("did not get it, for its connection was gone")
-                                                        : say("dropped it from its buffer");
+      if (chronicle_[entry.cause].what == What::sent)
+        return say("did not get it, for its connection was gone");
+      break;
     case What::lease_ended:
       if (was_last_try(id)) return say("the lease of the last try ended");
       break;
@@ -242,7 +103,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
     default:
       break;
   }
-  return words_for(entry.what);
+  return say(event_kind(entry.what).sentence);
 }
 
 // What is set aside, or dropped, at once is not delivered again.

@@ -52,7 +52,9 @@ bool repeats(const Entry& entry, const Entry& lost) {
 }
 
 // A crash, the loss of what crossed a link, or another trouble.
-bool is_crash_or_loss(What what) { return !trouble_of(what).empty() || lost_crossing(what).own != nullptr; }
+bool is_crash_or_loss(What what) {
+  return !event_kind(what).trouble.empty() || lost_crossing(what).own != nullptr;
+}
 
 }  // namespace
 

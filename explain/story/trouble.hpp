@@ -1,5 +1,5 @@
 // What kept something from ending well, told without knowing what there is: each kind of entry brings its
-// words (trouble_of in sim/entry.hpp), and entries say by what they were kept.
+// words (EventKind::trouble in sim/entry.hpp), and entries say by what they were kept.
 #pragma once
 
 #include "explain/story/chronicle.hpp"

@@ -154,7 +154,10 @@ void add_declarations(Texts& texts) {
     add(texts, kind->label);
     add(texts, kind->meaning);
   }
-  for (int what = 1; what <= kLastWhat; ++what) add(texts, trouble_of(What{static_cast<std::uint8_t>(what)}));
+  for (const EventKind& kind : event_kinds()) {
+    add(texts, kind.sentence);
+    add(texts, kind.trouble);
+  }
 }
 
 // Signs, numbers and names in code are the same everywhere.
