@@ -7,9 +7,9 @@
 #include <span>
 
 #include "sim/board.hpp"
-#include "sim/parts/asked.hpp"
+#include "sim/stores/called.hpp"
 #include "sim/parts/machine.hpp"
-#include "sim/parts/store.hpp"
+#include "sim/stores/database.hpp"
 #include "sim/queues/partitions.hpp"
 #include "sim/simulation.hpp"
 

@@ -3,7 +3,7 @@
 #include <array>
 #include <string>
 
-#include "sim/parts/asked.hpp"
+#include "sim/stores/called.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/consumer_params.hpp"

@@ -1,4 +1,4 @@
-#include "sim/parts/asked.hpp"
+#include "sim/stores/called.hpp"
 
 #include <algorithm>
 

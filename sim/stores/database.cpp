@@ -1,4 +1,4 @@
-#include "sim/parts/store.hpp"
+#include "sim/stores/database.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/param.hpp"
-#include "sim/parts/store.hpp"
+#include "sim/stores/database.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
