@@ -124,10 +124,7 @@ class CandidateList {
   }
 
   void add_for_table(std::size_t at) {
-    const Part& consumer = board_.parts[at];
-    const Part& keeper = consumer.store == kNoLink
-                             ? consumer
-                             : board_.parts[index(board_.links[index(consumer.store)].server)];
+    const Part& keeper = board_.record_keeper(board_.parts[at]);
     const ParamSpec* unique = spec_named(keeper, "unique_record");
     if (unique != nullptr && !std::get<bool>(unique->get(keeper.params))) {
       add(keeper, "put a unique constraint on the key of the deduplication table.",

@@ -16,7 +16,7 @@ std::optional<Talk> talk_between(const PartKind& from, const PartKind& to) {
   const bool has_messages =
       from.role == Role::publisher || from.role == Role::consumer || from.role == Role::relay;
   if (has_messages && to.role == Role::broker) return Talk::publishing;
-  if (from.role == Role::relay && to.role == Role::store) return Talk::relaying;
+  if (from.role == Role::relay && to.is_transactional) return Talk::relaying;
   if (from.role == Role::broker && to.role == Role::consumer) return Talk::consuming;
   const bool is_asked = to.role == Role::store || to.role == Role::called || to.can_be_called;
   if (from.role == Role::consumer && is_asked) return Talk::asking;
@@ -168,8 +168,8 @@ class BoardMaker {
     link.way = draft.round_trip * (serves ? acknowledgment : request) / 2;
     link.one_way = std::min(draft.round_trip / 2, draft.round_trip * std::max(request, acknowledgment) / 2);
     // Without an answer a statement would wait for ever: whatever the protocol, its connection is lost.
-    const bool is_statement = board_.parts[index(link.server)].role == Role::store;
-    link.loses_one_alone = draft.protocol->loses_one_alone && !is_statement;
+    link.to_store = board_.parts[index(link.server)].role == Role::store;
+    link.loses_one_alone = draft.protocol->loses_one_alone && !link.to_store;
     if (serves) link.queue = queue_of(from, draft.queue, id);
     board_.links.push_back(link);
     board_.parts[index(from)].links.push_back(id);
@@ -316,6 +316,14 @@ class BoardMaker {
 };
 
 }  // namespace
+
+const Part& Board::record_keeper(const Part& consumer) const {
+  for (const LinkId link : consumer.links) {
+    const Part& server = parts[index(links[index(link)].server)];
+    if (server.kind->is_transactional) return server;
+  }
+  return consumer;
+}
 
 std::optional<PartId> Board::find_part(std::string_view name) const {
   const auto with = [&](std::string Part::*which) {

@@ -73,7 +73,7 @@ struct BoardStep {
   bool waits = false;           // of an acknowledgment: for its answer
   bool sets = false;            // of an effect: a repeat changes nothing
   bool awaits_result = false;   // of a record: a later step saves the result
-  bool is_inside = false;       // a transaction, up to its commit: does nothing once that was rolled back
+  bool is_inside = false;       // it joins an open transaction, and does nothing after a rollback
   Duration takes{};             // else this
   LinkId link = kNoLink;        // over which it asks; kNoLink: it is done inside the part
   LinkId topic = kNoLink;       // to which it publishes within the transaction of its position
@@ -83,6 +83,7 @@ struct BoardStep {
   std::uint8_t requests = 1;    // of a call, at the most
   Duration timeout{};           // of a call, for its answer
   AfterAnswer on_409 = AfterAnswer::retry, on_422 = AfterAnswer::refuse, on_error = AfterAnswer::retry;
+  std::array<std::int64_t, kMostStepOptions> options{};  // see option_number()
 };
 
 // Where keys mean the same: in one store, for one subscriber.
@@ -126,7 +127,6 @@ struct Part {
   JobId first_job{};             // of users: their jobs are first_job .. first_job + jobs - 1
   std::uint32_t jobs = 0;
   std::vector<BoardStep> steps;    // of a consumer: its handler
-  LinkId store = kNoLink;          // of a consumer: to its database; kNoLink: it keeps its record itself
   std::uint32_t first_worker = 0;  // of a consumer: its rows of State::attempts
   std::uint32_t workers = 0;
 };
@@ -157,6 +157,7 @@ struct Link {
   bool has_positions = false;        // its client is in a group, and commits positions
   std::uint32_t first_position = 0;  // of such a client: in State::positions
   bool loses_one_alone = false;      // else what is lost takes the connection with it
+  bool to_store = false;             // requests have no timeout and no retry
   bool confirms = false;             // of publishes: its client awaits an answer
   bool settles_at_once = false;      // of deliveries: what is sent counts as acknowledged
   QueueId queue{};                   // of a link to a consumer
@@ -185,7 +186,8 @@ class Board {
   std::uint32_t partitions = 0;  // of all queues
   std::uint32_t positions = 0;   // of all consumers in groups, one for each partition
   std::size_t record_rows = 0;
-  // How long whoever holds a message may take: a lease, or the time between two polls; 0: there is no limit.
+  bool has_tag_keys = false;  // a step uses the delivery tag as its key
+  // The longest lease, poll interval or store timeout, which a slow handler can exceed; 0: there is none.
   Duration longest_hold{};
   Duration longest_memory{};       // in which a broker drops repeated publishes; 0: none does
   std::uint32_t most_effects = 1;  // that a job is to have: rows of effects for each
@@ -207,6 +209,8 @@ class Board {
   [[nodiscard]] PartId origin_of(const Part& part) const {
     return parts[index(links[index(part.links.front())].server)].origin;
   }
+  // The consumer's database, or the consumer itself if it has none. That part holds its deduplication table.
+  [[nodiscard]] const Part& record_keeper(const Part& consumer) const;
   // By its own name, or the first replica of the part or link that the draft calls so.
   [[nodiscard]] std::optional<PartId> find_part(std::string_view name) const;
   [[nodiscard]] std::optional<LinkId> find_link(std::string_view name) const;

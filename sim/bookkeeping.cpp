@@ -4,9 +4,7 @@
 #include <array>
 #include <string>
 
-#include "sim/parts/broker.hpp"
-#include "sim/parts/consumer.hpp"
-#include "sim/simulation.hpp"
+#include "sim/stores/database.hpp"
 
 namespace ackboard {
 namespace {
@@ -99,13 +97,14 @@ void check_record(const Board& board, const State& state, Books& books) {
 // Who handles something holds it.
 void check_attempts(const State& state, const Tally& tally, Books& books) {
   std::uint64_t running = 0;
-  for (const AttemptRow& row : state.attempts) running += std::uint64_t{row.running};
+  for (const AttemptRow& row : state.attempts) running += std::uint64_t{row.is_active()};
   books.must_equal(running, tally.deliveries_running, "deliveries that are handled");
 }
 
 }  // namespace
 
 std::string Simulation::check_books() const {
+  if (state_.failed_check != nullptr) return state_.failed_check;
   Books books;
   check_messages(state_, books);
   check_deliveries(state_, tally_, books);

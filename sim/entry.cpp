@@ -1,6 +1,6 @@
 #include "sim/entry.hpp"
 
-#include <cstddef>
+#include "sim/stores/store_kind.hpp"
 
 namespace ackboard {
 namespace {
@@ -107,14 +107,22 @@ std::span<const EventKind> event_kinds() {
       {What::redriven, "redriven", "had it moved out of its dead-letter queue", warning},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
-  return kKinds;
+  static const std::vector<EventKind> kinds = [] {
+    std::vector<EventKind> all;
+    for (const EventKind* kind : with_rows_of_stores<EventKind>(kKinds, &StoreKind::events))
+      all.push_back(*kind);
+    return all;
+  }();
+  return kinds;
 }
 
 const EventKind& event_kind(What what) {
   static constexpr EventKind kNoEvent{};
   const std::span<const EventKind> kinds = event_kinds();
-  const auto number = static_cast<std::size_t>(what);
-  return number >= 1 && number <= kinds.size() ? kinds[number - 1] : kNoEvent;
+  if (what < What::end_of_built_in) return what == What{} ? kNoEvent : kinds[index(what) - 1];
+  const auto found =
+      std::find_if(kinds.begin(), kinds.end(), [what](const auto& kind) { return kind.what == what; });
+  return found == kinds.end() ? kNoEvent : *found;
 }
 
 }  // namespace ackboard

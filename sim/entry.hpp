@@ -111,7 +111,7 @@ struct EventKind {
   std::string_view trouble{};
 };
 
-// All kinds of events, in the order of their numbers.
+// The built-in kinds of events in the order of their numbers, then those that store kinds declare.
 std::span<const EventKind> event_kinds();
 // Returns an empty row for a number that no event has, such as that of a default-constructed Entry.
 const EventKind& event_kind(What what);

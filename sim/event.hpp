@@ -31,6 +31,7 @@ enum class Signal : std::uint8_t {
   pause_over,              // consumer: subject is an attempt that asks again, or gives its delivery back
   request_arrives,         // database, called part: subject is a call
   work_done,               // the same: the time of its work has passed; session: of which process it was
+  store_timer,             // store: subject is the call that started the timer
   outbox_filled,           // relay: there is something that it will find
   outbox_due,              // relay: it looks into the outbox
   outbox_asked,            // database: subject is the first row that was not sent yet; kNone: it shall say

@@ -39,62 +39,6 @@ const std::vector<HandlerPreset>& presets() {
   return all;
 }
 
-// Walks a list of steps once, and says what cannot run.
-class HandlerCheck {
- public:
-  void visit(std::size_t at, StepRole step) {
-    at_ = at;
-    switch (step) {
-      case StepRole::opens:
-        return begin();
-      case StepRole::closes:
-        return commit();
-      case StepRole::records:
-        return only_once(recorded_, "{1} appears twice; a handler records one key per delivery");
-      case StepRole::saves:
-        if (!recorded_) faults_.push_back({at_, "{1} needs a `record` step before it"});
-        return;
-      case StepRole::acknowledges:
-        return only_once(acknowledged_,
-                         "{1} appears twice; a broker closes the channel on a second acknowledgment");
-      case StepRole::applies:
-      case StepRole::looks_up:
-      case StepRole::calls:
-      case StepRole::publishes:
-        return;
-    }
-  }
-
-  std::vector<HandlerFault> finish(std::size_t steps) {
-    if (steps == 0)
-      faults_.push_back({0, "{1} has no steps; the shortest useful handler is [\"effect\", \"ack\"]"});
-    if (steps > kMostSteps) faults_.push_back({kMostSteps, "{1} is one step too many; 32 are allowed"});
-    if (open_) faults_.push_back({begun_at_, "{1} begins a transaction that no `commit` ends"});
-    return std::move(faults_);
-  }
-
- private:
-  static constexpr std::size_t kMostSteps = 32;  // bits of AttemptRow::pending_effects
-
-  void begin() {
-    if (open_) faults_.push_back({at_, "{1} begins a transaction inside a transaction"});
-    open_ = true;
-    begun_at_ = at_;
-  }
-  void commit() {
-    if (!open_) faults_.push_back({at_, "{1} commits, but no transaction is open"});
-    open_ = false;
-  }
-  void only_once(bool& seen, const char* fault) {
-    if (seen) faults_.push_back({at_, fault});
-    seen = true;
-  }
-
-  std::vector<HandlerFault> faults_;
-  std::size_t at_ = 0, begun_at_ = 0;
-  bool open_ = false, recorded_ = false, acknowledged_ = false;
-};
-
 }  // namespace
 
 std::span<const std::string_view> key_names() {
@@ -133,9 +77,37 @@ std::optional<Handler> handler_preset(std::string_view name) {
 }
 
 std::vector<HandlerFault> check_handler(const Handler& handler) {
-  HandlerCheck check;
-  for (std::size_t at = 0; at < handler.steps.size(); ++at) check.visit(at, handler.steps[at].kind->role);
-  return check.finish(handler.steps.size());
+  constexpr std::size_t kMostSteps = 32;  // bits of TransactionRow::pending_effects
+  const std::vector<HandlerStep>& steps = handler.steps;
+  std::vector<HandlerFault> faults;
+  std::optional<std::size_t> begun_at;
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    const StepKind& kind = *steps[at].kind;
+    const auto comes_after = [&](std::string_view name) {
+      return std::any_of(steps.data(), &steps[at],
+                         [name](const auto& step) { return step.kind->name == name; });
+    };
+    if (kind.if_repeated != nullptr && comes_after(kind.name)) faults.push_back({at, kind.if_repeated});
+    if (kind.if_first != nullptr && !comes_after(kind.follows)) faults.push_back({at, kind.if_first});
+    if (kind.role == StepRole::opens) {
+      if (begun_at) faults.push_back({at, "{1} begins a transaction inside a transaction"});
+      begun_at = at;
+    } else if (kind.role == StepRole::closes) {
+      if (!begun_at) faults.push_back({at, "{1} commits, but no transaction is open"});
+      begun_at.reset();
+    }
+  }
+  if (steps.empty())
+    faults.push_back({0, "{1} has no steps; the shortest useful handler is [\"effect\", \"ack\"]"});
+  if (steps.size() > kMostSteps) faults.push_back({kMostSteps, "{1} is one step too many; 32 are allowed"});
+  if (begun_at) faults.push_back({*begun_at, "{1} begins a transaction that no `commit` ends"});
+  return faults;
+}
+
+std::int64_t option_number(const Value& value) {
+  if (const auto* duration = std::get_if<Duration>(&value)) return duration->count();
+  return std::holds_alternative<bool>(value) ? std::int64_t{std::get<bool>(value)}
+                                             : std::get<std::int64_t>(value);
 }
 
 }  // namespace ackboard

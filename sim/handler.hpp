@@ -1,9 +1,10 @@
 // What a consumer does with a delivery: a short list of steps. The order is the lesson, so it is data, not
 // code.
 //
-// The steps are declared in steps.cpp; presets are lists that people know by a name.
+// The steps are declared in stores/; presets are lists that people know by a name.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -41,6 +42,8 @@ std::span<const std::string_view> after_answer_names();  // by AfterAnswer
 inline constexpr std::int64_t kUsualRequests = 3;
 inline constexpr Duration kUsualTimeout = 10s;
 
+inline constexpr std::size_t kMostStepOptions = 4;
+
 struct HandlerStep {
   const StepKind* kind = nullptr;
   std::optional<Duration>
@@ -55,6 +58,7 @@ struct HandlerStep {
   std::optional<AfterAnswer> on_error{};   // of a call; not set: retry
   bool sets = false;       // of an effect: it sets a value, so that a repeat changes nothing; else it adds
   bool is_shared = false;  // of the record: its key does not name the subscriber
+  std::array<std::optional<std::int64_t>, kMostStepOptions> options{};  // in the order of StepKind::options
   friend bool operator==(const HandlerStep&, const HandlerStep&) = default;
 };
 

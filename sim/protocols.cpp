@@ -1,6 +1,6 @@
-// All protocols, each a row. To add one: a row here.
+// All protocols, each a row. To add one: a row here, or in the StoreKind that speaks it.
 #include "sim/find_kind.hpp"
-#include "sim/protocol_kind.hpp"
+#include "sim/stores/store_kind.hpp"
 
 namespace ackboard {
 namespace {
@@ -60,8 +60,8 @@ constexpr ProtocolKind kProtocols[] = {
 }  // namespace
 
 std::span<const ProtocolKind* const> protocol_kinds() {
-  static constexpr auto kRows = rows_of(kProtocols);
-  return kRows;
+  static const auto kinds = with_rows_of_stores<ProtocolKind>(kProtocols, &StoreKind::protocols);
+  return kinds;
 }
 
 const ProtocolKind* find_protocol_kind(std::string_view name) { return find_kind(protocol_kinds(), name); }

@@ -185,34 +185,6 @@ std::uint32_t& Simulation::sparse_key_row(std::uint64_t key) {
   return state_.keys.insert(at, {key, 0})->value;
 }
 
-void Simulation::apply(const BoardStep& step, PartId part, std::uint32_t attempt, std::uint32_t delivery,
-                       EntryId& entry) {
-  const JobId job = state_.messages[index(state_.deliveries[delivery].message)].job;
-  EffectRow& applied = effect_row(job, step.effect);
-  if (step.sets && applied.effects > 0) {
-    entry = note_of(What::unchanged, part, delivery, entry, step.effect);
-    return;
-  }
-  ++state_.counters.effects;
-  const bool first = ++applied.effects == 1;
-  applied.entry = entry =
-      note_of(first ? What::applied : What::applied_again, part, delivery, entry, step.effect);
-  AttemptRow& row = state_.attempts[attempt];
-  const bool still_runs = row.running && row.delivery == delivery;
-  if (still_runs) row.has_effect = true;
-  if (!first) return;
-  if (still_runs) row.applied_first = true;
-  applied.first = state_.now;
-  if (--state_.jobs[index(job)].missing == 0) note_order(job);
-}
-
-void Simulation::note_order(JobId job) {
-  Counters& counters = state_.counters;
-  const std::uint32_t place = state_.jobs[index(job)].place;
-  if (place < counters.last_applied_place) counters.order_kept = false;
-  counters.last_applied_place = place;
-}
-
 void Simulation::save(Snapshot& snapshot) const {
   snapshot.state = state_;
   snapshot.entries = entries_.size();

@@ -116,12 +116,12 @@ class Simulation {
     std::uint64_t low, high;
     friend bool operator==(const StateHash&, const StateHash&) = default;
   };
-  [[nodiscard]] StateHash state_hash() const;
+  [[nodiscard]] StateHash state_hash() const { return hash_of(StateHasher::Kind::state, 0); }
   // Of the state but for how late it is and what only counts: if it is the same at two moments, and nothing
   // was drawn between them, what happened between them happens again and again. Only of a board without
   // faults of its own and without `until`, after all injections were hit. Looks at the deliveries from
   // `first_live` on, and moves that past those that nobody holds any more; 0 at first.
-  [[nodiscard]] StateHash recurrence_hash(std::size_t& first_live) const;  // recurrence_hash.cpp
+  [[nodiscard]] StateHash recurrence_hash(std::size_t& first_live) const;
 
   // For a search (questions.cpp).
 
@@ -138,6 +138,14 @@ class Simulation {
   [[nodiscard]] std::size_t points_at_last_hit() const { return points_at_last_hit_; }
 
   // For parts.
+
+  // Asserts an invariant, in release builds too. The run reports the first violation as an internal error.
+  // Returns `holds`, so that the caller can skip an action that would be unsafe.
+  bool require(bool holds, const char* violation) {
+    if (!holds) [[unlikely]]
+      if (state_.failed_check == nullptr) state_.failed_check = violation;
+    return holds;
+  }
 
   State& state() { return state_; }
   template <class T>
@@ -200,15 +208,11 @@ class Simulation {
                      .session = static_cast<std::uint16_t>(state_.parts[index(part)].crashes),
                      .subject = call});
   }
-  // The value of a key (parts/store.hpp).
+  // The value of a key (stores/database.hpp).
   std::uint32_t& key_row(std::uint64_t key) {
     return (key & kKeyOfRecord) != 0 ? state_.record[static_cast<std::size_t>(key & ~kKeyOfRecord)]
                                      : sparse_key_row(key);
   }
-  // The only place that counts effects. `attempt` and `delivery`: whose handler asked for it.
-  void apply(const BoardStep& step, PartId part, std::uint32_t attempt, std::uint32_t delivery,
-             EntryId& entry);
-
   EffectRow& effect_row(JobId job, std::uint8_t effect) {
     return state_.effects[index(job) * board_.most_effects + effect];
   }
@@ -230,8 +234,6 @@ class Simulation {
   }
   // Whether it has all the effects that it is to have.
   [[nodiscard]] bool is_applied(JobId job) const { return state_.jobs[index(job)].missing == 0; }
-  // The job has all its effects now: is that in the order of publishing?
-  void note_order(JobId job);
 
   // What anybody wants to be asked at this part.
   [[nodiscard]] Questions asked_at(PartId part) const { return asked_[part_place(part)]; }
@@ -268,6 +270,8 @@ class Simulation {
   [[nodiscard]] Time silence_noticed_at(LinkId link, Time last_sent) const;
 
  private:
+  friend class StateHasher;
+  [[nodiscard]] StateHash hash_of(StateHasher::Kind kind, std::size_t first_delivery) const;
   bool take_a_step();
   void handle(const Event& event) {
     if (event.signal < Signal::connected) {

@@ -1,11 +1,15 @@
 // The state of a run: flat rows in a few arrays, nothing that points. It is reset without rebuilding, copied
-// by assignment (no allocation once the target is as large) and hashed.
+// by assignment (no allocation once the target is as large) and hashed. Read state_hasher.hpp before adding a
+// field.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
 
+#include "sim/effects.hpp"
 #include "sim/event.hpp"
 #include "sim/event_queue.hpp"
 #include "sim/ids.hpp"
@@ -30,7 +34,11 @@ struct JobRow {
   bool accepted = false;        // a submission of it was
   bool told_failed = false;     // the same
   bool is_alike = false;        // its content is that of all others whose users say so
+  void hash(StateHasher& to) const {
+    to.add_exact(first_published, place, attempts, publishes, stored, accepted, told_failed);
+  }
 };
+static_assert(sizeof(JobRow) == 32);
 
 enum class SubmissionState : std::uint8_t {
   not_due,
@@ -51,31 +59,44 @@ struct SubmissionRow {
   std::uint8_t amount = 0;      // which amount: 0 is that of the job
   std::uint16_t stored_by = 0;  // 1 + the process of its publisher that a broker has stored it from
   std::uint32_t call = kNone;   // of a handler that publishes it to a broker and waits; kNone: it does not
+  void hash(StateHasher& to) const {
+    to.add(state, publishes);
+    to.add_exact(job, identity, amount, stored_by);
+    if (state == SubmissionState::unconfirmed) to.add(last_published, previous, next);
+  }
 };
+static_assert(sizeof(SubmissionRow) == 40);
 
 // What of a job came to a broker that has no users of its own.
 struct RelayedRow {
   std::uint32_t publishes = 0, stored = 0;
+  void hash(StateHasher& to) const {
+    to.add(stored);
+    to.add_exact(publishes);
+  }
 };
+static_assert(sizeof(RelayedRow) == 8);
 
 // A message that a handler has committed to a database and that a relay publishes.
 struct OutboxRow {
   SubmissionId submission{};
   PartId store{};
+  void hash(StateHasher& to) const { to.add_exact(submission, store); }
 };
+static_assert(sizeof(OutboxRow) == 8);
 
 // A message that a handler has published to a topic, which others see once it has committed its own position.
 struct StagedRow {
   std::uint32_t delivery = kNone;  // that was handled
   SubmissionId submission{};
   LinkId link{};
+  void hash(StateHasher& to) const {
+    to.add(link);
+    to.add_delivery(delivery);
+    to.add_exact(submission);
+  }
 };
-
-struct EffectRow {  // one for each job and effect
-  Time first{};
-  EntryId entry = kNoEntry;
-  std::uint32_t effects = 0;
-};
+static_assert(sizeof(StagedRow) == 12);
 
 enum class MessageState : std::uint8_t { ready, unsettled, settled, dead_lettered, dropped, lost_in_crash };
 
@@ -95,7 +116,12 @@ struct MessageRow {
   PartId broker{};
   std::uint8_t renamed = 0;  // how often it got a new message id
   std::uint32_t copy = 1;    // which stored publish of the job
+  void hash(StateHasher& to) const {
+    to.add(submission, state, queue, to.limits_tries(broker) ? deliveries - spared : 0U);
+    to.add_exact(place, deliveries, spared, since, renamed);
+  }
 };
+static_assert(sizeof(MessageRow) == 56);
 
 enum class BrokerSide : std::uint8_t { unsettled, settled, expired, returned };
 enum class ClientSide : std::uint8_t { travelling, buffered, running, done, lost };
@@ -117,7 +143,20 @@ struct DeliveryRow {
   BrokerSide broker_side = BrokerSide::unsettled;
   ClientSide client_side = ClientSide::travelling;
   InBatch in_batch = InBatch::unhandled;
+  // Whether the broker or the consumer can still act on it.
+  [[nodiscard]] bool is_live() const {
+    return broker_side == BrokerSide::unsettled || client_side < ClientSide::done;
+  }
+  void hash(StateHasher& to) const {
+    if (to.has_tag_keys()) to.add_exact(is_live() ? tag : 0U);
+    if (!is_live()) return;
+    to.add_delivery(*this);
+    to.add(link, session, broker_side, client_side);
+    to.add_exact(lease_end, in_batch, next_buffered != kNone);
+    if (broker_side == BrokerSide::unsettled && lease_sequence != 0) to.add_lease(*this);
+  }
 };
+static_assert(sizeof(DeliveryRow) == 56);
 
 // Partitions, members and positions are only where consumers form groups (sim/queues/offset.cpp).
 
@@ -127,20 +166,36 @@ struct PartitionRow {                            // as one group reads it
   bool has_position = false;                     // one was committed
   std::uint32_t position = 0;                    // all places before this one are committed
   std::uint32_t committed = 0;                   // how many messages that are
+  void hash(StateHasher& to) const { to.add(owner, next_owner, moves, has_position, position); }
 };
+static_assert(sizeof(PartitionRow) == 16);
 
 struct MemberRow {            // a consumer of a group, by its link
   std::uint32_t process = 0;  // which one the group knows: how often it had crashed before
   std::uint16_t awaited = 0;  // the session that was lost with its connection; 0: it is there
   bool is_in = false;
   bool gives_up = false;  // the group waits until it has given up what changes hands
+  void hash(StateHasher& to) const { to.add(process, awaited, is_in, gives_up); }
 };
+static_assert(sizeof(MemberRow) == 8);
 
 struct PositionRow {               // what a consumer knows of a partition
   std::uint32_t delivery = kNone;  // the last that it acknowledged
   EntryId entry = kNoEntry;
   MessageId awaited = kNoMessage;  // it went back to this one, and takes no other
   bool is_due = false;             // it is not committed yet
+  void hash(StateHasher& to) const {
+    to.add(awaited, is_due);
+    to.add_delivery(delivery);
+  }
+};
+static_assert(sizeof(PositionRow) == 16);
+
+enum class AttemptPhase : std::uint8_t {
+  idle,          // the worker has no delivery, or is between two deliveries of a batch
+  running,       // a step takes its time, or waits for a key, a response or a retry
+  reconnecting,  // the next request waits for a new connection to its store
+  failing,       // the handler has failed; it cleans up and pauses before it settles the delivery
 };
 
 struct AttemptRow {  // one for each worker
@@ -159,16 +214,23 @@ struct AttemptRow {  // one for each worker
   std::uint8_t step = 0;
   std::uint8_t requests = 0;  // of a call that is repeated
   std::uint8_t failure = 0;   // an OnFailure, once it has failed
-  bool running = false;
-  bool open = false;     // a transaction is open, as far as the handler knows
-  bool failing = false;  // it gives the delivery back after a pause
-  bool blocked = false;  // until its database is connected again
-  bool throws = false;   // the step that it is at will end in an error
+  AttemptPhase phase = AttemptPhase::idle;
+  bool open = false;    // a transaction is open, as far as the handler knows
+  bool throws = false;  // the step that it is at will end in an error
   bool acknowledged = false;
   bool holds_place = true;     // in the prefetch of a lease board
   bool applied_first = false;  // it made an effect that the job did not have
   bool has_effect = false;     // it made one, the first or a duplicate
+  [[nodiscard]] bool is_active() const { return phase != AttemptPhase::idle; }
+  void hash(StateHasher& to) const {
+    if (!is_active()) return to.add(phase);
+    to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect);
+    to.add_delivery(delivery);
+    to.add_exact(started, number, failure);
+    if (to.is_exact()) to.add_call(call);
+  }
 };
+static_assert(sizeof(AttemptRow) == 64);
 
 // Of the store, not of the attempt: it stays open until the store has heard that its client is gone.
 struct TransactionRow {  // one for each worker, and one for each commit that a worker left behind
@@ -182,18 +244,31 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   bool has_key = false;        // it has inserted the key
   bool awaits_result = false;  // and the result is still to come
   bool was_there = false;      // a row of that key was, without a result
+  void hash(StateHasher& to) const {
+    to.add(is_open, pending_effects, has_key);
+    to.add_exact(has_key ? key : 0U, is_open ? looked_up : 0U, is_committing, awaits_result, was_there);
+    if (is_open && to.is_exact()) to.add_delivery(delivery);
+  }
 };
+static_assert(sizeof(TransactionRow) == 40);
 
 struct WaitingRow {  // for a key that an open transaction holds; who came first goes on first
   std::uint64_t key = 0;
   std::uint32_t attempt = 0;
   std::uint32_t call = kNone;  // kNone: the attempt itself, inside its part
+  void hash(StateHasher& to) const {
+    to.add(key, attempt);
+    if (to.is_exact()) to.add_call(call);
+  }
 };
+static_assert(sizeof(WaitingRow) == 16);
 
 struct KeyRow {
   std::uint64_t key = 0;
-  std::uint32_t value = 0;  // see parts/store.hpp
+  std::uint32_t value = 0;  // see stores/database.hpp
+  void hash(StateHasher& to) const { to.add(key, value); }
 };
+static_assert(sizeof(KeyRow) == 16);
 
 struct KeptRow {  // a key that will be forgotten, in the order in which they were stored
   std::uint64_t key = 0;
@@ -201,6 +276,20 @@ struct KeptRow {  // a key that will be forgotten, in the order in which they we
   std::uint32_t next = kNone;  // of the same part
   std::uint32_t delivery = kNone;
   EntryId entry = kNoEntry;
+  void hash(StateHasher& to) const { to.add(key, at); }
+};
+static_assert(sizeof(KeptRow) == 32);
+
+// A row whose type a store kind declares; see Request::row(). The rows are sorted by key.
+struct StoreRow {
+  std::uint64_t key = 0;
+  PartId store{};
+  void (*hash_bytes)(const std::byte*, StateHasher&) = nullptr;
+  alignas(std::uint64_t) std::array<std::byte, 32> bytes{};
+  void hash(StateHasher& to) const {
+    to.add(key);
+    hash_bytes(bytes.data(), to);
+  }
 };
 
 struct CallRow {  // a request to a database or a called part; it outlives the attempt that sent it
@@ -212,10 +301,15 @@ struct CallRow {  // a request to a database or a called part; it outlives the a
   std::uint8_t step = 0;             // of the handler
   std::uint8_t request = 1;          // which of that step and delivery
   bool rolls_back = false;           // the attempt is over, and awaits no answer
-  bool fails = false;                // it is answered with an error, though it is done
   std::uint32_t submission = kNone;  // of one that publishes
   Duration takes{};
+  void hash(StateHasher& to) const {
+    to.add(attempt, step, request, rolls_back);
+    to.add_delivery(delivery);
+    to.add_exact(session, takes);
+  }
 };
+static_assert(sizeof(CallRow) == 40);
 
 struct LinkRow {  // the connection of a link, as each end knows it
   std::uint16_t client_session = 1;
@@ -233,14 +327,22 @@ struct LinkRow {  // the connection of a link, as each end knows it
   Time silent_until{};      // what crosses it before then comes then, or is lost with the connection
   bool loses_all = false;
   Time to_client{}, to_server{};  // nothing arrives earlier: one connection keeps the order
+  void hash(StateHasher& to) const {
+    to.add(client_session, server_session, client_up, server_up, outstanding);
+    to.add_exact(cuts, loses_all, to.has_tag_keys() ? tags : 0U, outstanding == 0 ? kStart : ticks_from);
+    for (const Time until : {silent_until, to_client, to_server}) to.add_exact(std::max(until, to.now()));
+  }
 };
+static_assert(sizeof(LinkRow) == 80);
 
 struct PartRow {
   bool up = true;
   std::uint32_t crashes = 0;
   std::uint32_t oldest_key = kNone, newest_key = kNone;  // of State::kept
   std::uint32_t sent = 0;  // of a database: its outbox knows all rows before this one as sent
+  void hash(StateHasher& to) const { to.add(up, crashes, sent); }
 };
+static_assert(sizeof(PartRow) == 20);
 
 struct State {
   Time now{};
@@ -261,6 +363,7 @@ struct State {
   std::vector<std::uint32_t> record;  // key space x job: keys that are business ids
   std::vector<KeyRow> keys;           // all others, sorted
   std::vector<KeptRow> kept;
+  std::vector<StoreRow> store_rows;
   std::vector<ReadySet> ready;           // places, one for each partition of each queue
   std::vector<std::uint32_t> unsettled;  // the same: how many of it consumers hold, where that is limited
   std::vector<StagedRow> staged;
@@ -275,13 +378,15 @@ struct State {
   std::vector<std::uint32_t> fault_hits;
   Counters counters;
   std::uint64_t fingerprint = 0;
+  const char* failed_check = nullptr;  // the first Simulation::require() that failed
 
   // About how much memory a copy takes: all that grows with the jobs.
   [[nodiscard]] std::size_t bytes() const {
     return jobs.size() * sizeof(JobRow) + submissions.size() * sizeof(SubmissionRow) +
            effects.size() * sizeof(EffectRow) + messages.size() * (sizeof(MessageRow) + sizeof(MessageId)) +
            deliveries.size() * sizeof(DeliveryRow) + record.size() * sizeof(std::uint32_t) +
-           keys.size() * sizeof(KeyRow) + kept.size() * sizeof(KeptRow) + calls.size() * sizeof(CallRow);
+           keys.size() * sizeof(KeyRow) + kept.size() * sizeof(KeptRow) + calls.size() * sizeof(CallRow) +
+           store_rows.size() * sizeof(StoreRow);
   }
 };
 

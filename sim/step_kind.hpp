@@ -5,14 +5,13 @@
 #include <span>
 #include <string_view>
 
+#include "sim/catalog.hpp"
+
 namespace ackboard {
 
-enum class StepResult : std::uint8_t {
-  go_on,   // to the next step
-  wait,    // another attempt holds the key; this step is done again when that one lets go
-  repeat,  // the key is there: the attempt is over
-  refuse,  // the transaction could not be committed, and is rolled back
-};
+class Request;
+struct BoardStep;
+struct Part;
 
 // What a step is to a handler; decides where it may stand.
 enum class StepRole : std::uint8_t {
@@ -25,6 +24,7 @@ enum class StepRole : std::uint8_t {
   calls,
   saves,
   publishes,
+  custom,  // StepKind::serve defines what it does, at a store
 };
 
 // Whether a job is to have what this step does.
@@ -33,19 +33,35 @@ constexpr bool has_effect(StepRole role) { return role == StepRole::applies || r
 // Whether it knows a job by a key.
 constexpr bool has_key(StepRole role) {
   return role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves ||
-         role == StepRole::calls;
+         role == StepRole::calls || role == StepRole::custom;
 }
 
 struct StepKind {
   std::string_view name;     // as in a scenario: record
   std::string_view meaning;  // one sentence
+  std::uint8_t number;       // its index in step_kinds(); stored codes contain it, so it never changes
   StepRole role;
   bool takes_handling_time = false;  // else no time, unless the board states one
+  bool joins_transaction = false;    // it runs at the transactional store, and a rollback undoes it
+  bool (*runs_at)(const Part&) = [](const Part&) { return false; };  // if it does not join
+  const char* if_repeated = nullptr;  // the error for a handler that has it twice; nullptr allows that
+  std::string_view follows{};         // an earlier step whose key and store it shares
+  const char* if_first = nullptr;     // the error for a handler that lacks that earlier step
+
+  // The remaining members apply to StepRole::custom.
+  // Up to kMostStepOptions booleans, counts, choices or durations, each with a default. A duration is a
+  // timeout, so the `slow` fault of a search outlasts it.
+  std::span<const ParamSpec> (*options)() = [] { return std::span<const ParamSpec>(); };
+  void (*serve)(Request&) = nullptr;     // runs at the store after the step's time; must answer or wait
+  void (*on_timer)(Request&) = nullptr;  // runs when a timer from Request::start_timer() expires
+  // Whether the worker sends the step again, as a cleanup, if the handler fails after it.
+  bool (*runs_on_failure)(const BoardStep&) = [](const BoardStep&) { return false; };
 };
 
 std::span<const StepKind* const> step_kinds();
 std::span<const std::string_view> step_names();
 const StepKind* find_step_kind(std::string_view name);
-std::uint8_t index_of(const StepKind& kind);
+// Converts the value of an option to the number that a step stores. A duration is in nanoseconds.
+std::int64_t option_number(const Value& value);
 
 }  // namespace ackboard

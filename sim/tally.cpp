@@ -243,23 +243,15 @@ PartId Simulation::broker_behind(PartId store) const {
 }
 
 void Simulation::count_deliveries() {
+  std::array<std::uint64_t, 4> by_side{};
   for (const DeliveryRow& row : state_.deliveries) {
     tally_.deliveries_running += std::uint64_t{row.client_side == ClientSide::running};
-    switch (row.broker_side) {
-      case BrokerSide::unsettled:
-        ++tally_.deliveries_in_flight;
-        break;
-      case BrokerSide::settled:
-        ++tally_.deliveries_settled;
-        break;
-      case BrokerSide::expired:
-        ++tally_.deliveries_expired;
-        break;
-      case BrokerSide::returned:
-        ++tally_.deliveries_returned;
-        break;
-    }
+    ++by_side[index(row.broker_side)];
   }
+  tally_.deliveries_in_flight = by_side[index(BrokerSide::unsettled)];
+  tally_.deliveries_settled = by_side[index(BrokerSide::settled)];
+  tally_.deliveries_expired = by_side[index(BrokerSide::expired)];
+  tally_.deliveries_returned = by_side[index(BrokerSide::returned)];
 }
 
 }  // namespace ackboard

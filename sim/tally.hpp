@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/state_hasher.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
@@ -34,7 +35,13 @@ struct Counters {
   std::uint32_t published_jobs = 0;      // jobs with a publish
   std::uint32_t last_applied_place = 0;  // JobRow::place of the job that was applied last
   bool order_kept = true;                // jobs were applied in the order of first publishes
+  void hash(StateHasher& to) const {
+    to.add_exact(publishes, deliveries, redeliveries, effects, suppressed, provider_calls, dead_lettered,
+                 dropped, held_peak, record_rows, record_peak, wasted_time, last_settled, published_jobs,
+                 last_applied_place, order_kept);
+  }
 };
+static_assert(sizeof(Counters) == 160);
 
 enum class Ending : std::uint8_t {
   drained,      // nothing was left to happen

@@ -117,8 +117,7 @@ void Simulation::on_connection_closed(const Event& event) {
   row.outstanding = 0;
   const EntryId closed =
       note(What::connection_closed, event.part, kNoJob, kNoMessage, 0, event.cause, link_detail(event.link));
-  const PartKind* kind = board_.parts[index(event.part)].kind;
-  if (kind->on_client != nullptr) kind->on_client(*this, event.part, event, false, closed);
+  board_.parts[index(event.part)].kind->on_client(*this, event.part, event, false, closed);
 }
 
 void Simulation::on_subscription(const Event& event) {
@@ -130,8 +129,7 @@ void Simulation::on_subscription(const Event& event) {
   row.outstanding = row.tags = 0;
   const EntryId subscribed =
       note(What::subscribed, event.part, kNoJob, kNoMessage, 0, event.cause, link_detail(event.link));
-  const PartKind* kind = board_.parts[index(event.part)].kind;
-  if (kind->on_client != nullptr) kind->on_client(*this, event.part, event, true, subscribed);
+  board_.parts[index(event.part)].kind->on_client(*this, event.part, event, true, subscribed);
 }
 
 EntryId Simulation::close_connection(LinkId link_id, EntryId cause, bool client_listens) {

@@ -204,8 +204,8 @@ namespace {
 
 // Whose record a consumer looks at.
 PartId keeper_of(const Board& board, PartId consumer) {
-  const LinkId store = board.parts[index(consumer)].store;
-  return store == kNoLink ? consumer : board.links[index(store)].server;
+  return PartId{
+      static_cast<std::uint16_t>(&board.record_keeper(board.parts[index(consumer)]) - board.parts.data())};
 }
 
 bool share_their_records(const Board& board) {

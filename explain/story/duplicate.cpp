@@ -26,8 +26,7 @@ bool has_step(const Part& part, StepRole role) {
 
 // Who keeps the record says so: the consumer's database, or the consumer itself where it has none.
 bool has_unique_record(const Board& board, const Part& consumer) {
-  const bool is_own = consumer.store == kNoLink;
-  const Part& keeper = is_own ? consumer : board.parts[index(board.links[index(consumer.store)].server)];
+  const Part& keeper = board.record_keeper(consumer);
   const std::span<const ParamSpec> specs = keeper.kind->params();
   const auto unique = std::find_if(specs.begin(), specs.end(),
                                    [](const ParamSpec& spec) { return spec.name == "unique_record"; });
@@ -93,9 +92,7 @@ bool came_with_new_id(const Chronicle& chronicle, const JobTrack& track, EntryId
 
 // Whether both know what the other recorded.
 bool share_record(const Board& board, const Part& one, const Part& other) {
-  if (&one == &other) return true;
-  return one.store != kNoLink && other.store != kNoLink &&
-         board.links[index(one.store)].server == board.links[index(other.store)].server;
+  return &board.record_keeper(one) == &board.record_keeper(other);
 }
 
 // The repeat looked nothing up before its effect, but some step of its handler records the key.

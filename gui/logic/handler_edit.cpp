@@ -17,7 +17,7 @@ std::string_view usual_key(const Node& step) {
   const StepKind* kind = find_step_kind(step_name(step));
   if (kind == nullptr) return {};
   if (kind->role == StepRole::calls) return "none";
-  return kind->role == StepRole::records || kind->role == StepRole::looks_up ? "business_id" : "";
+  return has_key(kind->role) && kind->follows.empty() ? "business_id" : "";
 }
 
 // A step of which nothing but its name is stated is written as that.

@@ -66,8 +66,8 @@ StepLine record_line(const Node& step, StepRole role) {
                          : say("Write the {1} down. If it is there, skip to “done”.", {number}));
 }
 
-StepLine line_of(const Node& step, StepRole role) {
-  switch (role) {
+StepLine line_of(const Node& step, const StepKind& kind) {
+  switch (kind.role) {
     case StepRole::opens:
       return line_with(say("from here on: in pencil"),
                        say("What follows is in pencil: it can still be erased."), say("pencil from here"));
@@ -75,7 +75,7 @@ StepLine line_of(const Node& step, StepRole role) {
       return line_with(say("ink it: now it counts"), say("What was in pencil is inked, all at once."));
     case StepRole::looks_up:
     case StepRole::records:
-      return record_line(step, role);
+      return record_line(step, kind.role);
     case StepRole::applies:
       return effect_line(step);
     case StepRole::calls:
@@ -89,6 +89,8 @@ StepLine line_of(const Node& step, StepRole role) {
                        say("out tray"));
     case StepRole::saves:
       return line_with(say("keep the answer"), say("Write the answer down beside the number."));
+    case StepRole::custom:
+      return line_with(with_words(kind.name), say(kind.meaning));
   }
   return {};
 }
@@ -103,7 +105,7 @@ std::string with_words(std::string_view name) {
 
 StepLine step_line(const Node& step) {
   const StepKind* kind = find_step_kind(step_name(step));
-  StepLine line = kind != nullptr ? line_of(step, kind->role) : StepLine{};
+  StepLine line = kind != nullptr ? line_of(step, *kind) : StepLine{};
   if (kind == nullptr) line.name = step_name(step);
   if (kind == nullptr) return line;
   line.name = kind->name;

@@ -112,6 +112,7 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
       return lines;
     }
     case Role::store: {
+      if (!part.kind->is_transactional) return {};
       std::vector<Line> lines{{say("rows {1}", {number(counts.books.effects)}), theme.text},
                               {say("records {1}", {number(counts.books.records)}), theme.text}};
       if (counts.books.undone > 0)

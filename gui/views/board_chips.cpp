@@ -41,7 +41,7 @@ Chips chips_of(const BoardDrawing& drawing, PartId part, std::size_t most) {
       if (!row.is_open) continue;
       const DeliveryRow& delivery = state.deliveries[row.delivery];
       const Part& client = board.parts[index(board.links[index(delivery.link)].client)];
-      if (client.store == kNoLink || board.links[index(client.store)].server != part) continue;
+      if (&board.record_keeper(client) != &board.parts[index(part)]) continue;
       chips.add({state.messages[index(delivery.message)].job, true, delivery.number > 1}, most);
     }
   } else if (board.parts[index(part)].role == Role::called) {

@@ -199,14 +199,25 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_error>(after_answer_names(), step); }},
 };
 
+// The inverse of option_number().
+Value option_value(const ParamSpec& spec, std::int64_t number) {
+  if (spec.type == ParamType::duration) return Duration{number};
+  return spec.type == ParamType::boolean ? Value{number != 0} : Value{number};
+}
+
 void read_step_object(const Spot& spot, HandlerStep& step) {
-  static const std::vector<std::string_view> names = [] {
-    std::vector<std::string_view> all{"step"};
-    for (const StepMember& member : kStepMembers) all.push_back(member.spec.name);
-    return all;
-  }();
-  spot.refuse_others(names);
   const std::optional<Spot> name = spot.find("step");
+  const StepKind* const kind = name ? find_step_kind(name->node.text) : nullptr;
+  const std::span<const ParamSpec> options = kind != nullptr ? kind->options() : std::span<const ParamSpec>();
+  std::vector<std::string_view> names{"step"};
+  for (const StepMember& member : kStepMembers) names.push_back(member.spec.name);
+  for (const ParamSpec& option : options) names.push_back(option.name);
+  spot.refuse_others(names);
+  for (std::size_t at = 0; at < options.size(); ++at) {
+    const std::optional<Spot> stated = spot.find(options[at].name);
+    if (const auto value = stated ? read_value(options[at], *stated) : std::nullopt)
+      step.options.at(at) = option_number(*value);
+  }
   if (!name) spot.complain("\"step\" is missing; expected " + std::string(kStepForm) + ".");
   if (name) step.kind = read_step_kind(*name);
   for (const StepMember& member : kStepMembers) {
@@ -240,6 +251,7 @@ std::vector<ParamSpec> step_params(const StepKind& kind) {
   for (const StepMember& member : kStepMembers) {
     if (member.fits(kind.role)) params.push_back(member.spec);
   }
+  params.insert(params.end(), kind.options().begin(), kind.options().end());
   return params;
 }
 
@@ -270,6 +282,14 @@ std::string handler_step_text(const HandlerStep& step) {
   for (const StepMember& member : kStepMembers) {
     if (const std::string value = member.text(step); !value.empty())
       text += ", " + in_quotes(member.spec.name) + ": " + value;
+  }
+  for (std::size_t at = 0; at < step.options.size(); ++at) {
+    if (!step.options[at]) continue;
+    const ParamSpec& spec = step.kind->options()[at];
+    const Node value = value_node(spec, option_value(spec, *step.options[at]));
+    const std::string written = value_text(spec, option_value(spec, *step.options[at]));
+    text += ", " + in_quotes(spec.name) + ": " +
+            (value.kind == Node::Kind::string ? in_quotes(written) : written);
   }
   return text + '}';
 }

@@ -75,6 +75,9 @@ Json json_of(const HandlerStep& step) {
   add("on_409", step.on_409, after_answer_names());
   add("on_422", step.on_422, after_answer_names());
   add("on_error", step.on_error, after_answer_names());
+  for (std::size_t at = 0; at < step.options.size(); ++at) {
+    if (step.options[at]) stated[std::string(step.kind->options()[at].name)] = *step.options[at];
+  }
   Json name = std::string(step.kind->name);
   return stated.empty() ? name : Json::array({std::move(name), std::move(stated)});
 }

@@ -1,27 +1,19 @@
-// The list of all kinds of parts. To add one: its file in this folder, and one line here.
+// The list of all kinds of parts. To add one: its file in this folder, and its name here.
 #include "sim/find_kind.hpp"
-#include "sim/part_kind.hpp"
-
-#define ACKBOARD_PARTS(X)  \
-  X(users_part)            \
-  X(broker_part)           \
-  X(worker_part)           \
-  X(database_part)         \
-  X(payment_provider_part) \
-  X(service_part)          \
-  X(relay_part)
+#include "sim/stores/store_kind.hpp"
 
 namespace ackboard {
 
-#define DECLARE(kind) extern const PartKind kind;
-ACKBOARD_PARTS(DECLARE)
-#undef DECLARE
+extern const PartKind users_part, broker_part, worker_part, relay_part;
 
 std::span<const PartKind* const> part_kinds() {
-#define ADDRESS(kind) &kind,
-  static constexpr const PartKind* kAll[] = {ACKBOARD_PARTS(ADDRESS)};
-#undef ADDRESS
-  return kAll;
+  static const std::vector<const PartKind*> kinds = [] {
+    std::vector<const PartKind*> all{&users_part, &broker_part, &worker_part};
+    for (const StoreKind* store : store_kinds()) all.push_back(&store->part);
+    all.push_back(&relay_part);
+    return all;
+  }();
+  return kinds;
 }
 
 const PartKind* find_part_kind(std::string_view name) { return find_kind(part_kinds(), name); }

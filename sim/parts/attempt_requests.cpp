@@ -1,174 +1,180 @@
-// How a handler asks others: its database, which answers unless the connection is lost, and other people's
-// systems, which may keep silent. A broker that it publishes to is one of them: its answer is the confirm.
+// The requests of an attempt. A store responds unless the connection is lost. A request to a service or a
+// broker has a timeout, and is retried.
 #include <algorithm>
+#include <utility>
 
-#include "sim/parts/consumer.hpp"
+#include "sim/parts/attempt.hpp"
 
 namespace ackboard {
 
-bool Consumer::waits_for_database(const AttemptRow& row) const {
-  return row.call != kNone && simulation_.state().calls[row.call].link == part_.store;
-}
-
-void Consumer::ask(std::uint32_t attempt) {
-  AttemptRow& row = row_at(attempt);
-  const BoardStep& step = step_of(row);
-  const bool is_of_database = step.link == part_.store;
-  // Measured with pika's blocking connection: whoever writes into one that was given up gets an error.
+void Attempt::ask() {
+  if (!is_in(AttemptPhase::running)) return;
+  const BoardStep& step = current_step();
+  const LinkRow& link = link_row(step.link);
+  // Measured with pika's blocking connection: a publish on a connection that the broker has closed fails.
   if (step.role == StepRole::publishes && is_given_up(step.link)) {
-    const LinkRow& link = simulation_.state().links[index(step.link)];
-    row.kept_by = simulation_.lose_connection(step.link, link.client_session, link.lost);
-    return fail(row);
+    row_.kept_by = simulation_.lose_connection(step.link, link.client_session, link.lost);
+    return fail(params_.on_failure);
   }
-  if (!is_of_database) {
-    ++row.requests;
-    if (step.role == StepRole::calls) note(What::called, row, row.requests, row.kept_by);
-    row.event = simulation_.schedule(
-        step.timeout, {.part = part_id_, .signal = Signal::answer_overdue, .subject = attempt});
+  if (!is_store(step.link)) {
+    ++row_.requests;
+    if (step.role == StepRole::calls) note(What::called, row_, row_.requests, row_.kept_by);
+    schedule(step.timeout, Signal::answer_overdue);
   }
-  if (send_request(row, step.link, false) || !row.running) return;
-  if (is_of_database) {
-    // A new connection is being opened, and the statement waits for it; one that is refused fails.
-    const LinkRow& link = simulation_.state().links[index(step.link)];
-    row.blocked = link.connecting != kNone;
-    row.kept_by = link.lost;
-    return row.blocked ? void() : fail(row);
-  }
-  simulation_.state().queue.cancel(row.event);
-  row.event = kNone;
-  row.kept_by = simulation_.state().links[index(step.link)].lost;
-  ask_again(attempt);
+  if (send_request(step.link, row_.step, false)) return;
+  row_.kept_by = link.lost;
+  if (!is_store(step.link)) return ask_again();
+  // The request waits if a new connection is being opened, and fails if the store refuses connections.
+  if (link.connecting == kNone) return fail(params_.on_failure);
+  row_.phase = AttemptPhase::reconnecting;
 }
 
-// False if the connection is down.
-bool Consumer::send_request(AttemptRow& row, LinkId over, bool rolls_back) {
-  State& state = simulation_.state();
-  const LinkRow& link = state.links[index(over)];
-  if (!link.client_up) return false;
-  const auto id = static_cast<std::uint32_t>(state.calls.size());
-  if (row.first_call == kNone) row.first_call = id;
-  if (!rolls_back) row.call = id;
-  CallRow& call = state.calls.emplace_back();
-  call.attempt = row_index(row);
-  call.delivery = row.delivery;
-  call.link = over;
-  call.session = link.client_session;
-  call.step = row.step;
-  call.rolls_back = rolls_back;
-  call.entry = row.entry;
+// Returns false if the connection is down. A rollback gets no response.
+bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
+  if (!link_row(over).client_up) return false;
+  std::vector<CallRow>& calls = simulation_.state().calls;
+  const auto id = static_cast<std::uint32_t>(calls.size());
+  if (row_.first_call == kNone) row_.first_call = id;
+  calls.push_back({.attempt = id_,
+                   .delivery = row_.delivery,
+                   .entry = row_.entry,
+                   .link = over,
+                   .session = link_row(over).client_session,
+                   .step = step,
+                   .rolls_back = rolls_back});
+  CallRow& call = calls.back();
   if (!rolls_back) {
-    const BoardStep& step = step_of(row);
-    call.key = key_of(row, id);
-    call.request = std::max<std::uint8_t>(row.requests, 1);
-    if (over == part_.store) call.takes = time_of(step, row);
-    if (step.role == StepRole::publishes && over != part_.store) return publish(row, id);
+    row_.call = id;
+    call.key = key_of(part_.steps[step], id);
+    call.request =
+        row_.phase == AttemptPhase::failing ? Request::kCleanup : std::max<std::uint8_t>(row_.requests, 1);
+    if (is_store(over)) call.takes = time_of(part_.steps[step]);
   }
-  const Event event{.signal = Signal::request_arrives, .link = over, .session = call.session, .subject = id};
-  simulation_.send(Crossing::request, event, call.entry, [&] { return simulation_.passage_of(call); });
+  if (simulation_.board().links[index(over)].talk == Talk::publishing) {
+    publish(id);
+  } else {
+    const Event event{
+        .signal = Signal::request_arrives, .link = over, .session = call.session, .subject = id};
+    simulation_.send(Crossing::request, event, call.entry, [&] { return simulation_.passage_of(call); });
+  }
   return true;
 }
 
-// Always true: it was sent, whatever becomes of it.
-bool Consumer::publish(AttemptRow& row, std::uint32_t id) {
+// Publishes to a broker, whose confirm is the response. A retry publishes the same submission again.
+void Attempt::publish(std::uint32_t id) {
   State& state = simulation_.state();
   CallRow& call = state.calls[id];
-  const std::uint32_t first = state.calls[row.first_call].submission;
+  const std::uint32_t first = state.calls[row_.first_call].submission;
   const SubmissionId submission =
-      first == kNone ? simulation_.submit_again(message_of(row), row.entry) : SubmissionId{first};
+      first == kNone ? simulation_.submit_again(message_of(row_.delivery), row_.entry) : SubmissionId{first};
   call.submission = static_cast<std::uint32_t>(submission);
-  SubmissionRow& own = state.submissions[index(submission)];
-  own.state = SubmissionState::accepted;  // this attempt alone waits for it
-  own.call = id;
-  const PartId broker = simulation_.board().links[index(call.link)].server;
-  const Passage whose{.job = own.job, .copy = ++simulation_.relayed_row(own.job, broker).publishes};
-  call.entry = own.entry = simulation_.note(What::published, part_id_, own.job, kNoMessage, whose.copy,
-                                            row.entry, link_detail(call.link));
+  state.submissions[index(submission)].call = id;
+  const Passage whose = note_published(submission, call.link);
+  call.entry = state.submissions[index(submission)].entry;
   const Event event{.signal = Signal::publish_arrives,
                     .link = call.link,
                     .session = call.session,
-                    .subject = static_cast<std::uint32_t>(submission),
+                    .subject = call.submission,
                     .number = whose.copy};
   simulation_.send(Crossing::publish, event, call.entry, [&whose] { return whose; });
-  return true;
 }
 
-// Into the transaction of its own position. One that its group has taken for dead cannot commit any more.
-void Consumer::stage(AttemptRow& row, LinkId topic) {
-  State& state = simulation_.state();
-  const SubmissionId id = simulation_.submit_again(message_of(row), row.entry);
-  SubmissionRow& own = state.submissions[index(id)];
-  own.state = SubmissionState::accepted;
-  const PartId broker = simulation_.board().links[index(topic)].server;
-  const std::uint32_t number = ++simulation_.relayed_row(own.job, broker).publishes;
-  own.entry = row.entry =
-      simulation_.note(What::published, part_id_, own.job, kNoMessage, number, row.entry, link_detail(topic));
-  state.staged.push_back({row.delivery, id, topic});
+// Publishes within the Kafka transaction that also commits the delivery's offset.
+void Attempt::stage(LinkId topic) {
+  const SubmissionId id = simulation_.submit_again(message_of(row_.delivery), row_.entry);
+  note_published(id, topic);
+  row_.entry = simulation_.state().submissions[index(id)].entry;
+  simulation_.state().staged.push_back({row_.delivery, id, topic});
 }
 
-void Consumer::on_confirm(const Event& event) {
-  Event answer = event;
-  answer.subject = simulation_.state().submissions[event.subject].call;
-  answer.aux = static_cast<std::uint8_t>(event.aux == 0 ? Answer::done : Answer::error);
-  on_answer(answer);
+Passage Attempt::note_published(SubmissionId id, LinkId link) {
+  SubmissionRow& own = simulation_.state().submissions[index(id)];
+  own.state = SubmissionState::accepted;  // only this attempt waits for the confirm
+  const PartId broker = simulation_.board().links[index(link)].server;
+  const std::uint32_t copy = ++simulation_.relayed_row(own.job, broker).publishes;
+  own.entry =
+      simulation_.note(What::published, part_id_, own.job, kNoMessage, copy, row_.entry, link_detail(link));
+  return {.job = own.job, .copy = copy};
 }
 
-void Consumer::on_answer(const Event& event) {
-  const CallRow& call = simulation_.state().calls[event.subject];
-  const LinkRow& link = simulation_.state().links[index(call.link)];
-  AttemptRow& row = row_at(call.attempt);
-  if (!link.client_up || link.client_session != event.session) return;
-  if (!row.running || row.call != event.subject) return;  // nobody waits for it any more
-  if (row.event != kNone) simulation_.state().queue.cancel(row.event);
-  row.event = row.call = kNone;
-  row.entry = event.cause;
-  const std::uint32_t attempt = call.attempt;
-  const auto answer = Answer{event.aux};
-  if (answer != Answer::done && answer != Answer::repeat) {
-    row.kept_by = event.cause;
-    return on_refusal(attempt, answer);
+void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
+  const CallRow& call = simulation_.state().calls[id];
+  if (!link_row(call.link).client_up || link_row(call.link).client_session != event.session) return;
+  if (!row_.is_active() || row_.call != id) return;  // the attempt no longer waits for this request
+  cancel_event();
+  row_.call = kNone;
+  row_.entry = event.cause;
+  if (row_.phase == AttemptPhase::failing) return clean_up(call.step);
+  if (!is_in(AttemptPhase::running)) return;
+  const BoardStep& step = current_step();
+  if (answer == Answer::done || answer == Answer::repeat) {
+    if (!finish_step(step, answer == Answer::repeat ? StepResult::repeat : StepResult::go_on)) return;
+    row_.requests = 0;
+    row_.first_call = kNone;
+    return advance();
   }
-  if (finish_step(row, step_of(row), answer == Answer::repeat ? StepResult::repeat : StepResult::go_on))
-    advance(attempt);
+  row_.kept_by = event.cause;
+  if (is_store(step.link)) return fail(params_.on_failure);
+  const AfterAnswer then = answer == Answer::busy       ? step.on_409
+                           : answer == Answer::mismatch ? step.on_422
+                           : answer == Answer::error    ? step.on_error
+                                                     : AfterAnswer::refuse;  // a retry would lack the key too
+  if (then == AfterAnswer::retry) return ask_again();
+  fail(then == AfterAnswer::requeue ? OnFailure::requeue
+       : then == AfterAnswer::ack   ? OnFailure::ack
+                                    : OnFailure::refuse);
 }
 
-// There is an answer, and no result.
-void Consumer::on_refusal(std::uint32_t attempt, Answer answer) {
-  AttemptRow& row = row_at(attempt);
-  const BoardStep& step = step_of(row);
-  if (step.link == part_.store) return fail(row);
-  AfterAnswer then = AfterAnswer::refuse;  // a request without a key stays wrong
-  if (answer == Answer::busy) then = step.on_409;
-  if (answer == Answer::mismatch) then = step.on_422;
-  if (answer == Answer::error) then = step.on_error;
-  switch (then) {
-    case AfterAnswer::retry:
-      return ask_again(attempt);
-    case AfterAnswer::requeue:
-      return fail(row, OnFailure::requeue);
-    case AfterAnswer::refuse:
-      return fail(row, OnFailure::refuse);
-    case AfterAnswer::ack:
-      return fail(row, OnFailure::ack);
-  }
+// Retries after a pause that doubles, up to ten times the first. The handler fails after its last request.
+void Attempt::ask_again() {
+  if (!is_in(AttemptPhase::running)) return;
+  cancel_event();
+  if (row_.call != kNone) row_.kept_by = simulation_.state().calls[row_.call].entry;
+  row_.call = kNone;
+  if (row_.requests >= current_step().requests) return fail(params_.on_failure);
+  schedule(std::min<Duration>(params_.retry_pause * (1U << std::min(row_.requests - 1U, 4U)),
+                              params_.retry_pause * 10),
+           Signal::pause_over);
 }
 
-// After a pause that is doubled each time, up to ten times the first. After the last request the handler
-// fails.
-void Consumer::ask_again(std::uint32_t attempt) {
-  AttemptRow& row = row_at(attempt);
-  if (row.call != kNone) row.kept_by = simulation_.state().calls[row.call].entry;
-  row.call = kNone;
-  if (row.requests >= step_of(row).requests) return fail(row);
-  const Duration pause = std::min<Duration>(params_.retry_pause * (1U << std::min(row.requests - 1U, 4U)),
-                                            params_.retry_pause * 10);
-  row.event =
-      simulation_.schedule(pause, {.part = part_id_, .signal = Signal::pause_over, .subject = attempt});
+void Attempt::on_connection_up(LinkId link) {
+  if (row_.phase != AttemptPhase::reconnecting || current_step().link != link) return;
+  row_.phase = AttemptPhase::running;
+  ask();
 }
 
-void Consumer::on_pause_over(std::uint32_t attempt) {
-  AttemptRow& row = row_at(attempt);
-  row.event = kNone;
-  row.failing ? end_failed(row) : ask(attempt);
+// Losing a store's connection fails the attempts that were using it. A request to another part is retried.
+void Attempt::on_connection_lost(LinkId link, EntryId cause) {
+  if (!row_.is_active()) return;
+  const std::vector<CallRow>& calls = simulation_.state().calls;
+  const bool asks = row_.call != kNone && calls[row_.call].link == link;
+  if (row_.phase == AttemptPhase::failing) return asks ? clean_up(calls[row_.call].step) : void();
+  if (!is_store(link)) return asks ? ask_again() : void();
+  const bool waits = row_.phase == AttemptPhase::reconnecting && current_step().link == link;
+  if (!asks && !waits && !(row_.open && transaction_link() == link)) return;
+  row_.phase = AttemptPhase::running;
+  row_.kept_by = cause;
+  fail(params_.on_failure);
+}
+
+// A worker has at most one transactional store, so every `begin` has the same link. kNoLink is its own table.
+LinkId Attempt::transaction_link() const {
+  const auto opens = [](const BoardStep& step) { return step.role == StepRole::opens; };
+  return std::find_if(part_.steps.begin(), part_.steps.end(), opens)->link;
+}
+
+// Rolls back the open transaction, and cancels an unanswered request to a store. A crashed process sends
+// nothing; its stores learn that the connection has closed.
+void Attempt::roll_back() {
+  // Both are reset first, so that losing the rollback itself does not fail the attempt.
+  const std::uint32_t call = std::exchange(row_.call, kNone);
+  const bool was_open = std::exchange(row_.open, false);
+  const LinkId transaction = was_open ? transaction_link() : kNoLink;
+  if (was_open && transaction == kNoLink) own_store().roll_back(own_errand());
+  if (!simulation_.state().parts[index(part_id_)].up) return;
+  if (transaction != kNoLink) send_request(transaction, row_.step, true);
+  const LinkId asked = call == kNone ? kNoLink : simulation_.state().calls[call].link;
+  if (asked != kNoLink && asked != transaction && is_store(asked)) send_request(asked, row_.step, true);
 }
 
 }  // namespace ackboard

@@ -97,35 +97,21 @@ void lay_out_broker(Board& board, PartId id) {
 }  // namespace
 
 extern const PartKind broker_part;
-const PartKind broker_part{
+const PartKind broker_part = part_kind<BrokerParams, BrokerState>({
     .name = "broker",
     .meaning =
         "A message broker with at-least-once delivery: it redelivers a message that is not acknowledged.",
     .role = Role::broker,
-    .can_crash = true,
     .params = broker_params,
     .lacks = lacked_by_product,
     .defaults = [] { return std::any(BrokerParams{}); },
-    .params_at = params_inside<BrokerParams>,
     .check = check_broker,
     .lay_out = lay_out_broker,
-    .price_micro_usd =
-        [](const std::any& params) { return price_of(std::any_cast<const BrokerParams&>(params)); },
-    .state_bytes = sizeof(BrokerState),
-    .start = [](Simulation& simulation, PartId part) { Broker(simulation, part).start(); },
-    .on_event = [](Simulation& simulation, PartId part,
-                   const Event& event) { Broker(simulation, part).on_event(event); },
-    .on_connection = [](Simulation&, PartId, LinkId, bool, EntryId) {},
-    .on_client = [](Simulation& simulation, PartId part, const Event& event, bool up,
-                    EntryId cause) { Broker(simulation, part).on_client(event, up, cause); },
-    .on_crash = [](Simulation& simulation, PartId part,
-                   EntryId cause) { Broker(simulation, part).on_crash(cause); },
-    .on_restart = [](Simulation& simulation, PartId part,
-                     EntryId cause) { Broker(simulation, part).on_restart(cause); },
-    .hidden_state =
-        [](const Simulation& simulation, PartId part) {
-          return std::uint64_t{simulation.part_state<BrokerState>(part).dispatch_pending};
-        },
-};
+    .start = call_method<Broker, &Broker::start>,
+    .on_event = call_method<Broker, &Broker::on_event>,
+    .on_client = call_method<Broker, &Broker::on_client>,
+    .on_crash = call_method<Broker, &Broker::on_crash>,
+    .on_restart = call_method<Broker, &Broker::on_restart>,
+});
 
 }  // namespace ackboard

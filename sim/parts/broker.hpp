@@ -102,7 +102,9 @@ struct BrokerState {
   Time lease_timer_at;
   std::uint64_t held;  // messages, ready and unsettled
   bool dispatch_pending;
+  void hash(StateHasher& to) const { to.add(dispatch_pending); }
 };
+static_assert(sizeof(BrokerState) == 48);
 
 // What a scenario may say of it (broker_params.cpp). PartKind::params and lacks.
 std::span<const ParamSpec> broker_params();

@@ -1,17 +1,17 @@
-// What every part that runs a handler has in common: workers, a buffer, the steps of its handler, whom it
-// asks, and how it behaves when its connection is lost.
+// A process that runs a handler. Three types share the work, and each lives for one event:
+//
+//   Consumer      receives the events, and assigns deliveries and batches to its workers
+//   Attempt       runs the handler's steps for one delivery (attempt.hpp)
+//   Subscription  buffers deliveries and settles them with the broker (subscription.hpp)
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <span>
 
-#include "sim/board.hpp"
-#include "sim/stores/called.hpp"
 #include "sim/parts/machine.hpp"
-#include "sim/stores/database.hpp"
 #include "sim/queues/partitions.hpp"
-#include "sim/simulation.hpp"
+#include "sim/stores/called.hpp"
 
 namespace ackboard {
 
@@ -87,149 +87,81 @@ struct ConsumerState {
   bool settles_batch;  // one position stands for all of it
   bool gives_up;       // what changes hands, as soon as nothing runs
   EntryId gives_up_for;
+  void hash(StateHasher& to) const {
+    to.add(kept, gives_up, last_sent - kStart);
+    to.add_delivery(kept > 0 ? last_kept : kNone);
+  }
 };
+static_assert(sizeof(ConsumerState) == 40);
 
-class Consumer {
+// The rows and parameters of one consumer.
+class ConsumerContext {
  public:
-  Consumer(Simulation& simulation, PartId part);
+  ConsumerContext(Simulation& simulation, PartId part)
+      : simulation_(simulation),
+        part_(simulation.board().parts[index(part)]),
+        part_id_(part),
+        link_id_(part_.links.front()),
+        asked_(simulation.asked_at(part)),
+        link_(simulation.board().links[index(link_id_)]),
+        params_(simulation.params<ConsumerParams>(part)),
+        state_(simulation.part_state<ConsumerState>(part)) {}
 
-  void start();
-  void on_event(const Event& event);
-  void on_connection_lost(LinkId link, EntryId cause);
-  void on_connection_up(LinkId link);
-  void on_crash(EntryId cause);
-  // Deliveries that it holds, waiting or running.
-  [[nodiscard]] std::uint32_t held();
-
- private:
-  // Deliveries, workers and batches (consumer.cpp).
-  void on_delivery(const Event& event);
-  void on_step_done(std::uint32_t attempt);
-  void start_attempts();
-  void take_batch(std::uint32_t attempt);
-  void start_attempt(std::uint32_t attempt, DeliveryId delivery);
-  void end_attempt(AttemptRow& row);
-  void go_on_with_batch(AttemptRow& row);
-  void settle_batch(AttemptRow& row, bool has_failed);
-  void stop_attempt(AttemptRow& row, EntryId cause);
-  void drop_what_it_holds(EntryId cause);
-  [[nodiscard]] bool may_fall_silent() const { return params_.blocks_connection; }
-  void fall_silent(std::uint32_t attempt);
-  void on_heartbeats_overdue(const Event& event);
-  bool is_given_up(LinkId link);
-  void listen_again();
-  void buffer(std::uint32_t delivery);
-  void drop(std::uint32_t delivery, EntryId cause);
-  void drop_buffered(std::uint32_t first, EntryId cause);
-  void free_worker(AttemptRow& row);
-  void count_waste(const AttemptRow& row);
-
-  // Steps (consumer_steps.cpp). Those that return bool say whether the attempt goes on now.
-  void advance(std::uint32_t attempt);
-  bool is_hit_before(std::uint32_t attempt);
-  Duration time_of_step(AttemptRow& row, const BoardStep& step);
-  bool complete_step(AttemptRow& row, const BoardStep& step, const Errand& errand);
-  bool finish_step(AttemptRow& row, const BoardStep& step, StepResult result);
-  static void know_of_transaction(AttemptRow& row, const BoardStep& step) {
-    if (step.role == StepRole::opens) row.open = true;
-    if (step.role == StepRole::closes) row.open = false;
-  }
-  static bool go_on_after(AttemptRow& row, const BoardStep& step) {
-    ++row.step;
-    if (step.link == kNoLink) return true;
-    row.requests = 0;
-    row.first_call = kNone;
-    return true;
-  }
-  bool crashes_at(std::uint32_t attempt, bool after) {
-    return (asked_ & only(Question::step_boundary)) != 0 && ask_for_crash(attempt, after);
-  }
-  bool ask_for_crash(std::uint32_t attempt, bool after);
-  FaultPoint point_at(Question question, const AttemptRow& row);
-  void suppress(AttemptRow& row);
-  void roll_back(AttemptRow& row);
-  void fail(AttemptRow& row) { fail(row, params_.on_failure); }
-  void fail(AttemptRow& row, OnFailure then);
-  void end_failed(AttemptRow& row);
-  void settle_failed(AttemptRow& row, OnFailure then);
-  [[nodiscard]] Duration time_of(const BoardStep& step, const AttemptRow& row);
-  [[nodiscard]] std::uint64_t name_of_message(const AttemptRow& row) const;
-  [[nodiscard]] std::uint64_t key_of(const AttemptRow& row, std::uint32_t call = kNone);
-  Store store() { return {simulation_, part_id_, params_}; }
-  Errand errand_of(AttemptRow& row) {
-    return {part_id_, row_index(row), row.delivery, part_.steps.data(), &row.entry};
-  }
-
-  // Asking others (consumer_asking.cpp).
-  void ask(std::uint32_t attempt);
-  bool send_request(AttemptRow& row, LinkId over, bool rolls_back);
-  [[nodiscard]] bool waits_for_database(const AttemptRow& row) const;
-  bool publish(AttemptRow& row, std::uint32_t call);
-  void stage(AttemptRow& row, LinkId topic);
-  void on_confirm(const Event& event);
-  void on_answer(const Event& event);
-  void on_refusal(std::uint32_t attempt, Answer answer);
-  void ask_again(std::uint32_t attempt);
-  void on_pause_over(std::uint32_t attempt);
-
-  // Acknowledgments (consumer_settling.cpp). `ends`: nothing of the handler follows.
-  void acknowledge(AttemptRow& row, bool ends);
-  Sent send_acknowledgment(std::uint32_t delivery, AcknowledgmentAux aux, EntryId& entry);
-  void acknowledge_later(const AttemptRow& row);
-  void acknowledge_kept();
-  [[nodiscard]] bool is_idle();
-  void free_place(AttemptRow& row);
-  void give_back(AttemptRow& row, AcknowledgmentAux how);
-  void schedule_renewal();
-  void on_renewal_due(const Event& event);
-  void tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause);
-  [[nodiscard]] bool is_connected(const AttemptRow& row);
-
-  // In a group (consumer_group.cpp).
-  void begin_poll(std::uint32_t attempt, DeliveryId first);
-  PositionRow& position_of(std::uint32_t delivery);
-  std::span<PositionRow> positions();
-  void keep_position(std::uint32_t delivery, EntryId entry);
-  void schedule_commit();
-  void await_more();
-  void on_commit_due(const Event& event);
-  void commit_positions();
-  void on_topic_connected();
-  void on_partitions_move(const Event& event);
-  void give_up_partitions();
-  void on_poll_overdue(const Event& event);
-  void tell_group(MemberNews news, EntryId cause);
-  void seek_back(AttemptRow& row);
-  [[nodiscard]] bool is_read_again(std::uint32_t delivery);
-  [[nodiscard]] bool is_awaited(std::uint32_t delivery);
-  template <class Which>
-  void drop_from_buffer(EntryId cause, Which which);
-  [[nodiscard]] std::uint32_t process() const { return simulation_.state().parts[index(part_id_)].crashes; }
-
+ protected:
   EntryId note(What what, AttemptRow& row, std::uint8_t detail = 0, EntryId kept_by = kNoEntry) {
     return row.entry = simulation_.note_of(what, part_id_, row.delivery, row.entry, detail, kept_by);
   }
   AttemptRow& row_at(std::uint32_t attempt) { return simulation_.state().attempts[attempt]; }
-  [[nodiscard]] std::uint32_t row_index(const AttemptRow& row) const {
-    return static_cast<std::uint32_t>(&row - simulation_.state().attempts.data());
-  }
-  const BoardStep& step_of(const AttemptRow& row) const { return part_.steps.data()[row.step]; }
+  std::span<AttemptRow> workers() { return {&row_at(part_.first_worker), part_.workers}; }
   DeliveryRow& delivery_row(std::uint32_t delivery) { return simulation_.state().deliveries[delivery]; }
-  MessageRow& message_of(const AttemptRow& row) {
-    return simulation_.state().messages[index(delivery_row(row.delivery).message)];
+  MessageRow& message_of(std::uint32_t delivery) {
+    return simulation_.state().messages[index(delivery_row(delivery).message)];
   }
-  JobId job_of(const AttemptRow& row) { return message_of(row).job; }
-  LinkRow& link_row() { return simulation_.state().links[index(link_id_)]; }
+  LinkRow& link_row(LinkId link) { return simulation_.state().links[index(link)]; }
   [[nodiscard]] bool takes_batches() const { return params_.batch > 1; }
+  // True if the broker has closed the connection for missed heartbeats, and the client does not know yet.
+  bool is_given_up(LinkId link) {
+    const LinkRow& row = link_row(link);
+    return params_.blocks_connection && row.client_up && !row.server_up &&
+           row.client_session == row.server_session;
+  }
 
   Simulation& simulation_;
-  PartId part_id_;
   const Part& part_;
-  LinkId link_id_;
+  const PartId part_id_;
+  const LinkId link_id_;   // to the broker that it consumes from
+  const Questions asked_;  // the fault hooks that are active at this part
   const Link& link_;
   const ConsumerParams& params_;
   ConsumerState& state_;
-  const Questions asked_;  // of this part, by whoever wants to be
+};
+
+class Consumer : public ConsumerContext {
+ public:
+  using ConsumerContext::ConsumerContext;
+
+  void start();
+  void on_event(const Event& event);
+  void on_connection(LinkId link, bool up, EntryId cause);
+  void on_crash(EntryId cause);
+  // Deliveries that it holds, waiting or running.
+  [[nodiscard]] std::uint32_t held();
+
+  // An Attempt calls this after it has ended. It frees the worker and starts the next deliveries.
+  void on_attempt_ended(std::uint32_t attempt, bool fails_batch);
+
+ private:
+  void on_delivery(const Event& event);
+  void start_attempts();
+  void take_batch(std::uint32_t attempt);
+  void go_on_with_batch(std::uint32_t attempt);
+  void end_batch(std::uint32_t attempt, bool has_failed);
+  void drop_what_it_holds(EntryId cause);
+  void free_worker(std::uint32_t attempt);
+  void fall_silent(std::uint32_t attempt);
+  void on_heartbeats_overdue(const Event& event);
+  void listen_again();
+
   bool is_starting_ = false;
 };
 

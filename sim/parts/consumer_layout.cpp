@@ -12,40 +12,39 @@
 namespace ackboard {
 namespace {
 
-// Of the links of a consumer over which it asks: to its database, or to whom it calls.
-std::vector<LinkId> links_to(const Board& board, const Part& part, Role role) {
+// The links over which a step of that kind can run. `publish` can use a broker, or a database with a relay.
+std::vector<LinkId> links_for(const Board& board, const Part& part, const StepKind& kind) {
   std::vector<LinkId> found;
-  for (const LinkId link : part.links) {
-    const Link& each = board.links[index(link)];
-    const bool asks = each.talk == Talk::asking && &board.parts[index(each.client)] == &part;
-    if (asks && board.parts[index(each.server)].role == role) found.push_back(link);
+  for (const LinkId id : part.links) {
+    const Link& link = board.links[index(id)];
+    const Part& server = board.parts[index(link.server)];
+    const bool has_relay = std::any_of(server.links.begin(), server.links.end(), [&](LinkId other) {
+      return board.links[index(other)].talk == Talk::relaying;
+    });
+    const bool runs = kind.role == StepRole::publishes ? has_relay
+                      : kind.joins_transaction         ? server.kind->is_transactional
+                                                       : kind.runs_at(server);
+    const bool publishes = kind.role == StepRole::publishes && link.talk == Talk::publishing;
+    if (publishes || (link.talk == Talk::asking && &server != &part && runs)) found.push_back(id);
   }
   return found;
 }
 
-// Over which it publishes: to brokers, and to its database if a relay reads the outbox there.
-std::vector<LinkId> links_for_publishing(const Board& board, const Part& part) {
-  std::vector<LinkId> found;
-  for (const LinkId id : part.links) {
-    const Link& link = board.links[index(id)];
-    const std::vector<LinkId>& others = board.parts[index(link.server)].links;
-    const bool has_relay = std::any_of(others.begin(), others.end(), [&](LinkId other) {
-      return board.links[index(other)].talk == Talk::relaying;
-    });
-    if (link.talk == Talk::publishing || (link.talk == Talk::asking && has_relay)) found.push_back(id);
+// The step that chooses the key and the store for `step`: the one that it follows, or itself.
+const HandlerStep& leader_of(const Part& part, const HandlerStep& step) {
+  for (const HandlerStep& each : std::any_cast<const ConsumerParams&>(part.params).handler.steps) {
+    if (each.kind->name == step.kind->follows) return each;
   }
-  return found;
+  return step;
 }
 
 // Whom a step asks; kNoLink: nobody, or it does not say which of several.
 LinkId link_of_step(const Board& board, const Part& part, const HandlerStep& step) {
-  if (step.kind->role == StepRole::acknowledges) return kNoLink;
-  const Role role = step.kind->role == StepRole::calls ? Role::called : Role::store;
-  const std::vector<LinkId> links = step.kind->role == StepRole::publishes ? links_for_publishing(board, part)
-                                                                           : links_to(board, part, role);
-  if (step.to.empty()) return links.size() == 1 ? links.front() : kNoLink;
+  const std::vector<LinkId> links = links_for(board, part, *step.kind);
+  const std::string& to = step.to.empty() ? leader_of(part, step).to : step.to;
+  if (to.empty()) return links.size() == 1 ? links.front() : kNoLink;
   const auto named = std::find_if(links.begin(), links.end(), [&](LinkId link) {
-    return board.parts[index(board.links[index(link)].server)].drafted == step.to;
+    return board.parts[index(board.links[index(link)].server)].drafted == to;
   });
   return named == links.end() ? kNoLink : *named;
 }
@@ -101,43 +100,39 @@ void check_effects(const Board& board, PartId id, std::vector<PartKind::Complain
 
 void check_asked(const Board& board, const Part& part, std::size_t at, const HandlerStep& step,
                  std::vector<PartKind::Complaint>& complaints) {
-  const bool calls = step.kind->role == StepRole::calls, publishes = step.kind->role == StepRole::publishes;
-  if (link_of_step(board, part, step) != kNoLink || (!calls && !publishes && step.to.empty())) return;
-  const std::size_t others = publishes ? links_for_publishing(board, part).size()
-                                       : links_to(board, part, calls ? Role::called : Role::store).size();
+  const StepRole role = step.kind->role;
+  const bool needs_link = role == StepRole::calls || role == StepRole::publishes || role == StepRole::custom;
+  if (link_of_step(board, part, step) != kNoLink || (!needs_link && step.to.empty())) return;
   const std::string place = std::to_string(at + 1), name(step.kind->name);
   if (!step.to.empty()) {
-    complaints.push_back(
+    return complaints.push_back(
         {"handler",
          {"step {1}, `{2}`, names `{3}`, but this part has no suitable link to it", {place, name, step.to}}});
-  } else if (publishes) {
-    complaints.push_back({"handler",
-                          {others == 0 ? "step {1}, `{2}`, has no destination: link this part to a broker, "
-                                         "or link a relay to its database"
-                                       : "step {1}, `{2}`, has several possible destinations: add \"to\"",
-                           {place, name}}});
-  } else if (others == 0) {
-    complaints.push_back({"handler",
-                          {"step {1}, `{2}`, has nothing to call: add a link from this part to a "
-                           "payment_provider or a service",
-                           {place, name}}});
-  } else {
-    complaints.push_back(
-        {"handler", {"step {1}, `{2}`, could call several parts: add \"to\"", {place, name}}});
   }
+  const char* message = role == StepRole::calls
+                            ? "step {1}, `{2}`, could call several parts: add \"to\""
+                            : "step {1}, `{2}`, has several possible destinations: add \"to\"";
+  if (links_for(board, part, *step.kind).empty()) {
+    message =
+        role == StepRole::custom  ? "step {1}, `{2}`, has no store: link this part to one that supports it"
+        : role == StepRole::calls ? "step {1}, `{2}`, has nothing to call: add a link from this part to a "
+                                    "payment_provider or a service"
+                                  : "step {1}, `{2}`, has no destination: link this part to a broker, "
+                                    "or link a relay to its database";
+  }
+  complaints.push_back({"handler", {message, {place, name}}});
 }
 
 // Where the key of a step means the same: at whom it calls, whoever calls; in a store for each subscriber,
 // unless the step leaves that out.
 std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step, const HandlerStep& stated) {
   const Part& part = board.parts[index(consumer)];
-  const LinkId asked = step.kind->role == StepRole::calls ? step.link : part.store;
-  const PartId keeper = asked == kNoLink ? consumer : board.links[index(asked)].server;
+  const PartId keeper = step.link == kNoLink ? consumer : board.links[index(step.link)].server;
   const bool names_subscriber = step.kind->role != StepRole::calls && !stated.is_shared;
   const QueueId queue = link_of(board, index(consumer)).queue;
   const auto subscriber = static_cast<std::uint8_t>(names_subscriber ? index(queue) + 1 : 0);
-  const std::string operation =
-      step.kind->role == StepRole::calls ? effect_of_step(board, part, stated).name : "";
+  std::string operation = step.role == StepRole::calls ? effect_of_step(board, part, stated).name : "";
+  if (step.role == StepRole::custom) operation = leader_of(part, stated).kind->name;
   auto found = std::find_if(board.key_spaces.begin(), board.key_spaces.end(), [&](const KeySpace& space) {
     return space.keeper == keeper && space.subscriber == subscriber && space.operation == operation;
   });
@@ -150,27 +145,31 @@ std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step,
   return static_cast<std::uint16_t>(found - board.key_spaces.begin());
 }
 
-// What names the payment: a result is saved with the key that was recorded.
-KeyOf key_of_step(const Handler& handler, const HandlerStep& step) {
+KeyOf key_of_step(const Part& part, const HandlerStep& step) {
   if (!has_key(step.kind->role)) return KeyOf::none;
-  if (step.kind->role == StepRole::calls) return step.key.value_or(KeyOf::none);
-  if (step.kind->role != StepRole::saves) return step.key.value_or(KeyOf::business_id);
-  const auto recorded = std::find_if(handler.steps.begin(), handler.steps.end(), [](const HandlerStep& each) {
-    return each.kind->role == StepRole::records;
-  });
-  return recorded->key.value_or(KeyOf::business_id);
+  return leader_of(part, step)
+      .key.value_or(step.kind->role == StepRole::calls ? KeyOf::none : KeyOf::business_id);
+}
+
+void lay_out_options(Board& board, const HandlerStep& step, BoardStep& row) {
+  const std::span<const ParamSpec> specs = step.kind->options();
+  for (std::size_t at = 0; at < specs.size(); ++at) {
+    row.options.at(at) = step.options.at(at).value_or(option_number(specs[at].standard));
+    if (specs[at].type == ParamType::duration && Duration{row.options[at]} != kEndless)
+      board.longest_hold = std::max(board.longest_hold, Duration{row.options[at]});
+  }
 }
 
 BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const HandlerStep& step) {
   const Part& part = board.parts[index(consumer)];
   BoardStep row{.kind = step.kind,
                 .role = step.kind->role,
-                .kind_index = index_of(*step.kind),
+                .kind_index = step.kind->number,
                 .handling = step.kind->takes_handling_time && !step.takes,
                 .sets = step.sets,
                 .takes = step.takes.value_or(Duration::zero()),
                 .link = link_of_step(board, part, step),
-                .key = key_of_step(handler, step),
+                .key = key_of_step(part, step),
                 .requests = static_cast<std::uint8_t>(step.requests.value_or(kUsualRequests)),
                 .timeout = step.timeout.value_or(kUsualTimeout),
                 .on_409 = step.on_409.value_or(AfterAnswer::retry),
@@ -192,6 +191,8 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
   row.awaits_result = step.kind->role == StepRole::records &&
                       std::any_of(handler.steps.begin(), handler.steps.end(),
                                   [](const HandlerStep& each) { return each.kind->role == StepRole::saves; });
+  lay_out_options(board, step, row);
+  if (row.key == KeyOf::delivery_tag) board.has_tag_keys = true;
   if (row.key != KeyOf::none) {
     row.key_space = key_space_of(board, consumer, row, step);
     row.record_at = board.key_spaces[row.key_space].record_at;
@@ -217,10 +218,6 @@ void lay_out_effects(Board& board, PartId consumer) {
   board.most_effects = std::max(board.most_effects, static_cast<std::uint32_t>(effects.size()));
 }
 
-}  // namespace
-
-namespace {
-
 // Where only an acknowledgment makes room for more, its consumer would wait for ever.
 void check_ack_every(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   const auto& params = board.params<ConsumerParams>(id);
@@ -242,7 +239,8 @@ bool may_hold_for_long(const Board& board, const Part& part) {
   Duration each = params.requeue_after;
   for (const BoardStep& step : part.steps) {
     each = sum_of(each, step.handling ? params.handling_time.mean : step.takes);
-    if (step.requests > 1 && step.link != kNoLink && step.link != part.store)
+    if (step.role == StepRole::custom) return true;  // it may wait for a key
+    if (step.requests > 1 && step.link != kNoLink && !board.links[index(step.link)].to_store)
       each = sum_of(each, (step.timeout + 10 * params.retry_pause) * step.requests);
   }
   constexpr Duration kWhateverElse = 5min;
@@ -278,7 +276,7 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
     check_effects(board, id, complaints);
     check_ack_every(board, id, complaints);
   }
-  if (const std::size_t stores = links_to(board, part, Role::store).size(); stores > 1)
+  if (const std::size_t stores = links_for(board, part, *find_step_kind("begin")).size(); stores > 1)
     complaints.push_back({"", {"can use only one database; it has links to {1}", {std::to_string(stores)}}});
   for (const HandlerFault& fault : check_handler(params.handler)) {
     const bool at_step = fault.step < params.handler.steps.size();
@@ -306,8 +304,6 @@ void lay_out_consumer(Board& board, PartId id) {
   part.workers = static_cast<std::uint32_t>(params.workers);
   part.first_worker = board.workers;
   board.workers += part.workers;
-  if (const std::vector<LinkId> stores = links_to(board, part, Role::store); !stores.empty())
-    part.store = stores.front();
   lay_out_effects(board, id);
   bool is_inside = false;
   const QueueKind& queues = *board.parts[index(link_of(board, index(id)).server)].queue_kind;
@@ -316,16 +312,16 @@ void lay_out_consumer(Board& board, PartId id) {
     // Its broker or its client library has done that when it handed the message out.
     if (params.auto_ack && step.kind->role == StepRole::acknowledges) continue;
     part.steps.push_back(laid_out(board, id, params.handler, step));
-    part.steps.back().is_inside = is_inside;
+    part.steps.back().is_inside = is_inside && step.kind->joins_transaction;
     if (step.kind->role == StepRole::opens) is_inside = true;
     if (step.kind->role == StepRole::closes) is_inside = false;
   }
 
   Link& link = board.links[index(part.links.front())];
-  for (const LinkId each : part.links)
+  for (const LinkId each : part.links) {
     board.links[index(each)].reconnect = board.links[index(each)].round_trip * params.reconnect_round_trips;
-  for (const LinkId each : part.links)
     board.links[index(each)].confirms = board.links[index(each)].talk == Talk::publishing;
+  }
   link.is_read = queues.is_read;
   link.has_positions = queues.has_positions;
   if (link.has_positions) {

@@ -31,9 +31,7 @@ Sentence shares_no_record(const Board& board, std::size_t part) {
   if (!has_step(board, part, StepRole::records)) return {};
   for (const LinkId link : board.queues[index(link_of(board, part).queue)].consumers) {
     const Part& other = board.parts[index(board.links[index(link)].client)];
-    const bool is_shared = own.store != kNoLink && other.store != kNoLink &&
-                           board.links[index(own.store)].server == board.links[index(other.store)].server;
-    if (&own != &other && !is_shared)
+    if (&board.record_keeper(own) != &board.record_keeper(other))
       return {
           "does not share its deduplication table with `{1}`, which consumes the same queue, so a duplicate "
           "delivered there is not detected; link both to one database",

@@ -27,7 +27,9 @@ struct RelayState {
   std::uint32_t end;    // it has read all rows before this one
   std::uint32_t timer;  // slot: until it looks again, or publishes the same once more
   bool is_busy;         // it has asked its database, or publishes
+  void hash(StateHasher& to) const { to.add(next, next == kNone ? 0 : end - next, is_busy); }
 };
+static_assert(sizeof(RelayState) == 16);
 
 class Relay {
  public:
@@ -64,7 +66,7 @@ class Relay {
   }
 
   // What it had asked or published over that connection is asked and published once more.
-  void on_connection(LinkId link, bool up) {
+  void on_connection(LinkId link, bool up, EntryId /*cause*/) {
     const bool publishes = own_.next != kNone && own_.next < own_.end;
     if (link == broker_ && publishes) {
       forget_timer();
@@ -251,33 +253,19 @@ void lay_out_relay(Board& board, PartId id) {
 }  // namespace
 
 extern const PartKind relay_part;
-const PartKind relay_part{
+const PartKind relay_part = part_kind<RelayParams, RelayState>({
     .name = "relay",
     .meaning =
         "An outbox relay: it reads a database's outbox and publishes the messages to a broker, in order.",
     .role = Role::relay,
-    .can_crash = true,
     .params = relay_params,
     .defaults = [] { return std::any(RelayParams{}); },
-    .params_at = params_inside<RelayParams>,
     .check = check_relay,
     .lay_out = lay_out_relay,
-    .price_micro_usd =
-        [](const std::any& params) { return price_of(std::any_cast<const RelayParams&>(params)); },
-    .state_bytes = sizeof(RelayState),
-    .start = [](Simulation& simulation, PartId part) { Relay(simulation, part).start(); },
-    .on_event = [](Simulation& simulation, PartId part,
-                   const Event& event) { Relay(simulation, part).on_event(event); },
-    .on_connection = [](Simulation& simulation, PartId part, LinkId link, bool up,
-                        EntryId) { Relay(simulation, part).on_connection(link, up); },
+    .start = call_method<Relay, &Relay::start>,
+    .on_event = call_method<Relay, &Relay::on_event>,
+    .on_connection = call_method<Relay, &Relay::on_connection>,
     .on_crash = [](Simulation& simulation, PartId part, EntryId) { Relay(simulation, part).on_crash(); },
-    .on_restart = [](Simulation&, PartId, EntryId) {},
-    .hidden_state =
-        [](const Simulation& simulation, PartId part) {
-          const auto& state = simulation.part_state<RelayState>(part);
-          const std::uint64_t left = state.next == kNone ? 0 : state.end - state.next;
-          return (std::uint64_t{state.next} << 32U) | (left << 1U) | std::uint64_t{state.is_busy};
-        },
-};
+});
 
 }  // namespace ackboard

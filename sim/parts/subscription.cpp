@@ -1,14 +1,79 @@
-// How a consumer settles its deliveries, and gives them back.
-#include "sim/parts/consumer.hpp"
+#include "sim/parts/subscription.hpp"
 
 namespace ackboard {
 
-bool Consumer::is_connected(const AttemptRow& row) {
-  const LinkRow& link = link_row();
+bool Subscription::receive(const Event& event) {
+  const bool is_connected = connection().client_up && event.session == connection().client_session;
+  if (!is_connected || (link_.has_positions && !is_awaited(event.subject))) {
+    drop(event.subject, event.cause);
+    if (is_connected) tell_broker(event.subject, AcknowledgmentAux::frees_place, event.cause);
+    return false;
+  }
+  DeliveryRow& row = delivery_row(event.subject);
+  row.client_side = ClientSide::buffered;
+  row.entry = simulation_.note_of(What::received, part_id_, event.subject, event.cause);
+  buffer(event.subject);
+  if (params_.renew_every) schedule_renewal();
+  return true;
+}
+
+void Subscription::buffer(std::uint32_t delivery) {
+  delivery_row(delivery).next_buffered = kNone;
+  (state_.first_buffered == kNone ? state_.first_buffered
+                                  : delivery_row(state_.last_buffered).next_buffered) = delivery;
+  state_.last_buffered = delivery;
+}
+
+void Subscription::drop_buffered(std::uint32_t first, EntryId cause) {
+  for (std::uint32_t at = first; at != kNone; at = delivery_row(at).next_buffered) drop(at, cause);
+}
+
+void Subscription::drop(std::uint32_t delivery, EntryId cause) {
+  DeliveryRow& row = delivery_row(delivery);
+  row.client_side = ClientSide::lost;
+  row.entry = simulation_.note_of(What::discarded, part_id_, delivery, cause);
+}
+
+// As a whole, or with a list of what failed. Each delivery is settled in the name of its attempt, which is
+// over.
+void Subscription::settle_batch(AttemptRow& row, bool has_failed) {
+  const OnFailure on_failure = has_failed ? OnFailure{row.failure} : params_.on_failure;
+  std::uint32_t at = row.batch;
+  row.batch = kNone;
+  state_.settles_batch = true;
+  for (; at != kNone; at = delivery_row(at).next_buffered) {
+    DeliveryRow& delivery = delivery_row(at);
+    const bool gives_back = has_failed || delivery.in_batch == InBatch::to_give_back;
+    row.delivery = at;
+    row.entry = delivery.entry;
+    row.acknowledged = false;
+    row.holds_place = true;
+    if (!gives_back && delivery.in_batch == InBatch::to_acknowledge) acknowledge(row, true);
+    if (gives_back) settle_failed(row, on_failure);
+    if (row.holds_place) free_place(row);
+  }
+  state_.settles_batch = false;
+  if (link_.has_positions && !params_.commit_every) commit_positions();
+}
+
+void Subscription::settle_failed(AttemptRow& row, OnFailure then) {
+  if (row.acknowledged) return;
+  if (then == OnFailure::ack) return acknowledge(row, true);
+  if (then == OnFailure::requeue) give_back(row, AcknowledgmentAux::gives_back);
+  if (then == OnFailure::refuse) give_back(row, AcknowledgmentAux::refuses);
+}
+
+void Subscription::flush_if_idle() {
+  if (is_idle()) link_.has_positions ? await_more() : acknowledge_kept();
+}
+
+bool Subscription::is_connected(const AttemptRow& row) {
+  const LinkRow& link = connection();
   return link.client_up && (link_.has_positions || delivery_row(row.delivery).session == link.client_session);
 }
 
-void Consumer::acknowledge(AttemptRow& row, bool ends) {
+void Subscription::acknowledge(AttemptRow& row, bool ends) {
+  simulation_.require(!row.acknowledged, "an attempt acknowledged its delivery twice");
   row.acknowledged = true;
   if (row.batch != kNone) {
     delivery_row(row.delivery).in_batch = InBatch::to_acknowledge;
@@ -26,7 +91,7 @@ void Consumer::acknowledge(AttemptRow& row, bool ends) {
     tell_broker(row.delivery, AcknowledgmentAux::lost, row.entry);
 }
 
-Sent Consumer::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux, EntryId& entry) {
+Sent Subscription::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux, EntryId& entry) {
   const DeliveryRow& delivery = delivery_row(id);
   const Event event{.signal = Signal::acknowledgment_arrives,
                     .aux = static_cast<std::uint8_t>(aux),
@@ -38,31 +103,31 @@ Sent Consumer::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux, Entr
 }
 
 // With the next ones, in one acknowledgment for all; or when there is nothing else to do.
-void Consumer::acknowledge_later(const AttemptRow& row) {
+void Subscription::acknowledge_later(const AttemptRow& row) {
   delivery_row(row.delivery).entry = row.entry;
   delivery_row(row.delivery).in_batch = InBatch::to_acknowledge;
   state_.last_kept = row.delivery;
   if (++state_.kept >= params_.ack_every) acknowledge_kept();
 }
 
-void Consumer::acknowledge_kept() {
+void Subscription::acknowledge_kept() {
   state_.kept = 0;
   DeliveryRow& last = delivery_row(state_.last_kept);
-  if (link_row().client_up && last.session == link_row().client_session)
+  if (connection().client_up && last.session == connection().client_session)
     send_acknowledgment(state_.last_kept, AcknowledgmentAux::settles_all, last.entry);
 }
 
 // Who is to give partitions up still has that to do: a client that does not commit by itself does not do so
 // for that either.
-bool Consumer::is_idle() {
+bool Subscription::is_idle() {
   if (state_.first_buffered != kNone || state_.gives_up) return false;
-  for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
-    if (row_at(at).running) return false;
+  for (const AttemptRow& row : workers()) {
+    if (row.is_active()) return false;
   }
   return true;
 }
 
-void Consumer::schedule_renewal() {
+void Subscription::schedule_renewal() {
   if (state_.renewal_pending) return;
   state_.renewal_pending = true;
   simulation_.schedule(*params_.renew_every,
@@ -70,18 +135,17 @@ void Consumer::schedule_renewal() {
 }
 
 // Another thread of the client asks for more time as long as there is something to ask it for.
-void Consumer::on_renewal_due(const Event& event) {
+void Subscription::on_renewal_due(const Event& event) {
   if (event.number != process()) return;
   state_.renewal_pending = false;
   bool holds_some = state_.first_buffered != kNone;
   const auto renew = [this](std::uint32_t delivery) {
     const DeliveryRow& row = delivery_row(delivery);
-    if (link_row().client_up && row.session == link_row().client_session)
+    if (connection().client_up && row.session == connection().client_session)
       tell_broker(delivery, AcknowledgmentAux::renews, row.entry);
   };
-  for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
-    const AttemptRow& row = row_at(at);
-    if (!row.running) continue;
+  for (const AttemptRow& row : workers()) {
+    if (!row.is_active()) continue;
     holds_some = true;
     if (!row.acknowledged) renew(row.delivery);
     const bool has_more = row.batch != kNone && params_.renews == Renews::held;
@@ -98,23 +162,23 @@ void Consumer::on_renewal_due(const Event& event) {
 // A consumer that reads does so when a worker is free: a delivery keeps its place in the prefetch until its
 // handler has ended, acknowledged early or not, also where that connection is gone. To one that is pushed to,
 // a delivery that was not acknowledged stays unsettled as long as its connection lives.
-void Consumer::free_place(AttemptRow& row) {
-  if (link_.is_read && link_row().client_up)
+void Subscription::free_place(AttemptRow& row) {
+  if (link_.is_read && connection().client_up)
     tell_broker(row.delivery, AcknowledgmentAux::frees_place, row.entry);
 }
 
-void Consumer::give_back(AttemptRow& row, AcknowledgmentAux how) {
+void Subscription::give_back(AttemptRow& row, AcknowledgmentAux how) {
   if (link_.has_positions && how == AcknowledgmentAux::gives_back) return seek_back(row);
   if (!is_connected(row)) return;
   row.holds_place = false;
   tell_broker(row.delivery, how, row.entry);
 }
 
-void Consumer::tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause) {
+void Subscription::tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause) {
   simulation_.tell_server({.signal = Signal::acknowledgment_arrives,
                            .aux = static_cast<std::uint8_t>(aux),
                            .link = link_id_,
-                           .session = link_row().client_session,
+                           .session = connection().client_session,
                            .subject = delivery,
                            .cause = cause});
 }

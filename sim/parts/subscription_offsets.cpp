@@ -1,20 +1,17 @@
 // How a consumer shares a topic with others: it commits positions, and gives partitions up when the group
 // divides them anew.
-#include <algorithm>
-
-#include "sim/parts/consumer.hpp"
-#include "sim/queues/partitions.hpp"
+#include "sim/parts/subscription.hpp"
 
 namespace ackboard {
 
 template <class Which>
-void Consumer::drop_from_buffer(EntryId cause, Which which) {
+void Subscription::drop_from_buffer(EntryId cause, Which which) {
   std::uint32_t at = state_.first_buffered;
   state_.first_buffered = state_.last_buffered = kNone;
   while (at != kNone) {
     const std::uint32_t delivery = at;
     at = delivery_row(delivery).next_buffered;
-    if (which(simulation_.state().messages[index(delivery_row(delivery).message)])) {
+    if (which(message_of(delivery))) {
       drop(delivery, cause);
       tell_broker(delivery, AcknowledgmentAux::frees_place, cause);
     } else {
@@ -23,18 +20,18 @@ void Consumer::drop_from_buffer(EntryId cause, Which which) {
   }
 }
 
-PositionRow& Consumer::position_of(std::uint32_t delivery) {
-  const MessageRow& message = simulation_.state().messages[index(delivery_row(delivery).message)];
+PositionRow& Subscription::position_of(std::uint32_t delivery) {
+  const MessageRow& message = message_of(delivery);
   return simulation_.state().positions[link_.first_position + message.partition];
 }
 
-std::span<PositionRow> Consumer::positions() {
+std::span<PositionRow> Subscription::positions() {
   const std::size_t partitions = simulation_.board().queues[index(link_.queue)].partitions;
   return std::span(simulation_.state().positions).subspan(link_.first_position, partitions);
 }
 
 // It must ask for more in time. Where the client library acknowledges, it does so for all that it hands out.
-void Consumer::begin_poll(std::uint32_t attempt, DeliveryId first) {
+void Subscription::begin_poll(std::uint32_t attempt, DeliveryId first) {
   row_at(attempt).poll_timer = simulation_.schedule(
       params_.poll_timeout, {.part = part_id_, .signal = Signal::poll_overdue, .subject = attempt});
   if (!params_.auto_ack) return;
@@ -48,7 +45,7 @@ void Consumer::begin_poll(std::uint32_t attempt, DeliveryId first) {
 }
 
 // The position behind that record: it stands for all before it, handled or not.
-void Consumer::keep_position(std::uint32_t delivery, EntryId entry) {
+void Subscription::keep_position(std::uint32_t delivery, EntryId entry) {
   PositionRow& position = position_of(delivery);
   position.delivery = delivery;
   position.entry = entry;
@@ -60,7 +57,7 @@ void Consumer::keep_position(std::uint32_t delivery, EntryId entry) {
 }
 
 // The client library commits by itself, whatever the handler does.
-void Consumer::schedule_commit() {
+void Subscription::schedule_commit() {
   if (state_.commit_pending) return;
   state_.commit_pending = true;
   const Duration age = simulation_.now() - kStart;
@@ -69,7 +66,7 @@ void Consumer::schedule_commit() {
 }
 
 // It reads when a worker is free, and learns that there is nothing left when a fetch comes back empty.
-void Consumer::await_more() {
+void Subscription::await_more() {
   constexpr Duration kEmptyFetch = 500ms;  // Kafka: fetch.max.wait.ms
   simulation_.schedule(kEmptyFetch,
                        {.part = part_id_,
@@ -78,7 +75,7 @@ void Consumer::await_more() {
                         .number = process()});
 }
 
-void Consumer::on_commit_due(const Event& event) {
+void Subscription::on_commit_due(const Event& event) {
   if (event.number != process()) return;
   if (params_.commit_every) {
     state_.commit_pending = false;
@@ -88,9 +85,9 @@ void Consumer::on_commit_due(const Event& event) {
   if (is_last && is_idle()) commit_positions();
 }
 
-void Consumer::commit_positions() {
+void Subscription::commit_positions() {
   state_.kept = 0;
-  if (!link_row().client_up) return;  // as soon as it is connected again
+  if (!connection().client_up) return;  // as soon as it is connected again
   for (PositionRow& position : positions()) {
     if (!position.is_due) continue;
     position.is_due = false;
@@ -98,7 +95,7 @@ void Consumer::commit_positions() {
     const Event event{.signal = Signal::acknowledgment_arrives,
                       .aux = static_cast<std::uint8_t>(AcknowledgmentAux::keeps_place),
                       .link = link_id_,
-                      .session = link_row().client_session,
+                      .session = connection().client_session,
                       .subject = position.delivery};
     // Each connection over which it is sent once more is a moment of its own, or one fault would lose all of
     // them.
@@ -112,15 +109,15 @@ void Consumer::commit_positions() {
 }
 
 // What was on its way may be lost, so all is said once more.
-void Consumer::on_topic_connected() {
+void Subscription::on_topic_connected() {
   for (PositionRow& position : positions()) position.is_due = position.delivery != kNone;
   commit_positions();
   if (state_.gives_up) give_up_partitions();
 }
 
 // What has not begun is dropped, and read by whoever is next; what runs is finished.
-void Consumer::on_partitions_move(const Event& event) {
-  if (event.number != process()) return;
+bool Subscription::on_partitions_move(const Event& event) {
+  if (event.number != process()) return false;
   const State& state = simulation_.state();
   const std::uint32_t first = simulation_.board().queues[index(link_.queue)].first_partition;
   const bool is_in = state.members[index(link_id_)].is_in;
@@ -129,14 +126,14 @@ void Consumer::on_partitions_move(const Event& event) {
   });
   state_.gives_up = true;
   state_.gives_up_for = event.cause;
-  start_attempts();
+  return true;
 }
 
-void Consumer::give_up_partitions() {
-  for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
-    if (row_at(at).running || row_at(at).batch != kNone) return;
+void Subscription::give_up_partitions() {
+  for (const AttemptRow& row : workers()) {
+    if (row.is_active() || row.batch != kNone) return;
   }
-  if (!link_row().client_up) return;  // as soon as it is connected again
+  if (!connection().client_up) return;  // as soon as it is connected again
   if (params_.commit_every) commit_positions();
   state_.gives_up = false;
   for (PositionRow& position : positions()) position = {};
@@ -145,7 +142,7 @@ void Consumer::give_up_partitions() {
 
 // Its heartbeats come all the same, for another thread sends them; but whoever does not ask for more for so
 // long is taken for stuck.
-void Consumer::on_poll_overdue(const Event& event) {
+void Subscription::on_poll_overdue(const Event& event) {
   AttemptRow& row = row_at(event.subject);
   row.poll_timer = kNone;
   const EntryId late =
@@ -156,7 +153,7 @@ void Consumer::on_poll_overdue(const Event& event) {
   state_.gives_up_for = late;
 }
 
-void Consumer::tell_group(MemberNews news, EntryId cause) {
+void Subscription::tell_group(MemberNews news, EntryId cause) {
   simulation_.schedule(link_.way, {.part = link_.server,
                                    .signal = Signal::member_news,
                                    .aux = static_cast<std::uint8_t>(news),
@@ -167,7 +164,7 @@ void Consumer::tell_group(MemberNews news, EntryId cause) {
 
 // Another handler failed at that record or an earlier one, and the consumer has gone back since: this one
 // comes again, or has come. To go back once more would be to wait for what nobody sends.
-bool Consumer::is_read_again(std::uint32_t delivery) {
+bool Subscription::is_read_again(std::uint32_t delivery) {
   const DeliveryRow& row = delivery_row(delivery);
   if (row.broker_side == BrokerSide::returned) return true;
   const std::vector<MessageRow>& messages = simulation_.state().messages;
@@ -177,20 +174,20 @@ bool Consumer::is_read_again(std::uint32_t delivery) {
 
 // There is no negative acknowledgment: it goes back to the record that failed, and reads all from there on
 // again.
-void Consumer::seek_back(AttemptRow& row) {
+void Subscription::seek_back(AttemptRow& row) {
   if (is_read_again(row.delivery)) return;
-  const MessageRow& failed = message_of(row);
+  const MessageRow& failed = message_of(row.delivery);
   position_of(row.delivery).awaited = delivery_row(row.delivery).message;
   drop_from_buffer(row.entry, [&](const MessageRow& message) {
     return message.partition == failed.partition && message.place > failed.place;
   });
-  if (!link_row().client_up) return;  // it reads on from there when it is connected again
+  if (!connection().client_up) return;  // it reads on from there when it is connected again
   row.holds_place = false;
   tell_broker(row.delivery, AcknowledgmentAux::gives_back, row.entry);
 }
 
 // What was fetched before it went back is not what it waits for.
-bool Consumer::is_awaited(std::uint32_t delivery) {
+bool Subscription::is_awaited(std::uint32_t delivery) {
   PositionRow& position = position_of(delivery);
   if (position.awaited == kNoMessage) return true;
   const bool is_gone =

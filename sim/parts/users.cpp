@@ -153,29 +153,23 @@ void lay_out_users(Board& board, PartId id) {
 }  // namespace
 
 extern const PartKind users_part;
-const PartKind users_part{
+const PartKind users_part = part_kind<UsersParams, UsersState>({
     .name = "users",
     .meaning = "Producers: they create jobs and publish them to a broker.",
     .role = Role::publisher,
     .can_crash = false,
     .params = users_params,
     .defaults = [] { return std::any(UsersParams{}); },
-    .params_at = params_inside<UsersParams>,
     .check = check_users,
     .lay_out = lay_out_users,
-    .price_micro_usd = [](const std::any&) { return std::int64_t{0}; },
-    .state_bytes = sizeof(UsersState),
-    .start = [](Simulation& simulation, PartId part) { Users(simulation, part).start(); },
-    .on_event = [](Simulation& simulation, PartId part,
-                   const Event& event) { Users(simulation, part).on_event(event); },
+    .start = call_method<Users, &Users::start>,
+    .on_event = call_method<Users, &Users::on_event>,
     .on_connection =
         [](Simulation& simulation, PartId part, LinkId, bool up, EntryId cause) {
           Users users(simulation, part);
           if (up) users.on_connection_up(cause);
           if (!up) users.on_connection_lost(cause);
         },
-    .on_crash = nullptr,
-    .on_restart = nullptr,
-};
+});
 
 }  // namespace ackboard

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/catalog.hpp"
+#include "sim/state_hasher.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
@@ -31,9 +32,11 @@ struct UsersState {
       first_sequence;     // reserved for the arrivals, so that they come as if all were scheduled at once
   Time next_due;          // of job `arrived`
   std::uint32_t arrived;  // jobs that fell due
-  std::uint32_t first_waiting;   // jobs first_waiting .. arrived - 1 wait for the connection
-  std::uint32_t oldest, newest;  // unconfirmed submissions, in the order of their last publish
-  std::uint32_t timer;           // slot of the pending confirm_overdue
+  std::uint32_t first_waiting;             // jobs first_waiting .. arrived - 1 wait for the connection
+  std::uint32_t oldest, newest;            // unconfirmed submissions, in the order of their last publish
+  std::uint32_t timer;                     // slot of the pending confirm_overdue
+  void hash(StateHasher& /*to*/) const {}  // every field follows from the submissions and the pending events
 };
+static_assert(sizeof(UsersState) == 40);
 
 }  // namespace ackboard

@@ -73,7 +73,7 @@ EntryId last_entry_of(const Simulation& simulation, DeliveryId delivery) {
   if (!simulation.keeps_entries()) return kNoEntry;
   const State& state = simulation.state();
   for (const AttemptRow& row : state.attempts) {
-    if (!row.running || row.delivery != static_cast<std::uint32_t>(delivery)) continue;
+    if (!row.is_active() || row.delivery != static_cast<std::uint32_t>(delivery)) continue;
     return row.call == kNone ? row.entry : state.calls[row.call].entry;
   }
   return kNoEntry;

@@ -1,4 +1,4 @@
-// Parts that are asked by handlers over links: a database, and other people's systems.
+// External services and payment providers that handlers call, and how they treat idempotency keys.
 #pragma once
 
 #include <optional>
@@ -6,43 +6,30 @@
 
 #include "sim/param.hpp"
 #include "sim/stores/database.hpp"
-#include "sim/simulation.hpp"
 
 namespace ackboard {
 
-// What an answer says.
-enum class Answer : std::uint8_t {
-  done,
-  repeat,       // the key is recorded already
-  busy,         // 409: the first request with this key still runs
-  mismatch,     // 422: the key came with another amount before
-  missing_key,  // 400: there is no key, and one is required
-  error,        // 500, or a statement that failed
+// How a provider treats idempotency keys. The defaults follow the IETF draft.
+struct KeyRules {
+  Duration keys_kept_for = 24h;
+  bool remembers_errors = false;
+  bool requires_key = false;
+  bool compares_amount = true;
 };
 
-// Somebody else's system. What it did stays done, whoever asked and whatever became of them.
-struct CalledParams {
+// An external system. Its effects stay, whatever happens to the caller.
+struct CalledParams : KeyRules {
   std::optional<std::int64_t> product;
   Delay handling_time;  // from a request until the effect is there
   bool idempotency_keys = true;
-  bool requires_key = false;
-  Duration keys_kept_for = 24h;
-  bool remembers_errors = false;
-  bool compares_amount = true;
   bool is_provider = false;  // what it does are charges; not a parameter
 };
 
-void handle_at_called(Simulation& simulation, PartId part, const CalledParams& params, const Event& event);
+void handle_at_called(Simulation& simulation, const CalledParams& params, const Event& event);
 // What ran is not done, and its key is free again.
 void crash_called(Simulation& simulation, PartId part);
 
-// How known products treat keys.
-struct KeyRules {
-  Duration keys_kept_for;
-  bool remembers_errors;
-  bool requires_key;
-  bool compares_amount;
-};
+// In the order of kProviders.
 inline constexpr KeyRules kKeyRules[] = {
     {24h, true, false, true},
     {6h, false, false, true},
@@ -61,12 +48,7 @@ template <class Params>
 void set_product(std::any& params, const Value& value) {
   set_param<Params, &Params::product>(params, value);
   auto& called = std::any_cast<Params&>(params);
-  if (!called.product) return;
-  const KeyRules& product = kKeyRules[static_cast<std::size_t>(*called.product)];
-  called.keys_kept_for = product.keys_kept_for;
-  called.remembers_errors = product.remembers_errors;
-  called.requires_key = product.requires_key;
-  called.compares_amount = product.compares_amount;
+  if (called.product) static_cast<KeyRules&>(called) = kKeyRules[static_cast<std::size_t>(*called.product)];
 }
 
 // The declarations of all that only matters to who is called. `is_not_called`: ParamSpec::in_vain.

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 
+#include "sim/parts/machine.hpp"
+
 namespace ackboard {
 
 StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t place, std::uint64_t key) {
   TransactionRow& open = transaction(errand);
   switch (step.role) {
     case StepRole::opens:
+      simulation_.require(!open.is_open, "a transaction began inside another");
       open.delivery = errand.delivery;
       open.looked_up = 0;  // all else was left clean by the transaction before
       open.is_open = true;
@@ -32,13 +35,14 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
         open.pending_effects |= 1U << place;
         note(What::effect_done, errand, step.effect);
       } else {
-        simulation_.apply(step, errand.part, errand.attempt, errand.delivery, *errand.entry);
+        apply_effect(simulation_, step, errand.part, errand.attempt, errand.delivery, *errand.entry);
       }
       return StepResult::go_on;
     case StepRole::closes:
       return commit(errand);
     case StepRole::acknowledges:
     case StepRole::calls:
+    case StepRole::custom:
       break;  // these ask somebody else
   }
   return StepResult::go_on;
@@ -103,6 +107,7 @@ void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_resu
 // The open transaction ends: its effects count now, and its key is there for all to see.
 StepResult Store::commit(const Errand& errand) {
   TransactionRow& closed = transaction(errand);
+  simulation_.require(closed.is_open, "a transaction committed that was not open");
   closed.is_committing = false;
   const bool was_recorded = params_.isolation == Isolation::serializable && closed.looked_up != 0 &&
                             simulation_.key_row(closed.looked_up) == kCommitted;
@@ -118,12 +123,13 @@ StepResult Store::commit(const Errand& errand) {
       put_in_outbox(errand);
       continue;
     }
-    simulation_.apply(errand.steps[step], errand.part, errand.attempt, errand.delivery, *errand.entry);
+    apply_effect(simulation_, errand.steps[step], errand.part, errand.attempt, errand.delivery,
+                 *errand.entry);
   }
   if (!closed.has_key) return StepResult::go_on;
   closed.has_key = false;
   commit_key(errand, closed.key, closed.awaits_result, closed.was_there);
-  if (!state_.waiting.empty()) wake_waiters(closed.key);
+  if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
   return StepResult::go_on;
 }
 
@@ -149,31 +155,7 @@ void Store::roll_back(const Errand& errand) {
   std::uint32_t& row = simulation_.key_row(closed.key);
   if (row != errand.attempt + 1) return;  // without a unique key nobody waits for it
   row = closed.was_there ? kWithoutResult : kNoRow;
-  if (!state_.waiting.empty()) wake_waiters(closed.key);
-}
-
-// All who wait for the key try again, in the order in which they came: after a commit they are duplicates,
-// after a rollback the first of them goes on and the others wait for it. Not from within: other code is
-// running.
-void Store::wake_waiters(std::uint64_t key) {
-  for (const WaitingRow& row : state_.waiting) {
-    if (row.key != key) continue;
-    if (row.call == kNone) {
-      state_.attempts[row.attempt].event = simulation_.schedule(
-          Duration::zero(), {.part = part_id_, .signal = Signal::step_done, .subject = row.attempt});
-    } else {
-      simulation_.schedule_work(part_id_, Duration::zero(), row.call);
-    }
-  }
-  std::erase_if(state_.waiting, [key](const WaitingRow& row) { return row.key == key; });
-}
-
-void Store::forget_waiting(std::uint32_t attempt, std::uint32_t delivery) {
-  std::erase_if(state_.waiting, [&](const WaitingRow& row) {
-    const bool is_of_other =
-        delivery != kNone && row.call != kNone && state_.calls[row.call].delivery != delivery;
-    return row.attempt == attempt && !is_of_other;
-  });
+  if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
 }
 
 // ---- keys that are kept for a time: as long for each, so the oldest goes first
@@ -205,5 +187,224 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
   }
   return forgotten;
 }
+
+// ---- a database that workers reach over links
+
+namespace {
+
+struct DatabaseParams : Machine, StoreParams {};
+
+class Database {
+ public:
+  Database(Simulation& simulation, PartId part)
+      : simulation_(simulation), state_(simulation.state()), part_id_(part) {}
+
+  void on_event(const Event& event) {
+    if (event.signal == Signal::outbox_asked)
+      return is_current(simulation_, event) ? show_outbox(event) : void();
+    const Request request(simulation_, event);
+    if (!request.call().rolls_back && request.step().role == StepRole::custom)
+      return serve_custom_step(simulation_, part_id_, event);
+    if (!is_current(simulation_, event)) return;
+    event.signal == Signal::request_arrives ? on_request(request, event.cause) : work(request);
+  }
+
+  // Rolls back the transactions of a client that has gone. A commit that had arrived still completes.
+  void on_client(const Event& event, bool up, EntryId cause) {
+    if (!up) end_transactions({&event.link, 1}, cause, false);
+  }
+
+  void on_crash(EntryId cause) {
+    end_transactions(simulation_.board().parts[index(part_id_)].links, cause, true);
+    forget_left_behind();
+  }
+
+ private:
+  Store store() { return {simulation_, part_id_, simulation_.params<DatabaseParams>(part_id_)}; }
+
+  [[nodiscard]] const Part& client_of(LinkId link) const {
+    return simulation_.board().parts[index(simulation_.board().links[index(link)].client)];
+  }
+
+  // Waiting requests go first. Otherwise a rollback would wake a transaction that is about to end too.
+  void end_transactions(std::span<const LinkId> links, EntryId cause, bool commits_too) {
+    for (const LinkId link : links) {
+      for (std::uint32_t at = 0; at < client_of(link).workers; ++at)
+        forget_waiting(state_, client_of(link).first_worker + at);
+    }
+    for (const LinkId link : links) roll_back(link, cause, commits_too);
+  }
+
+  void roll_back(LinkId link, EntryId cause, bool commits_too) {
+    const Part& client = client_of(link);
+    for (std::uint32_t at = 0; at < state_.transactions.size(); ++at) {
+      const TransactionRow& row = state_.transactions[at];
+      const std::uint32_t worker = row.left_by == kNone ? at : row.left_by;
+      const bool is_of_client =
+          worker >= client.first_worker && worker < client.first_worker + client.workers;
+      EntryId entry = cause;
+      if (is_of_client && row.is_open && (commits_too || !row.is_committing))
+        store().roll_back({part_id_, worker, row.delivery, client.steps.data(), &entry, kNone, at});
+    }
+  }
+
+  // Marks as sent what lies before the row that the relay is at, and tells it how many there are.
+  void show_outbox(const Event& event) {
+    std::uint32_t& sent = state_.parts[index(part_id_)].sent;
+    if (event.subject != kNone) sent = event.subject;
+    const Event answer{.signal = Signal::outbox_read,
+                       .link = event.link,
+                       .session = event.session,
+                       .subject = sent,
+                       .number = static_cast<std::uint32_t>(state_.outbox.size())};
+    EntryId entry = event.cause;
+    simulation_.send(Crossing::answer, answer, entry, [] { return Passage{}; });
+  }
+
+  void on_request(const Request& request, EntryId cause) {
+    CallRow& call = request.call();
+    call.entry = cause;
+    const Duration takes = request.time_of_work(call.takes);
+    if (takes == Duration::zero()) return work(request);
+    const bool commits = !call.rolls_back && request.step().role == StepRole::closes;
+    if (commits && is_open(call)) state_.transactions[transaction_of(call)].is_committing = true;
+    simulation_.schedule_work(part_id_, takes, request.id);
+  }
+
+  // That of its worker, unless it was left behind.
+  [[nodiscard]] std::uint32_t transaction_of(const CallRow& call) const {
+    for (std::uint32_t at = simulation_.board().workers; at < state_.transactions.size(); ++at) {
+      if (state_.transactions[at].delivery == call.delivery) return at;
+    }
+    return call.attempt;
+  }
+
+  // Whether that transaction is one for the delivery that the request is about.
+  [[nodiscard]] bool is_open(const CallRow& call) const {
+    const TransactionRow& row = state_.transactions[transaction_of(call)];
+    return row.is_open && row.delivery == call.delivery;
+  }
+
+  void work(const Request& request) {
+    CallRow& call = request.call();
+    const BoardStep* steps = request.client().steps.data();
+    const Errand errand{part_id_,    call.attempt, call.delivery,       steps,
+                        &call.entry, request.id,   transaction_of(call)};
+    if (call.rolls_back) {
+      forget_waiting(state_, call.attempt, call.delivery);
+      if (is_open(call) && !state_.transactions[errand.transaction].is_committing) store().roll_back(errand);
+      return;
+    }
+    // Its transaction was rolled back while this was on its way or still ran, so it comes to nothing.
+    const AttemptRow& asker = state_.attempts[call.attempt];
+    const bool is_awaited = asker.is_active() && asker.call == request.id;
+    const bool opens = steps[call.step].role == StepRole::opens;
+    if ((steps[call.step].is_inside && !is_open(call)) || (opens && !is_awaited))
+      return is_awaited ? request.answer(Answer::error) : void();
+    if (opens) end_earlier(call, steps);
+    const StepResult result = store().run(errand, steps[call.step], call.step, call.key);
+    if (result == StepResult::wait) return;  // it answers when the key is free
+    if (result == StepResult::refuse && !is_awaited) store().roll_back(errand);  // nobody else will
+    forget_left_behind();
+    request.answer(result == StepResult::go_on    ? Answer::done
+                   : result == StepResult::repeat ? Answer::repeat
+                                                  : Answer::error);
+  }
+
+  // What the worker left open when it went on to its next delivery. A commit takes its time all the same: the
+  // new transaction has another connection, and that a backend of its own.
+  void end_earlier(CallRow& call, const BoardStep* steps) {
+    const TransactionRow row = state_.transactions[call.attempt];
+    if (!row.is_open) return;
+    if (!row.is_committing)
+      return store().roll_back({part_id_, call.attempt, row.delivery, steps, &call.entry});
+    state_.transactions[call.attempt] = {};
+    state_.transactions.push_back(row);
+    state_.transactions.back().left_by = call.attempt;
+  }
+
+  void forget_left_behind() {
+    std::vector<TransactionRow>& all = state_.transactions;
+    const auto first = all.begin() + simulation_.board().workers;
+    all.erase(std::remove_if(first, all.end(), [](const TransactionRow& row) { return !row.is_open; }),
+              all.end());
+  }
+
+  Simulation& simulation_;
+  State& state_;
+  PartId part_id_;
+};
+
+std::span<const ParamSpec> database_params() {
+  static const std::vector<ParamSpec> specs = [] {
+    std::vector<ParamSpec> all;
+    add_store_params<DatabaseParams>(all, nullptr);
+    add_machine_params<DatabaseParams>(all, 1000, 1'000'000'000);
+    return all;
+  }();
+  return specs;
+}
+
+// A worker without a database runs these steps on a table of its own.
+constexpr StepKind kDatabaseSteps[] = {
+    {.name = "begin",
+     .meaning = "Opens a database transaction; writes inside it count only when it commits.",
+     .number = 0,
+     .role = StepRole::opens,
+     .joins_transaction = true},
+    {.name = "check",
+     .meaning = "Looks for the key among the committed rows of the deduplication table; if it is there, the "
+                "delivery is a duplicate.",
+     .number = 1,
+     .role = StepRole::looks_up,
+     .joins_transaction = true},
+    {.name = "record",
+     .meaning = "Inserts the key into the deduplication table; with a unique index, it waits for any open "
+                "transaction that has the key; a committed key makes the delivery a duplicate.",
+     .number = 2,
+     .role = StepRole::records,
+     .joins_transaction = true,
+     .if_repeated = "{1} appears twice; a handler records one key per delivery"},
+    {.name = "effect",
+     .meaning =
+         "Applies a local effect, such as a ledger row; inside a transaction, it counts at the commit.",
+     .number = 3,
+     .role = StepRole::applies,
+     .takes_handling_time = true,
+     .joins_transaction = true},
+    {.name = "commit",
+     .meaning = "Commits the transaction: its key, effects and outbox messages become permanent.",
+     .number = 4,
+     .role = StepRole::closes,
+     .joins_transaction = true},
+    {.name = "save_result",
+     .meaning = "Stores the call's result with the recorded key; a redelivery that finds the key without a "
+                "result calls again.",
+     .number = 7,
+     .role = StepRole::saves,
+     .joins_transaction = true,
+     .follows = "record",
+     .if_first = "{1} needs a `record` step before it"},
+};
+
+}  // namespace
+
+extern const StoreKind database_store;
+const StoreKind database_store{
+    part_kind<DatabaseParams>({
+        .name = "database",
+        .meaning = "A transactional database shared by the workers linked to it; it stores their effects, "
+                   "deduplication "
+                   "table and outbox.",
+        .role = Role::store,
+        .is_transactional = true,
+        .params = database_params,
+        .defaults = [] { return std::any(DatabaseParams{}); },
+        .check = check_is_used,
+        .on_event = call_method<Database, &Database::on_event>,
+        .on_client = call_method<Database, &Database::on_client>,
+        .on_crash = call_method<Database, &Database::on_crash>,
+    }),
+    kDatabaseSteps};
 
 }  // namespace ackboard

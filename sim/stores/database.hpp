@@ -5,10 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/board.hpp"
 #include "sim/param.hpp"
-#include "sim/simulation.hpp"
-#include "sim/step_kind.hpp"
+#include "sim/stores/store_kind.hpp"
 
 namespace ackboard {
 
@@ -80,6 +78,13 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
 void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uint32_t delivery,
               EntryId entry);
 
+enum class StepResult : std::uint8_t {
+  go_on,   // to the next step
+  wait,    // another attempt holds the key; this step is done again when that one lets go
+  repeat,  // the key is there: the attempt is over
+  refuse,  // the transaction could not be committed, and is rolled back
+};
+
 class Store {
  public:
   // `part`: whose keys these are.
@@ -91,8 +96,6 @@ class Store {
   StepResult run(const Errand& errand, const BoardStep& step, std::size_t place, std::uint64_t key);
   StepResult commit(const Errand& errand);
   void roll_back(const Errand& errand);
-  // Of that delivery only, if one is given.
-  void forget_waiting(std::uint32_t attempt, std::uint32_t delivery = kNone);
 
  private:
   StepResult look_up(const Errand& errand, std::uint64_t key);
@@ -105,7 +108,6 @@ class Store {
     state_.counters.record_rows -=
         forget_old_keys(simulation_, part_id_, params_.record_kept_for, params_.unique_record);
   }
-  void wake_waiters(std::uint64_t key);
   void note(What what, const Errand& errand, std::uint8_t detail = 0) {
     if (!simulation_.keeps_entries()) return;
     *errand.entry = simulation_.note_of(what, errand.part, errand.delivery, *errand.entry, detail);

@@ -1,0 +1,76 @@
+// One run of the handler for one delivery. Its phase (AttemptPhase) changes only in this class:
+//
+//   idle -> running -> idle        running <-> reconnecting        running -> failing -> idle
+//
+// A lost connection can fail or stop an attempt in any phase, even inside one of its own sends.
+#pragma once
+
+#include "sim/parts/consumer.hpp"
+
+namespace ackboard {
+
+class Attempt : ConsumerContext {
+ public:
+  Attempt(Consumer& consumer, std::uint32_t id)
+      : ConsumerContext(consumer), consumer_(consumer), row_(row_at(id)), id_(id) {}
+
+  void start(DeliveryId delivery);
+  void stop(EntryId cause);
+  void on_step_done();
+  void on_answer(std::uint32_t call, Answer answer, const Event& event);
+  void on_timer(Signal signal);
+  void on_connection_up(LinkId link);
+  void on_connection_lost(LinkId link, EntryId cause);
+
+ private:
+  // Steps (attempt.cpp). complete_step() and finish_step() return whether the next step can run now.
+  void advance();
+  bool is_hit_before();
+  Duration begin_work(const BoardStep& step);
+  bool complete_step(const BoardStep& step, const Errand& errand);
+  bool finish_step(const BoardStep& step, StepResult result);
+  bool crashes_at(bool after);
+  void fail(OnFailure then);
+  void clean_up(std::uint8_t steps);
+  void end_failed();
+  void end(bool fails_batch = false);
+  void become_idle(ClientSide outcome);
+  FaultPoint point_at(Question question);
+  Duration time_of(const BoardStep& step);
+  std::uint64_t key_of(const BoardStep& step, std::uint32_t call = kNone);
+
+  // Requests (attempt_requests.cpp).
+  void ask();
+  void ask_again();
+  bool send_request(LinkId over, std::uint8_t step, bool rolls_back);
+  void publish(std::uint32_t call);
+  void stage(LinkId topic);
+  Passage note_published(SubmissionId id, LinkId link);
+  void roll_back();
+  [[nodiscard]] LinkId transaction_link() const;
+
+  bool is_in(AttemptPhase phase) {
+    return simulation_.require(row_.phase == phase, "an attempt was in the wrong phase for an event");
+  }
+  void track_transaction(const BoardStep& step) {
+    if (step.role == StepRole::opens || step.role == StepRole::closes)
+      row_.open = step.role == StepRole::opens;
+  }
+  void cancel_event() {
+    if (row_.event != kNone) simulation_.state().queue.cancel(row_.event);
+    row_.event = kNone;
+  }
+  void schedule(Duration after, Signal signal) {
+    row_.event = simulation_.schedule(after, {.part = part_id_, .signal = signal, .subject = id_});
+  }
+  [[nodiscard]] const BoardStep& current_step() const { return part_.steps[row_.step]; }
+  [[nodiscard]] bool is_store(LinkId link) const { return simulation_.board().links[index(link)].to_store; }
+  Store own_store() { return {simulation_, part_id_, params_}; }
+  Errand own_errand() { return {part_id_, id_, row_.delivery, part_.steps.data(), &row_.entry}; }
+
+  Consumer& consumer_;
+  AttemptRow& row_;
+  const std::uint32_t id_;
+};
+
+}  // namespace ackboard

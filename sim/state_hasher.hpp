@@ -1,0 +1,71 @@
+// Collects the fields of a run's state for one of its two hashes.
+//
+// The *state hash* is equal for two runs only if their futures and results are equal; a search merges such
+// runs. The *recurrence hash* also ignores the clock and counters that only grow; it detects a run that
+// loops. Neither includes trace entries, event queue slots, or values that follow from hashed fields.
+//
+// Each row declares its fields in a member `hash(StateHasher&)`. An omitted field can cause a false pass, so
+// a static_assert on the row's size follows it, and tests/sim/hashed_fields_test.cpp changes every field.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/ids.hpp"
+#include "sim/time.hpp"
+
+namespace ackboard {
+
+class Simulation;
+struct DeliveryRow;
+
+class StateHasher {
+ public:
+  enum class Kind : std::uint8_t { state, recurrence };
+  StateHasher(const Simulation& simulation, Kind kind);
+
+  // Adds integers, enums, durations and times to both hashes. A time counts from now.
+  template <class... Values>
+  void add(Values... values) {
+    if (words_.size() - size_ < sizeof...(values)) words_.resize(2 * words_.size() + 64);
+    std::uint64_t* next = words_.data() + size_;
+    ((*next++ = word(values)), ...);
+    size_ += sizeof...(values);
+  }
+  // Adds values to the state hash only. Use it for what differs between two rounds of the same loop.
+  template <class... Values>
+  void add_exact(Values... values) {
+    if (is_exact()) add(values...);
+  }
+  // Add a row of State::deliveries or State::calls, or kNone, by identity. The index only reflects history.
+  void add_delivery(std::uint32_t delivery);
+  void add_delivery(const DeliveryRow& row);
+  void add_call(std::uint32_t call);
+  // Adds when the lease ends, and its order among the events of that instant.
+  void add_lease(const DeliveryRow& delivery);
+
+  [[nodiscard]] bool is_exact() const { return kind_ == Kind::state; }
+  [[nodiscard]] Time now() const { return now_; }
+  [[nodiscard]] bool limits_tries(PartId broker) const;
+  [[nodiscard]] bool has_tag_keys() const {
+    return has_tag_keys_;
+  }  // a step uses the delivery tag as its key
+
+ private:
+  friend class Simulation;
+  template <class Number>
+  static std::uint64_t word(Number number) {
+    return static_cast<std::uint64_t>(number);
+  }
+  static std::uint64_t word(Duration duration) { return word(duration.count()); }
+  [[nodiscard]] std::uint64_t word(Time at) const { return word(at - now_); }
+
+  const Simulation& simulation_;
+  std::vector<std::uint64_t>& words_;  // reused between hashes; only the first size_ count
+  std::size_t size_ = 0;
+  Time now_;
+  Kind kind_;
+  bool has_tag_keys_;
+};
+
+}  // namespace ackboard

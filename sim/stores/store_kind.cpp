@@ -1,0 +1,94 @@
+#include "sim/stores/store_kind.hpp"
+
+namespace ackboard {
+
+void Request::answer(Answer what) const {
+  CallRow& row = call();
+  if (!is_connected(simulation, row.link, row.session)) return;
+  const Event event{.signal = Signal::answer_arrives,
+                    .aux = static_cast<std::uint8_t>(what),
+                    .link = row.link,
+                    .session = row.session,
+                    .subject = id};
+  simulation.send(Crossing::answer, event, row.entry, [&] { return simulation.passage_of(row); });
+}
+
+FaultPoint Request::point(Question question) const {
+  const Passage whose = simulation.passage_of(call());
+  return {question,      0,           false,     whose.step, static_cast<std::uint16_t>(part),
+          whose.request, whose.queue, whose.job, whose.copy, whose.number};
+}
+
+Duration Request::time_of_work(Duration usual) const {
+  if (!simulation.asks(Question::working, part) || call().rolls_back) return usual;
+  return simulation.time_of_work(point(Question::working), usual, call().delivery, call().entry);
+}
+
+StoreRow& Request::store_row() const {
+  std::vector<StoreRow>& rows = simulation.state().store_rows;
+  const std::uint64_t key = call().key;
+  const auto at =
+      std::partition_point(rows.begin(), rows.end(), [key](const auto& row) { return row.key < key; });
+  return at != rows.end() && at->key == key ? *at : *rows.insert(at, {.key = key, .store = part});
+}
+
+void Request::wake_waiters() const {
+  State& state = simulation.state();
+  std::erase_if(state.waiting, [&](const WaitingRow& row) {
+    return row.key == call().key &&
+           !is_connected(simulation, state.calls[row.call].link, state.calls[row.call].session);
+  });
+  ackboard::wake_waiters(simulation, part, call().key);
+}
+
+bool is_current(const Simulation& simulation, const Event& event) {
+  if (event.signal != Signal::work_done) return is_connected(simulation, event.link, event.session);
+  return event.session == static_cast<std::uint16_t>(simulation.state().parts[index(event.part)].crashes);
+}
+
+void forget_waiting(State& state, std::uint32_t attempt, std::uint32_t delivery) {
+  std::erase_if(state.waiting, [&](const WaitingRow& row) {
+    const bool is_of_other =
+        delivery != kNone && row.call != kNone && state.calls[row.call].delivery != delivery;
+    return row.attempt == attempt && !is_of_other;
+  });
+}
+
+void wake_waiters(Simulation& simulation, PartId keeper, std::uint64_t key) {
+  State& state = simulation.state();
+  for (const WaitingRow& row : state.waiting) {
+    if (row.key != key) continue;
+    if (row.call == kNone) {
+      state.attempts[row.attempt].event = simulation.schedule(
+          Duration::zero(), {.part = keeper, .signal = Signal::step_done, .subject = row.attempt});
+    } else {
+      simulation.schedule_work(keeper, Duration::zero(), row.call);
+    }
+  }
+  std::erase_if(state.waiting, [key](const WaitingRow& row) { return row.key == key; });
+}
+
+void serve_custom_step(Simulation& simulation, PartId part, const Event& event) {
+  Request request(simulation, event);
+  if (event.signal == Signal::store_timer) return request.step().kind->on_timer(request);
+  if (!is_current(simulation, event)) return;
+  CallRow& call = request.call();
+  if (call.rolls_back) return forget_waiting(simulation.state(), call.attempt, call.delivery);
+  if (event.signal == Signal::request_arrives) {
+    call.entry = event.cause;
+    const Duration takes = request.time_of_work(call.takes);
+    if (takes > Duration::zero()) return simulation.schedule_work(part, takes, request.id);
+  }
+  request.step().kind->serve(request);
+}
+
+void erase_rows(Simulation& simulation, PartId store, EntryId /*cause*/) {
+  std::erase_if(simulation.state().store_rows, [store](const StoreRow& row) { return row.store == store; });
+}
+
+void check_is_used(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
+  if (board.parts[index(id)].links.empty())
+    complaints.push_back({"", "is not used: add a link from a worker to it"});
+}
+
+}  // namespace ackboard

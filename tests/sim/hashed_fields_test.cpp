@@ -1,0 +1,213 @@
+// Changes each field of each row of the state, and expects both hashes to change unless the field is exempt.
+// FIELDS names every field in a structured binding, so a new field does not compile until it is listed here.
+#include <sstream>
+
+#include "sim/parts/broker.hpp"
+#include "sim/parts/consumer.hpp"
+#include "sim/parts/users.hpp"
+#include "tests/catch.hpp"
+#include "tests/drafts.hpp"
+
+namespace ackboard::hashed_fields_test {
+namespace {
+
+template <class Field>
+void change(Field& field) {
+  if constexpr (std::is_same_v<Field, bool>) {
+    field = !field;
+  } else if constexpr (std::is_same_v<Field, Time> || std::is_same_v<Field, Duration>) {
+    field += 1s;
+  } else {
+    field = static_cast<Field>(static_cast<std::uint64_t>(field) + 1);
+  }
+}
+
+Board board_with_every_key() {
+  BoardDraft draft = three_parts();
+  Handler handler = handler_of({"record", "effect", "ack"});
+  handler.steps[0].key = KeyOf::delivery_tag;
+  set(draft.parts[1], "tries", std::int64_t{5});
+  set(draft.parts[2], "handler", handler);
+  FaultDraft fault = draft_fault("fail");
+  set(fault, "part", std::string_view("payments"));
+  choose(fault, "step", "effect");
+  set(fault, "nth", std::int64_t{3});
+  draft.faults.push_back(fault);
+  return must_make(draft);
+}
+
+// A state with a row in every table, in which every conditional field counts. It is only hashed, never run.
+class Sample {
+ public:
+  Sample() {
+    simulation.reset({});
+    state.submissions[0].state = SubmissionState::unconfirmed;
+    state.messages.resize(3, {.deliveries = 2, .broker = PartId{1}});
+    state.deliveries = {{.lease_sequence = 1}, {.message = MessageId{1}}, {.message = MessageId{2}}};
+    state.queue.clear();
+    state.queue.push(kStart, 1, {});
+    state.calls = {{.delivery = 0}, {.delivery = 1}};
+    state.queue.push(kStart + 1h, {.signal = Signal::request_arrives, .subject = 0});
+    state.attempts[0] = {.delivery = 0, .call = 0, .phase = AttemptPhase::running};
+    state.transactions[0] = {.delivery = 0, .is_open = true, .has_key = true};
+    state.waiting = {{.call = 0}};
+    state.staged = {{.delivery = 0}};
+    state.positions = {{.delivery = 0}};
+    state.links[0].outstanding = 1;
+    state.relayed.resize(1);
+    state.known.resize(1);
+    state.outbox.resize(1);
+    state.record.resize(1);
+    state.keys.resize(1);
+    state.kept.resize(1);
+    state.partitions.resize(1);
+    state.members.resize(1);
+    simulation.part_state<ConsumerState>(PartId{2}).kept = 1;
+    simulation.part_state<ConsumerState>(PartId{2}).last_kept = 0;
+  }
+
+  // `unhashed` lists the fields that neither hash includes; `exact`, those that only the state hash includes.
+  template <class... Fields>
+  void check(const std::string& unhashed, const std::string& exact, const char* names, Fields&... fields) {
+    std::istringstream rest(names);
+    const auto check_one = [&](auto& field) {
+      std::string name;
+      std::getline(rest >> std::ws, name, ',');
+      const auto is_in = [&name](const std::string& list) {
+        return (' ' + list + ' ').find(' ' + name + ' ') != std::string::npos;
+      };
+      const auto before = hashes();
+      const auto saved = field;
+      change(field);
+      const auto after = hashes();
+      field = saved;
+      INFO(name << " of " << names);
+      CHECK((before.first == after.first) == is_in(unhashed));
+      CHECK((before.second == after.second) == (is_in(unhashed) || is_in(exact) || exact == "all"));
+    };
+    (check_one(fields), ...);
+  }
+
+  [[nodiscard]] std::pair<Simulation::StateHash, Simulation::StateHash> hashes() const {
+    std::size_t first_live = 0;
+    return {simulation.state_hash(), simulation.recurrence_hash(first_live)};
+  }
+
+  const Board board = board_with_every_key();
+  Simulation simulation{board};
+  State& state = simulation.state();
+};
+
+#define FIELDS(row, unhashed, exact, ...)                     \
+  [&sample] {                                                 \
+    auto& [__VA_ARGS__] = sample.row;                         \
+    sample.check(unhashed, exact, #__VA_ARGS__, __VA_ARGS__); \
+  }()
+
+}  // namespace
+
+// No hash includes trace entries (entry, kept_by, lost, gives_up_for) or slots of the event queue (event,
+// connecting, timers). The comments give the reasons for the other fields that the state hash omits.
+TEST_CASE("each field of the state changes the hashes, unless it is listed as exempt") {
+  Sample sample;
+  // `missing` follows from the effects. The others are parameters of the job's users.
+  FIELDS(state.jobs[0], "missing has_confirms is_persistent is_mandatory is_alike", "all", first_published,
+         place, attempts, publishes, stored, missing, has_confirms, is_persistent, is_mandatory, accepted,
+         told_failed, is_alike);
+  // `call` is the latest request of the attempt that publishes it.
+  FIELDS(state.submissions[0], "entry call", "job identity amount stored_by", last_published, job, previous,
+         next, entry, state, publishes, identity, amount, stored_by, call);
+  FIELDS(state.effects[0], "entry", "first", first, entry, effects);
+  FIELDS(state.relayed[0], "", "publishes", publishes, stored);
+  FIELDS(state.outbox[0], "", "all", submission, store);
+  FIELDS(state.staged[0], "", "submission", delivery, submission, link);
+  // These follow from the submission, the queue, the live deliveries and the order of the messages. Here a
+  // change of `broker` names a part without a limit of tries.
+  FIELDS(state.messages[0], "job latest entry identity partition copy", "place since renamed", job,
+         submission, place, deliveries, spared, latest, entry, since, state, queue, identity, partition,
+         broker, renamed, copy);
+  // The list of unsettled deliveries follows from their order and their leases.
+  FIELDS(state.deliveries[0], "previous next entry", "tag next_buffered in_batch", lease_end, lease_sequence,
+         message, number, tag, previous, next, next_buffered, entry, link, session, broker_side, client_side,
+         in_batch);
+  // `committed` follows from `position`.
+  FIELDS(state.partitions[0], "committed", "", owner, next_owner, moves, has_position, position, committed);
+  FIELDS(state.members[0], "", "", process, awaited, is_in, gives_up);
+  FIELDS(state.positions[0], "entry", "", delivery, entry, awaited, is_due);
+  // Idle workers are interchangeable. `first_call` follows from `requests`, and `batch` from the deliveries.
+  FIELDS(state.attempts[0], "event next_free entry first_call batch poll_timer silence_timer kept_by",
+         "started number call failure", started, delivery, event, next_free, number, entry, call, first_call,
+         batch, poll_timer, silence_timer, kept_by, step, requests, failure, phase, open, throws,
+         acknowledged, holds_place, applied_first, has_effect);
+  // `left_by` is the attempt of the pending commit.
+  FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
+         key, looked_up, pending_effects, delivery, left_by, is_open, is_committing, has_key, awaits_result,
+         was_there);
+  FIELDS(state.waiting[0], "", "call", key, attempt, call);
+  FIELDS(state.keys[0], "", "", key, value);
+  // `next` follows from the order of the rows, and `delivery` is only for the trace.
+  FIELDS(state.kept[0], "next delivery entry", "", key, at, next, delivery, entry);
+  // These follow from the step and the delivery.
+  FIELDS(state.calls[0], "key entry link submission", "session takes", key, attempt, delivery, entry, link,
+         session, step, request, rolls_back, submission, takes);
+  // `reads` is recomputed at each dispatch. `connected_at` sets the phase of heartbeats, so it matters only
+  // to a worker that blocks its connection or a link that falls silent.
+  FIELDS(state.links[0], "reads connecting connected_at lost",
+         "cuts tags ticks_from silent_until loses_all to_client to_server", client_session, server_session,
+         client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from, connected_at, lost,
+         silent_until, loses_all, to_client, to_server);
+  // The list of kept keys follows from State::kept and the keys that are still recorded.
+  FIELDS(state.parts[0], "oldest_key newest_key", "", up, crashes, oldest_key, newest_key, sent);
+  // The first three measure the simulation itself. The other two follow from the messages.
+  FIELDS(state.counters, "events draws entries lost_in_crash held", "all", events, draws, entries, publishes,
+         deliveries, redeliveries, effects, suppressed, provider_calls, dead_lettered, dropped, lost_in_crash,
+         held, held_peak, record_rows, record_peak, wasted_time, last_settled, published_jobs,
+         last_applied_place, order_kept);
+
+  // The omitted fields of the parts follow from the rows above and from the pending events.
+  FIELDS(simulation.part_state<UsersState>(PartId{0}),
+         "first_sequence next_due arrived first_waiting oldest newest timer", "", first_sequence, next_due,
+         arrived, first_waiting, oldest, newest, timer);
+  FIELDS(simulation.part_state<BrokerState>(PartId{1}),
+         "oldest newest lease_timer lease_timer_for lease_timer_at held", "", oldest, newest, lease_timer,
+         lease_timer_for, lease_timer_at, held, dispatch_pending);
+  FIELDS(simulation.part_state<ConsumerState>(PartId{2}),
+         "first_buffered last_buffered first_free batch_pending renewal_pending commit_pending settles_batch "
+         "gives_up_for",
+         "", first_buffered, last_buffered, first_free, batch_pending, renewal_pending, last_sent, kept,
+         last_kept, commit_pending, settles_batch, gives_up, gives_up_for);
+
+  State& state = sample.state;
+  sample.check("fingerprint", "known fault_hits",
+               "now, known, record, next_consumer, fault_hits, fingerprint", state.now, state.known[0],
+               state.record[0], state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+}
+
+TEST_CASE("each field of a pending event changes the hashes, except its cause") {
+  Sample sample;
+  const auto hashes_with = [&sample](Time at, const Event& event) {
+    sample.state.queue.clear();
+    sample.state.queue.push(at, event);
+    return sample.hashes();
+  };
+  Event event;
+  const auto before = hashes_with(kStart + 1s, event);
+  const auto differs = [&](Time at) {
+    const auto after = hashes_with(at, event);
+    event = {};
+    return !(after.first == before.first) && !(after.second == before.second);
+  };
+  CHECK(differs(kStart + 2s));
+  const auto counts = [&](auto& field) {
+    change(field);
+    return differs(kStart + 1s);
+  };
+  auto& [part, signal, aux, link, session, subject, number, cause] = event;
+  const std::vector<bool> changed{counts(part),    counts(signal),  counts(aux),    counts(link),
+                                  counts(session), counts(subject), counts(number), counts(cause)};
+  CHECK(changed == std::vector<bool>{true, true, true, true, true, true, true, false});
+}
+
+#undef FIELDS
+
+}  // namespace ackboard::hashed_fields_test
