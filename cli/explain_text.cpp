@@ -116,23 +116,11 @@ std::string stories_text(const Explanation& explanation, bool all, const Style& 
 }
 
 Ink ink_of(What what) {
-  switch (what) {
-    case What::applied_again:
-    case What::dead_lettered:
-    case What::dropped:
-    case What::lost_in_crash:
-      return Ink::red;
-    case What::publish_lost:
-    case What::confirm_lost:
-    case What::delivery_lost:
-    case What::acknowledgment_lost:
-    case What::connection_lost:
-    case What::lease_ended:
-    case What::crashed:
-      return Ink::yellow;
-    default:
-      return Ink::plain;
-  }
+  if (what == What::request_lost || what == What::answer_lost) return Ink::plain;
+  if (what == What::connection_lost || what == What::lease_ended) return Ink::yellow;
+  const EventCategory category = event_kind(what).category;
+  if (category == EventCategory::damage) return Ink::red;
+  return category == EventCategory::loss ? Ink::yellow : Ink::plain;
 }
 
 std::string moments_text(const Explanation& explanation, const Style& style,

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -126,12 +127,27 @@ class FilmTeller {
         return {"The broker has forgotten " + job(), "It had not confirmed it yet.", Words::Weight::bad};
       case What::settled:
         return {"The broker hears that it is done", "It forgets " + job() + "."};
-      default:
+      // The step that comes next, a redelivery or a recognized duplicate, covers these.
+      case What::rolled_back:
+      case What::waiting_for_key:
+      case What::lease_ended:
+      case What::returned:
+      case What::rejected:
+      case What::commit_refused:
         return {};
+      default:
+        return is_highlight(entry.what) ? tell_from_row(entry) : Words{};
     }
   }
 
  private:
+  [[nodiscard]] Words tell_from_row(const Entry& entry) const {
+    const EventKind& kind = event_kind(entry.what);
+    return {capitalized(the_part(board_, entry.part)) + ": " + std::string(kind.sentence),
+            "This affects " + job() + ".",
+            kind.category == EventCategory::damage ? Words::Weight::bad : Words::Weight::usual};
+  }
+
   [[nodiscard]] std::string job() const { return std::string(job_noun(board_)) + " " + number_; }
 
   [[nodiscard]] bool awaits_answer(const Entry& entry) const {
@@ -325,8 +341,10 @@ EndWords end_words(const Board& board, const Entry& entry) {
       return {2, DeliveryEnd::Kind::nothing, "Lost on its way"};
     case What::sent:
       return {1, DeliveryEnd::Kind::nothing, "On its way"};
-    default:
-      return {};
+    default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.
+      const EventKind& kind = event_kind(entry.what);
+      if (!kind.ends_step || !is_highlight(entry.what)) return {};
+      return {3, DeliveryEnd::Kind::nothing, capitalized(std::string(kind.sentence))};
   }
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <map>
 
+#include "explain/story/highlights.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -17,13 +19,6 @@ Look look_of(What what) {
   switch (what) {
     case What::stored:
       return {80ms};
-    case What::transaction_begun:
-    case What::key_not_found:
-    case What::key_recorded:
-    case What::key_taken_up:
-    case What::result_saved:
-    case What::acknowledged:
-    case What::marked:
     case What::restarted:
       return {300ms};
     case What::transaction_committed:
@@ -45,24 +40,16 @@ Look look_of(What what) {
     case What::crashed:
     case What::asked_again:
       return {500ms, true};
-    case What::suppressed:
-    case What::recognized:
-    case What::still_busy:
-    case What::rolled_back:
-    case What::dead_lettered:
-    case What::dropped:
-    case What::rejected:
-    case What::told_failed:
-    case What::threw:
-    case What::error_answered:
-    case What::commit_refused:
-    case What::delivery_lost:
-    case What::acknowledgment_lost:
-      return {900ms, true};
     case What::applied_again:
       return {1800ms, true};
-    default:
+    // The stage has no picture for these.
+    case What::refused:
+    case What::slowed:
+    case What::lost_in_crash:
       return {};
+    default:
+      if (is_highlight(what)) return {900ms, true};
+      return {event_kind(what).ends_step ? 300ms : 0ms};
   }
 }
 

@@ -10,19 +10,9 @@ namespace {
 
 // A publish that reaches a lost connection follows from a fault and is none itself.
 bool is_fault(const Playback& playback, const Entry& entry) {
-  switch (entry.what) {
-    case What::confirm_lost:
-    case What::delivery_lost:
-    case What::acknowledgment_lost:
-    case What::request_lost:
-    case What::answer_lost:
-    case What::crashed:
-      return true;
-    case What::publish_lost:
-      return playback.board().parts[index(entry.part)].role == Role::publisher;
-    default:
-      return false;
-  }
+  if (entry.what == What::publish_lost)
+    return playback.board().parts[index(entry.part)].role == Role::publisher;
+  return event_kind(entry.what).category == EventCategory::loss;
 }
 
 MarkKind kind_of(const Story& story) {

@@ -194,7 +194,14 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::attempt_stopped:
     case What::discarded:
       return end_attempt(entry);
+    case What::effect_done:
+    case What::applied:
+    case What::applied_again:
+    case What::unchanged:
+      return;  // take_effect advances the attempt
     default:
+      const bool has_next = attempt->done + 1 < static_cast<int>(steps_of(attempt->part).size());
+      if (event_kind(entry.what).ends_step && has_next) ++attempt->done;
       return;
   }
 }

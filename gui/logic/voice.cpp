@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "explain/story/highlights.hpp"
 #include "gui/logic/scene.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/text/unit_text.hpp"
@@ -113,8 +114,20 @@ class Teller {
         return tell_crash(entry, scene);
       case What::applied_again:
         return tell_second(entry, who, number);
-      default:
+      // The commentary covers the cause or the result of these.
+      case What::refused:
+      case What::rolled_back:
+      case What::returned:
+      case What::unchanged:
+      case What::slowed:
+      case What::rejected:
+      case What::lost_in_crash:
         return std::nullopt;
+      default:
+        if (!is_highlight(entry.what)) return std::nullopt;
+        return Said{
+            Weight::lost,
+            {board_.parts[index(entry.part)].name + ": " + say(event_kind(entry.what).sentence), who}};
     }
   }
 

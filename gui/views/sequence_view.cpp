@@ -131,10 +131,11 @@ void draw_sequence(Player& player, std::size_t board, JobId job) {
 }
 
 bool is_bad(What what) {
-  return what == What::applied_again || what == What::publish_lost || what == What::confirm_lost ||
-         what == What::delivery_lost || what == What::acknowledgment_lost || what == What::crashed ||
-         what == What::request_lost || what == What::answer_lost || what == What::connection_lost ||
-         what == What::dropped;
+  if (what == What::dead_lettered || what == What::lost_in_crash)
+    return false;  // the job's story marks these
+  const EventCategory category = event_kind(what).category;
+  return category == EventCategory::loss || category == EventCategory::damage ||
+         what == What::connection_lost;
 }
 
 }  // namespace ackboard
