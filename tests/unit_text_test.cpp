@@ -5,6 +5,7 @@
 #include <chrono>
 #include <string>
 
+#include "io/text/unit_table.hpp"
 #include "tests/catch.hpp"
 
 namespace ackboard::unit_text_test {
@@ -87,7 +88,7 @@ TEST_CASE("texts that are no amount of anything are refused") {
     for (const std::string_view text :
          {"",      " ",     "-",   ".",   ".5",     "5.",       "+5",  "1e3", "0x10", "1.2.3", "1 2",
           "1_000", "2,000", "NaN", "inf", "5 \xFF", "\xD9\xA3", "1\n", "- 5", "1 %%", "1//s"}) {
-      CAPTURE(noun_text(quantity), text);
+      CAPTURE(quantity_row(quantity).noun, text);
       CHECK_FALSE(sentence(quantity, text).empty());
     }
   }

@@ -6,6 +6,7 @@
 #include <random>
 #include <string>
 
+#include "io/text/unit_table.hpp"
 #include "io/text/unit_text.hpp"
 #include "tests/catch.hpp"
 
@@ -62,7 +63,7 @@ TEST_CASE("what exact_text writes is read back as the same amount") {
     for (const Quantity quantity : kQuantities) {
       const std::string text = exact_text(quantity, value);
       if (parse_amount(quantity, text).value != value) {
-        FAIL(noun_text(quantity) << " " << value << ": " << text);
+        FAIL(quantity_row(quantity).noun << " " << value << ": " << text);
       }
     }
   }
@@ -121,7 +122,8 @@ TEST_CASE("a rounded amount is never more than half of its third digit away") {
       const auto read = parse_amount(quantity, text).value;
       const bool money = quantity == Q::money && value >= 10'000;
       const std::int64_t most = money ? std::max<std::int64_t>(5'000, value / 200) : value / 200;
-      if (!read || std::abs(*read - value) > most) FAIL(noun_text(quantity) << " " << value << ": " << text);
+      if (!read || std::abs(*read - value) > most)
+        FAIL(quantity_row(quantity).noun << " " << value << ": " << text);
     }
   }
 }

@@ -31,7 +31,7 @@ struct RowKey {
 };
 
 // In units of the picture.
-inline constexpr double kPictureWidth = 328, kColumnsFrom = 75, kColumnsTo = 305.5;
+inline constexpr double kColumnsFrom = 75, kColumnsTo = 305.5;
 
 struct Band {
   PartId part = kNoPart;  // the first of its replicas

@@ -61,7 +61,9 @@ FilmJson trip_json(const Trip& trip) {
 
 }  // namespace
 
-FilmJson film_json(const BoardFilm& film, const Board& board) {
+FilmJson film_json(const Variant& variant, std::uint64_t seed) {
+  const BoardFilm film = film_of(variant, seed);
+  const Board& board = variant.board;
   FilmJson json = {{"jobs",
                     {{"first", job_number(film.first)},
                      {"shown", film.jobs},
@@ -96,10 +98,6 @@ FilmJson film_json(const BoardFilm& film, const Board& board) {
                     {"words", end.words}};
   });
   return json;
-}
-
-FilmJson film_json(const Variant& variant, std::uint64_t seed) {
-  return film_json(film_of(variant, seed), variant.board);
 }
 
 }  // namespace ackboard

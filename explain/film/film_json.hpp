@@ -15,7 +15,6 @@ namespace ackboard {
 //  "parts": [{"name", "title", "kind", "size"}], "links": [{"from", "to", "protocol"}],
 //  "stays": [{"job", "part", "is", "from", "to"}], "trips": [{"job", "link", "what", "from", "to", "lost"}],
 //  "outages": [...], "story": [{"at", "title", "text"}], "deliveries": [{"number", "at", "is", "words"}]}
-nlohmann::ordered_json film_json(const BoardFilm& film, const Board& board);
 nlohmann::ordered_json film_json(const Variant& variant, std::uint64_t seed);
 
 }  // namespace ackboard

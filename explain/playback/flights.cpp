@@ -190,17 +190,6 @@ void Flights::add_requests(const Recording& recording) {
   }
 }
 
-bool Flights::any_at(Time now) const { return count_at(now) > 0; }
-
-std::size_t Flights::count_at(Time now) const {
-  std::size_t count = 0;
-  for (const Lane& lane : lanes_) {
-    const Lane::Stretch stretch = lane.started_within(now, lane.way);
-    count += stretch.last - stretch.first;
-  }
-  return count;
-}
-
 FaultPoint Flights::point_of(const Lane& lane, const Flight& flight) {
   return {.question = Question::crossing,
           .what = static_cast<std::uint8_t>(lane.kind),

@@ -64,10 +64,6 @@ class Flights {
   explicit Flights(const Playback& playback) : Flights(playback.recording()) {}
 
   [[nodiscard]] std::span<const Lane> lanes() const { return lanes_; }
-  // Something is on its way at that time.
-  [[nodiscard]] bool any_at(Time now) const;
-  // How many are.
-  [[nodiscard]] std::size_t count_at(Time now) const;
   // The point at which a fault hits this flight.
   static FaultPoint point_of(const Lane& lane, const Flight& flight);
 

@@ -54,8 +54,6 @@ class Playback {
   const State& state_at(std::size_t position);
   // The goals at that position, judged as if the run had ended there.
   std::vector<GoalResult> goals_at(std::size_t position);
-  // The hash of all entries up to that position.
-  std::uint64_t fingerprint_at(std::size_t position) { return state_at(position).fingerprint; }
 
  private:
   void observe(const Simulation& recorder);

@@ -13,12 +13,6 @@ struct Selection {
   std::size_t board = 0;     // on which board the rest is
   JobId job = kNoJob;        // whose story is told
   EntryId entry = kNoEntry;  // the line of the log
-
-  void clear_run() {
-    board = 0;
-    job = kNoJob;
-    entry = kNoEntry;
-  }
 };
 
 }  // namespace ackboard

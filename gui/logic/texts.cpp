@@ -77,13 +77,6 @@ bool use_language(std::string_view wanted) {
   return catalog != nullptr || code == "en";
 }
 
-std::string_view language_now() {
-  for (const auto& [code, language] : known_languages()) {
-    if (language.catalog != nullptr && language.catalog == catalog_now.load()) return code;
-  }
-  return "en";
-}
-
 bool is_translated(std::string_view english) {
   return catalog_now.load() == nullptr ||
          translation_in_catalog(std::string(english).c_str(), kNoNumber) != nullptr;

@@ -14,7 +14,6 @@ std::vector<std::string_view> languages();
 // By a code or by what a system calls its own: "id", "id_ID.UTF-8". False, and English, if there is no such
 // catalog. What is said already stays as it was.
 bool use_language(std::string_view wanted);
-std::string_view language_now();
 bool is_translated(std::string_view english);
 
 }  // namespace ackboard

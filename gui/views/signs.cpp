@@ -17,12 +17,6 @@ ImVec2 between(ImVec2 from, ImVec2 to, float share) {
 
 }  // namespace
 
-ImU32 mixed(ImU32 one, ImU32 other, float share) {
-  const ImVec4 a = ImGui::ColorConvertU32ToFloat4(one), b = ImGui::ColorConvertU32ToFloat4(other);
-  return ImGui::ColorConvertFloat4ToU32({a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share,
-                                         a.z + (b.z - a.z) * share, a.w + (b.w - a.w) * share});
-}
-
 ImVec2 Signs::size_of(float size, std::string_view words, bool bold) const {
   const float height = ui_.px(size);
   return text_size(bold ? ui_.fonts.bold_for(height) : ui_.fonts.regular_for(height), height, words);

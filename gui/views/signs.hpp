@@ -63,6 +63,4 @@ class Signs {
   ImDrawList& list_;
 };
 
-ImU32 mixed(ImU32 one, ImU32 other, float share);
-
 }  // namespace ackboard

@@ -7,8 +7,6 @@
 
 namespace ackboard {
 
-std::string_view noun_text(Quantity quantity) { return quantity_row(quantity).noun; }
-
 std::string_view expected_text(Quantity quantity) { return quantity_row(quantity).expected; }
 
 std::string_view trimmed(std::string_view text) {

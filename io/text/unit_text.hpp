@@ -50,9 +50,7 @@ std::string exact_text(Duration duration);
 std::string rounded_text(Quantity quantity, std::int64_t amount);
 std::string rounded_text(Duration duration);
 
-// "a duration", and how one is written: "a number and a unit, such as 150 ms". For sentences about other
-// faults.
-std::string_view noun_text(Quantity quantity);
+// How an amount is written, for error messages: "a number and a unit, such as 150 ms".
 std::string_view expected_text(Quantity quantity);
 
 // Without the blanks at both ends.

@@ -54,7 +54,7 @@ TEST_CASE("every flight is found while it is on its way, and only then", "[playe
       for (const Flight& flight : each.flights)
         if (flight.start <= now && now < flight.start + each.way) ++expected;
     }
-    CHECK(flights.count_at(now) == expected);
+    CHECK(flights_at(flights, now) == expected);
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include "tests/catch.hpp"
 #include "tests/player/driver.hpp"
+#include "tests/player/open_board.hpp"
 
 namespace ackboard::frame_time_test {
 
@@ -30,7 +31,7 @@ TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[pl
   REQUIRE(driver.player.session.is_open());
   driver.player.session.cursor().go_to(kStart + 3s);
   driver.frames(3);
-  REQUIRE(driver.player.session.board(0).flights.count_at(driver.player.session.cursor().now()) >= 10'000);
+  REQUIRE(flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()) >= 10'000);
   driver.player.session.cursor().clock().set_speed(0.1);
   driver.player.session.cursor().clock().play();
   std::vector<double> times;  // of processor time: what else the machine does is not the player's
@@ -42,7 +43,7 @@ TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[pl
   std::sort(times.begin(), times.end());
   const double middle = times[times.size() / 2];
   std::printf("a frame with %zu messages: %.2f ms\n",
-              driver.player.session.board(0).flights.count_at(driver.player.session.cursor().now()),
+              flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()),
               middle * 1e3);
 #ifdef NDEBUG
   CHECK(middle < 0.008);

@@ -38,6 +38,16 @@ inline Variant variant_of(const std::string& scenario, std::size_t which = 0) {
   return read.scenario->variants[which];
 }
 
+// How many messages are on their way at that time.
+inline std::size_t flights_at(const Flights& flights, Time now) {
+  std::size_t count = 0;
+  for (const Lane& lane : flights.lanes()) {
+    const Lane::Stretch stretch = lane.started_within(now, lane.way);
+    count += stretch.last - stretch.first;
+  }
+  return count;
+}
+
 inline void open(Session& session, const std::string& scenario) {
   REQUIRE(session.open(scenario_text(scenario), scenario + ".json").empty());
 }

@@ -38,7 +38,8 @@ TEST_CASE("going back event by event shows each fingerprint that going forwards 
     Playback playback(variant, 1);
     const auto straight = straight_fingerprints(variant);
     REQUIRE(playback.size() + 1 == straight.size());
-    for (std::size_t at = playback.size() + 1; at-- > 0;) CHECK(playback.fingerprint_at(at) == straight[at]);
+    for (std::size_t at = playback.size() + 1; at-- > 0;)
+      CHECK(playback.state_at(at).fingerprint == straight[at]);
   }
 }
 
@@ -53,7 +54,7 @@ TEST_CASE("jumps to anywhere land exactly, on the big board too, each in less th
   for (int jump = 0; jump < 300; ++jump) {
     const std::size_t to = dice() % straight.size();
     const std::clock_t before = std::clock();
-    const std::uint64_t fingerprint = playback.fingerprint_at(to);
+    const std::uint64_t fingerprint = playback.state_at(to).fingerprint;
     longest = std::max(longest, static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC);
     REQUIRE(fingerprint == straight[to]);
   }

@@ -123,7 +123,7 @@ TEST_CASE("a translation orders the values as it likes, and a language that is n
   CHECK(say_count(1, "{1} payment", "{1} payments") == "1 payment");
   CHECK(say_count(2, "{1} payment", "{1} payments") == "2 payments");
   CHECK_FALSE(use_language("xx_XX.UTF-8"));
-  CHECK(language_now() == "en");
+  CHECK(say("Run") == "Run");
   CHECK(use_language("id_ID.UTF-8"));
   CHECK(say("Run") != "Run");
   use_language("en");
