@@ -7,6 +7,7 @@
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 #include "io/document/spot.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
@@ -57,12 +58,10 @@ std::string goals_words(const std::vector<Goal>& goals) {
 }
 
 std::string choices_words(const Prediction& prediction) {
-  std::string text;
-  for (const std::int64_t& choice : prediction.choices) {
-    text += text.empty() ? " " : &choice == &prediction.choices.back() ? " or " : ", ";
-    text += measure_text(*prediction.measure, choice);
-  }
-  return text.empty() ? text : text + '?';
+  std::vector<std::string> choices;
+  for (const std::int64_t choice : prediction.choices)
+    choices.push_back(measure_text(*prediction.measure, choice));
+  return choices.empty() ? "" : " " + alternatives(choices) + '?';
 }
 
 // "1 to 8", "true or false", "of the steps begin, record": what a rule allows.
@@ -71,12 +70,9 @@ std::string allowed_words(const ChangeRule& rule) {
     return "any order of the steps " + words_of(*rule.spec, Handler{{}, rule.steps});
   }
   if (rule.is_range) return range_words(rule).empty() ? "any value" : range_words(rule);
-  std::string text;
-  for (const Value& value : rule.one_of) {
-    const bool is_last = &value == &rule.one_of.back();
-    text += (text.empty() ? "" : is_last ? " or " : ", ") + value_text(*rule.spec, value);
-  }
-  return text;
+  std::vector<std::string> values;
+  for (const Value& value : rule.one_of) values.push_back(value_text(*rule.spec, value));
+  return alternatives(values);
 }
 
 std::string heading(const std::string& words, const Style& style) {

@@ -26,11 +26,7 @@ std::string text_at(double x, double y, const std::string& classes, std::string_
 
 // "0.601 s".
 std::string moment_text(Time at) {
-  const std::int64_t ms = at.time_since_epoch() / 1ms;
-  if (ms >= 100'000) return rounded_text(at.time_since_epoch());
-  std::string rest = std::to_string(ms % 1000);
-  rest.insert(0, 3 - rest.size(), '0');
-  return std::to_string(ms / 1000) + "." + rest + " s";
+  return at.time_since_epoch() >= 100s ? rounded_text(at.time_since_epoch()) : clock_text(at);
 }
 
 std::string clipped(std::string_view text, std::size_t most) {
@@ -48,10 +44,6 @@ std::string clipped(std::string_view text, std::size_t most) {
 std::string plural(std::size_t count, std::string_view noun) {
   return rounded_text(Quantity::count, static_cast<std::int64_t>(count)) + " " + std::string(noun) +
          (count == 1 ? "" : "s");
-}
-
-std::string times_words(std::size_t times) {
-  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
 }
 
 using Used = std::map<RowKey, std::uint8_t>;
@@ -402,7 +394,7 @@ class PictureWriter {
       at += (times == 0 ? "at " : " and again at ") + moment_text(stay.from.at);
       ++times;
       if (times > 2) at = "the last time at " + moment_text(stay.from.at);
-      states.push_back({u(stay.from), who + " " + done + " " + times_words(times), at,
+      states.push_back({u(stay.from), who + " " + done + " " + how_often(times), at,
                         std::to_string(times) + "×", times > 1});
     }
     for (const FilmStep& step : of_.story) {

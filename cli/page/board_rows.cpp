@@ -42,9 +42,7 @@ std::string protocol_words(const Link& link) {
   static const std::map<std::string_view, std::string_view> kWords{
       {"amqp", "AMQP"}, {"http1", "HTTP/1.1"}, {"http2", "HTTP/2"}, {"sql", "SQL"}, {"sqs", "SQS"}};
   const auto found = kWords.find(link.protocol->name);
-  std::string words(found != kWords.end() ? found->second : link.protocol->name);
-  std::replace(words.begin(), words.end(), '_', ' ');
-  return words;
+  return name_as_words(found != kWords.end() ? found->second : link.protocol->name);
 }
 
 RowKey BoardRows::key_of(const Board& board, const Stay& stay) {

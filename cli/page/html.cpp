@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/text/quoted_text.hpp"
+#include "levels/level/board_code.hpp"
 
 namespace ackboard {
 
@@ -55,17 +56,16 @@ std::string html_json(const Json& document) {
 }
 
 std::string base64(std::string_view bytes) {
-  constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string text;
-  text.reserve((bytes.size() + 2) / 3 * 4);
-  for (std::size_t at = 0; at < bytes.size(); at += 3) {
-    std::uint32_t three = 0;
-    for (std::size_t byte = at; byte < at + 3; ++byte)
-      three = three << 8 | (byte < bytes.size() ? static_cast<unsigned char>(bytes[byte]) : 0U);
-    for (std::size_t digit = 0; digit < 4; ++digit)
-      text += at + digit > bytes.size() ? '=' : kDigits[three >> (18 - 6 * digit) & 63];
-  }
-  return text;
+  std::string text = base64url({reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()});
+  for (char& digit : text) digit = digit == '-' ? '+' : digit == '_' ? '/' : digit;
+  return text.append((4 - text.size() % 4) % 4, '=');
+}
+
+std::string clock_text(Time at) {
+  const std::int64_t ms = at.time_since_epoch() / 1ms;
+  std::string rest = std::to_string(ms % 1000);
+  rest.insert(0, 3 - rest.size(), '0');
+  return std::to_string(ms / 1000) + "." + rest + " s";
 }
 
 std::string short_number(double number) {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "cli/json.hpp"
+#include "sim/time.hpp"
 
 namespace ackboard {
 
@@ -18,6 +19,9 @@ std::string headline_html(std::string_view text);
 std::string html_json(const Json& document);
 
 std::string base64(std::string_view bytes);
+
+// Seconds, cut off after three decimals: "0.601 s".
+std::string clock_text(Time at);
 
 // Two decimals at the most: "12.5", "107".
 std::string short_number(double number);

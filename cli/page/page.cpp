@@ -240,13 +240,6 @@ std::string numbers_html(const Board& board) {
 
 // ---- the demo ----
 
-std::string seconds_text(Time at) {
-  const std::int64_t ms = at.time_since_epoch() / 1ms;
-  std::string rest = std::to_string(ms % 1000);
-  rest.insert(0, 3 - rest.size(), '0');
-  return std::to_string(ms / 1000) + "." + rest + " s";
-}
-
 // What a run came to: the same members that the script fills anew.
 std::string outcome_html(const BoardFilm& film, const VariantResult& result, const Board& board,
                          const char* state) {
@@ -258,7 +251,7 @@ std::string outcome_html(const BoardFilm& film, const VariantResult& result, con
   for (std::size_t at = 0; at < std::min(film.deliveries.size(), kMostShown); ++at) {
     const DeliveryEnd& end = film.deliveries[at];
     html += "<li class=\"" + std::string(kLooks[static_cast<std::size_t>(end.kind)]) +
-            "\"><div><span>Delivery " + std::to_string(end.number) + "</span> <span>" + seconds_text(end.at) +
+            "\"><div><span>Delivery " + std::to_string(end.number) + "</span> <span>" + clock_text(end.at) +
             "</span></div> <b>" + html_text(end.words) + "</b></li>";
   }
   html += "</ol><p class=\"tally\">";

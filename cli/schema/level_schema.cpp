@@ -11,14 +11,6 @@
 namespace ackboard {
 namespace {
 
-Json object_of(std::string_view description, Json properties, Json required) {
-  return {{"description", description},
-          {"type", "object"},
-          {"properties", std::move(properties)},
-          {"required", std::move(required)},
-          {"additionalProperties", false}};
-}
-
 template <class Kinds>
 Json list_of_names(std::string_view description, const Kinds& kinds) {
   Json names = Json::array();

@@ -157,6 +157,14 @@ Json param_schema(const ParamSpec& spec) {
   return schema;
 }
 
+Json object_of(std::string_view description, Json properties, Json required) {
+  return {{"description", description},
+          {"type", "object"},
+          {"properties", std::move(properties)},
+          {"required", std::move(required)},
+          {"additionalProperties", false}};
+}
+
 Json kind_schema(std::string_view member, std::string_view kind, std::string_view meaning,
                  std::span<const ParamSpec> specs) {
   Json properties = Json::object();
@@ -167,11 +175,7 @@ Json kind_schema(std::string_view member, std::string_view kind, std::string_vie
     properties[std::string(spec.name)] = param_schema(spec);
     if (spec.required) required.push_back(spec.name);
   }
-  return {{"description", meaning},
-          {"type", "object"},
-          {"properties", std::move(properties)},
-          {"required", std::move(required)},
-          {"additionalProperties", false}};
+  return object_of(meaning, std::move(properties), std::move(required));
 }
 
 Json chosen_kind_schema(
@@ -195,24 +199,6 @@ Json chosen_kind_schema(
 
 namespace {
 
-std::optional<Quantity> quantity_of_goal(Unit unit) {
-  switch (unit) {
-    case Unit::count:
-      return Quantity::count;
-    case Unit::duration:
-      return Quantity::duration;
-    case Unit::money:
-      return Quantity::money;
-    case Unit::ratio:
-      return Quantity::ratio;
-    case Unit::rate:
-      return Quantity::rate;
-    case Unit::truth:
-      break;
-  }
-  return std::nullopt;
-}
-
 Json amount_goal_schema(Quantity quantity) {
   constexpr std::string_view kGoalWords[] = {"none", "any"};
   const std::string amount = amount_pattern(quantity), spaces = std::string(kSpacePattern) + '*';
@@ -230,7 +216,7 @@ Json amount_goal_schema(Quantity quantity) {
 
 Json goal_schema(const MeasureKind& measure) {
   constexpr std::string_view kTruthWords[] = {"yes", "no", "true", "false", "any"};
-  const std::optional<Quantity> quantity = quantity_of_goal(measure.unit);
+  const std::optional<Quantity> quantity = quantity_of(measure.unit);
   const Json boolean = {{"type", "boolean"}};
   Json schema = {{"description", std::string(measure.meaning)}};
   schema.update(quantity ? wrapped_reference("goal_" + definition_name(*quantity))

@@ -47,4 +47,7 @@ Json any_of(std::vector<Json> schemas);
 // "#/definitions/NAME".
 Json reference_to(std::string_view name);
 
+// An object that may have only these properties.
+Json object_of(std::string_view description, Json properties, Json required);
+
 }  // namespace ackboard

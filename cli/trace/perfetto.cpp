@@ -68,8 +68,7 @@ class EventWriter {
 };
 
 std::string with_job(std::string_view what, JobId job) {
-  std::string text(what);
-  for (char& letter : text) letter = letter == '_' ? ' ' : letter;
+  const std::string text = name_as_words(what);
   return job == kNoJob ? text : text + " " + std::to_string(job_number(job));
 }
 

@@ -31,16 +31,13 @@ class StayCollector {
     if (entry.what == What::restarted) end_outage(entry.part, kNoLink);
     if (entry.what == What::connection_lost) film_.outages.push_back({entry.part, link_of(entry), now_});
     if (entry.what == What::reconnected) end_outage(entry.part, link_of(entry));
-    if (!is_shown(entry.job)) return;
+    if (!film_.shows(entry.job)) return;
     take_of_queue(entry);
     take_of_handler(entry);
     take_of_transaction(entry);
   }
 
  private:
-  [[nodiscard]] bool is_shown(JobId job) const {
-    return job != kNoJob && job >= film_.first && index(job) < index(film_.first) + film_.jobs;
-  }
   [[nodiscard]] LinkId link_of(const Entry& entry) const {
     return entry.detail < board_.links.size() ? LinkId{entry.detail}
                                               : board_.parts[index(entry.part)].links[0];
@@ -278,8 +275,7 @@ void add_trips(BoardFilm& film, const Recording& recording, Time until) {
   const Flights flights(recording);
   for (const Lane& lane : flights.lanes()) {
     for (const Flight& flight : lane.flights) {
-      const bool is_shown = flight.job >= film.first && index(flight.job) < index(film.first) + film.jobs;
-      if (!is_shown || flight.start > until) continue;
+      if (!film.shows(flight.job) || flight.start > until) continue;
       Trip trip{.link = lane.link,
                 .kind = lane.kind,
                 .job = flight.job,
@@ -326,8 +322,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   std::uint32_t id = 0;
   for (const Entry& entry : recording.trace()) {
     collector.take(EntryId{++id}, entry);
-    const bool is_shown = entry.job >= film.first && index(entry.job) < index(film.first) + film.jobs;
-    if (is_shown) film.end = entry.at;
+    if (film.shows(entry.job)) film.end = entry.at;
     film.goes_on = film.stays.size() >= kMostStays;
     if (film.goes_on) break;
   }

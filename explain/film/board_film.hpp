@@ -108,6 +108,8 @@ struct BoardFilm {
   std::string delivered, done;  // of the same job: "Delivered twice", "charged once"
   std::uint32_t came_back = 0;  // jobs of the whole run that a broker sent more than once
   std::string sentence;         // the story in one; empty: nothing went wrong
+
+  [[nodiscard]] bool shows(JobId job) const { return job >= first && index(job) < index(first) + jobs; }
 };
 
 // Which jobs are shown, and which of them is followed, so that two boards show the same.
@@ -119,6 +121,8 @@ struct FilmFocus {
 // Precondition: the board has at most kMostShownJobs jobs.
 BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<FilmFocus> focus = {});
 
+// "never", "once", "twice", "3 times".
+std::string how_often(std::size_t times);
 // "payment" where cards are charged, else "job".
 std::string_view job_noun(const Board& board);
 // A sentence of a story that calls its jobs so: "payment 3" instead of "job 3".

@@ -6,6 +6,7 @@
 
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
@@ -16,14 +17,8 @@ namespace {
 
 constexpr std::size_t kMostSteps = 8;
 
-std::string with_blanks(std::string_view name) {
-  std::string text(name);
-  std::replace(text.begin(), text.end(), '_', ' ');
-  return text;
-}
-
 std::string kind_words(const Part& part) {
-  return part.role == Role::broker ? "message broker" : with_blanks(part.kind->name);
+  return part.role == Role::broker ? "message broker" : name_as_words(part.kind->name);
 }
 
 // "the worker"; of several of a kind its own name.
@@ -195,9 +190,8 @@ class FilmTeller {
     const bool again = entry.what == What::applied_again;
     const std::string once_more = again ? " again" : "";
     const std::string title =
-        effect.is_charge()
-            ? "Card " + number_ + " is charged" + once_more
-            : capitalized(job()) + ": " + std::string(with_blanks(effect.name)) + " done" + once_more;
+        effect.is_charge() ? "Card " + number_ + " is charged" + once_more
+                           : capitalized(job()) + ": " + name_as_words(effect.name) + " done" + once_more;
     if (again) return {title, "Nothing stopped the repeat.", Words::Weight::bad};
     const bool is_elsewhere = board_.parts[index(entry.part)].role == Role::called;
     return {title, is_elsewhere ? "That was done at somebody else’s: no rollback takes it back."
@@ -279,7 +273,7 @@ void tell_missing(BoardFilm& film, const Board& board) {
       return stay.job == film.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == at;
     });
     if (is_there) continue;
-    const std::string what(with_blanks(effects[at].name));
+    const std::string what(name_as_words(effects[at].name));
     film.story.push_back({{film.end, film.story.back().at.entry},
                           What::attempt_stopped,
                           capitalized(what) + " is never done",
@@ -366,11 +360,6 @@ void tell_deliveries(BoardFilm& film, const Board& board, std::span<const Entry>
   }
 }
 
-std::string how_often(std::size_t times) {
-  if (times == 0) return "never";
-  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
-}
-
 void tell_sum(BoardFilm& film, const Board& board) {
   const std::vector<Effect>& effects = board.effects_of(film.followed);
   const auto money =
@@ -404,6 +393,11 @@ void tell_film(BoardFilm& film, const Board& board, std::span<const Entry> trace
   tell_sum(film, board);
 }
 
+std::string how_often(std::size_t times) {
+  if (times == 0) return "never";
+  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
+}
+
 std::string_view job_noun(const Board& board) {
   for (const Part& part : board.parts) {
     for (const Effect& effect : part.effects) {
@@ -431,7 +425,7 @@ PartTitle title_of(const Board& board, PartId id) {
   if (stem.size() > 1 && stem.back() == 's') stem.remove_suffix(1);
   const std::string size = part.role == Role::publisher ? "" : size_of_machine(part);
   if (kind.find(stem) != std::string::npos) return {capitalized(kind), {}, size};
-  return {capitalized(with_blanks(part.drafted)), kind, size};
+  return {capitalized(name_as_words(part.drafted)), kind, size};
 }
 
 }  // namespace ackboard

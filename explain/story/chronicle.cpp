@@ -4,6 +4,11 @@
 
 namespace ackboard {
 
+bool removes_message(What what) {
+  return what == What::settled || what == What::skipped || what == What::dead_lettered ||
+         what == What::dropped || what == What::lost_in_crash;
+}
+
 void StepCount::read(What what) {
   if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
   is_over_ = is_over_ || what == What::attempt_stopped;
@@ -31,10 +36,7 @@ class JobReader {
     if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
     if (entry.message == kNoMessage || entry.what == What::stored) return;
     MessageTrack& message = message_of(entry.message);
-    if (entry.what == What::settled || entry.what == What::dead_lettered || entry.what == What::dropped ||
-        entry.what == What::lost_in_crash || entry.what == What::skipped) {
-      message.gone = id;
-    }
+    if (removes_message(entry.what)) message.gone = id;
     if (entry.what == What::reopened || entry.what == What::redriven) message.gone = kNoEntry;
     const bool is_set_aside = entry.what == What::dead_lettered || entry.what == What::dropped;
     if (is_set_aside && !message.deliveries.empty()) message.deliveries.back().next = id;

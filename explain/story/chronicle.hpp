@@ -13,6 +13,9 @@
 
 namespace ackboard {
 
+// True if the broker no longer holds the message in its queue after this event.
+bool removes_message(What what);
+
 // How far a handler had come: reads the entries of one attempt in the order of time. What a commit applies is
 // no step of its own.
 class StepCount {

@@ -5,11 +5,6 @@
 namespace ackboard {
 namespace {
 
-bool is_gone(What what) {
-  return what == What::settled || what == What::skipped || what == What::dead_lettered ||
-         what == What::dropped || what == What::lost_in_crash;
-}
-
 // Or never will.
 bool has_arrived(What what) {
   return what == What::stored || what == What::refused || what == What::publish_lost;
@@ -35,12 +30,12 @@ void Deciders::read(JobId job) {
     is_confirmed = is_confirmed || entry.what == What::confirmed || entry.what == What::told_failed;
     under_way += int{entry.what == What::published} - int{has_arrived(entry.what)};
     deliveries += std::uint32_t{entry.what == What::sent};
-    if (is_gone(entry.what) && (!last_gone || last_gone_ < id)) {
+    if (removes_message(entry.what) && (!last_gone || last_gone_ < id)) {
       last_gone_ = id;
       last_gone = job;
     }
     stored += std::uint32_t{entry.what == What::stored};
-    gone += std::uint32_t{is_gone(entry.what)};
+    gone += std::uint32_t{removes_message(entry.what)};
   }
   const bool may_come = published == kNoEntry || under_way > 0 ||
                         (!is_confirmed && awaits_confirms(chronicle_.part_of(published)));
@@ -86,7 +81,7 @@ EntryId peak_of(const Chronicle& chronicle) {
   std::int64_t held = 0, most = 0;
   for (std::size_t at = 1; at <= chronicle.trace().size(); ++at) {
     const EntryId id{static_cast<std::uint32_t>(at)};
-    held -= std::int64_t{is_gone(chronicle[id].what)};
+    held -= std::int64_t{removes_message(chronicle[id].what)};
     if (chronicle[id].what != What::stored || ++held <= most) continue;
     most = held;
     peak = id;

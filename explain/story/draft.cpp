@@ -178,10 +178,7 @@ std::vector<EntryId> StoryDraft::entries() const {
 }
 
 std::string StoryDraft::sentence() const {
-  std::string sentence = text(With::all) + ".";
-  // "job 4" or "before that" begins it, never a name.
-  if (sentence.front() >= 'a' && sentence.front() <= 'z') sentence.front() -= 'a' - 'A';
-  return sentence;
+  return capitalized(text(With::all) + ".");  // "job 4" or "before that" begins it, never a name
 }
 
 Story StoryDraft::finish(StoryKind kind, EntryId entry) const {

@@ -249,11 +249,8 @@ class MomentFinder {
   }
 
   void count_held(const Entry& entry) {
-    const bool is_gone = entry.what == What::settled || entry.what == What::skipped ||
-                         entry.what == What::dead_lettered || entry.what == What::dropped ||
-                         entry.what == What::lost_in_crash;
     if (entry.what == What::stored) ++held_[entry.part];
-    if (is_gone) --held_[entry.part];
+    if (removes_message(entry.what)) --held_[entry.part];
   }
 
   // The broker that holds a message of the job crashed, or is up again.

@@ -12,12 +12,6 @@ namespace {
 constexpr std::string_view kVariants = "variants";
 constexpr std::string_view kFaults = "faults";
 
-Node empty_node(Node::Kind kind) {
-  Node node;
-  node.kind = kind;
-  return node;
-}
-
 Node& found_or_added(Node& object, const std::string& name) {
   if (Node* found = object.find(name)) return *found;
   if (object.kind != Node::Kind::object) object = empty_node(Node::Kind::object);

@@ -29,8 +29,7 @@ Node loss_of(const Playback& playback, const Lane& lane, const Flight& flight) {
 }
 
 Node crash_of(const Playback& playback, PartId part, Time now) {
-  Node fault;
-  fault.kind = Node::Kind::object;
+  Node fault = empty_node(Node::Kind::object);
   const Duration at = moment_after(playback, now) - kStart;
   fault.members.push_back({"kind", {}, string_node("crash")});
   fault.members.push_back({"part", {}, string_node(playback.board().parts[index(part)].name)});

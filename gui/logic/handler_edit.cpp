@@ -22,8 +22,7 @@ std::string_view usual_key(const Node& step) {
 
 // A step of which nothing but its name is stated is written as that.
 Node with_key(const Node& step, std::string_view key) {
-  Node with;
-  with.kind = Node::Kind::object;
+  Node with = empty_node(Node::Kind::object);
   with.members.push_back({std::string(kStepMember), {}, string_node(step_name(step))});
   for (const Member& member : step.members) {
     if (member.name != kStepMember && member.name != kKeyMember) with.members.push_back(member);
@@ -86,8 +85,7 @@ Node handler_of(std::vector<Node> steps) {
     if (std::equal(steps.begin(), steps.end(), usual.begin(), usual.end(), says_the_same))
       return string_node(preset.name);
   }
-  Node handler;
-  handler.kind = Node::Kind::array;
+  Node handler = empty_node(Node::Kind::array);
   handler.items = std::move(steps);
   return handler;
 }

@@ -18,8 +18,7 @@ Node answer_of(const Level& level, const Node& seen) {
   const Node* own = level.untouched.document.find("faults");
   for (Member& member : answer.members.own()) {
     if (member.name != "faults") continue;
-    member.value = own != nullptr ? *own : Node{};
-    if (own == nullptr) member.value.kind = Node::Kind::array;
+    member.value = own != nullptr ? *own : empty_node(Node::Kind::array);
   }
   return answer;
 }

@@ -12,12 +12,6 @@
 namespace ackboard {
 namespace {
 
-Node object() {
-  Node node;
-  node.kind = Node::Kind::object;
-  return node;
-}
-
 Node number(std::int64_t value) { return value_from_text(std::to_string(value)); }
 Node truth(bool value) { return value_from_text(value ? "true" : "false"); }
 
@@ -26,14 +20,14 @@ void put(Node& object, std::string_view name, Node value) {
 }
 
 Node level_node(const LevelProgress& level) {
-  Node node = object();
-  Node stars = object();
-  Node best = object();
+  Node node = empty_node(Node::Kind::object);
+  Node stars = empty_node(Node::Kind::object);
+  Node best = empty_node(Node::Kind::object);
   for (std::size_t at = 0; at < kStars; ++at) {
     const std::string_view name = name_of(static_cast<Star>(at));
     put(stars, name, truth(level.stars.won[at]));
     if (!level.best[at]) continue;
-    Node board = object();
+    Node board = empty_node(Node::Kind::object);
     put(board, "code", string_node(level.best[at]->code));
     put(board, "monthly_cost_micro_usd", number(level.best[at]->monthly_cost_micro_usd));
     put(board, "steps", number(static_cast<std::int64_t>(level.best[at]->steps)));
@@ -118,8 +112,8 @@ bool add(LevelProgress& progress, const Stars& stars, const BestBoard& board) {
 }
 
 std::string progress_text(const Progress& progress) {
-  Node file = object();
-  Node levels = object();
+  Node file = empty_node(Node::Kind::object);
+  Node levels = empty_node(Node::Kind::object);
   for (const auto& [name, level] : progress.levels) put(levels, name, level_node(level));
   put(file, "version", number(kProgressVersion));
   put(file, "levels", std::move(levels));

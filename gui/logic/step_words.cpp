@@ -2,6 +2,7 @@
 
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -95,11 +96,7 @@ StepLine line_of(const Node& step, StepRole role) {
 
 }  // namespace
 
-std::string with_words(std::string_view name) {
-  std::string words(name);
-  for (char& each : words) each = each == '_' ? ' ' : each;
-  return say(words);
-}
+std::string with_words(std::string_view name) { return say(name_as_words(name)); }
 
 StepLine step_line(const Node& step) {
   const StepKind* kind = find_step_kind(step_name(step));

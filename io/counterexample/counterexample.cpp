@@ -12,12 +12,6 @@ namespace {
 
 constexpr std::string_view kFaults = "faults";
 
-Node empty_node(Node::Kind kind) {
-  Node node;
-  node.kind = kind;
-  return node;
-}
-
 // The member of that name; if there is none, an empty one before the member `next`, or at the end.
 Node& found_or_added(Node& object, std::string_view name, Node::Kind kind, std::string_view next) {
   if (Node* found = object.find(name)) return *found;

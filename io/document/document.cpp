@@ -34,9 +34,14 @@ Node* Node::find(std::string_view name) {
   return &members.own()[at].value;
 }
 
-Node string_node(std::string_view text) {
+Node empty_node(Node::Kind kind) {
   Node node;
-  node.kind = Node::Kind::string;
+  node.kind = kind;
+  return node;
+}
+
+Node string_node(std::string_view text) {
+  Node node = empty_node(Node::Kind::string);
   node.text = text;
   return node;
 }

@@ -56,6 +56,8 @@ struct Node {
 
 // A string that stands nowhere.
 Node string_node(std::string_view text);
+// An object or an array without content.
+Node empty_node(Node::Kind kind);
 
 // A name and its value in an object. `place` is that of the name.
 struct Member {

@@ -136,16 +136,14 @@ std::string plain_number(const Node& number) {
 }
 
 std::string choice_text(std::span<const std::string_view> names) {
-  std::string text;
   if (names.size() > kLongestChoice) {
+    std::string text;
     for (const std::string_view name : names.first(kShortList)) text += in_quotes(name) + ", ";
     return text + "or one of " + std::to_string(names.size() - kShortList) + " others";
   }
-  for (std::size_t at = 0; at < names.size(); ++at) {
-    if (at > 0 && at + 1 == names.size()) return say("{1} or {2}", {text, in_quotes(names[at])});
-    text += (at > 0 ? ", " : "") + in_quotes(names[at]);
-  }
-  return text;
+  std::vector<std::string> choices;
+  for (const std::string_view name : names) choices.push_back(in_quotes(name));
+  return alternatives(choices);
 }
 
 namespace {

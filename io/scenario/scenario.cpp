@@ -265,8 +265,7 @@ class ScenarioReader {
 Variant for_search(Variant variant) {
   const Node* search = variant.document.find(kSearch);
   if (search == nullptr) return variant;
-  Node changes;
-  changes.kind = Node::Kind::object;
+  Node changes = empty_node(Node::Kind::object);
   if (const Node* goals = search->find(kGoals))
     changes.members.own().push_back({std::string(kGoals), goals->place, *goals});
   variant.document = merge_patch(std::move(variant.document), changes);

@@ -233,8 +233,7 @@ void add_more_faults(Node& document) {
 }
 
 Node without_others(const Node& object, std::span<const std::string_view> names) {
-  Node kept;
-  kept.kind = Node::Kind::object;
+  Node kept = empty_node(Node::Kind::object);
   kept.place = object.place;
   for (const Member& member : object.members) {
     if (is_one_of(names, member.name)) kept.members.push_back(member);

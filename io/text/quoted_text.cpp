@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 
+#include "io/text/say.hpp"
 #include "io/text/spelling.hpp"
 
 namespace ackboard {
@@ -154,6 +155,21 @@ std::string listed(const std::vector<std::string>& items) {
     text += items[i];
   }
   return text;
+}
+
+std::string alternatives(const std::vector<std::string>& items) {
+  std::string text;
+  for (std::size_t at = 0; at < items.size(); ++at) {
+    if (at > 0 && at + 1 == items.size()) return say("{1} or {2}", {text, items[at]});
+    text += (at > 0 ? ", " : "") + items[at];
+  }
+  return text;
+}
+
+std::string name_as_words(std::string_view name) {
+  std::string words(name);
+  for (char& letter : words) letter = letter == '_' ? ' ' : letter;
+  return words;
 }
 
 }  // namespace ackboard

@@ -47,5 +47,10 @@ std::string longer_path(const std::string& path, std::string_view step);
 
 // "a", "a and b", "a, b and c".
 std::string listed(const std::vector<std::string>& items);
+// "a", "a or b", "a, b or c", in the reader's language.
+std::string alternatives(const std::vector<std::string>& items);
+
+// "payment provider" for payment_provider.
+std::string name_as_words(std::string_view name);
 
 }  // namespace ackboard

@@ -73,16 +73,11 @@ Amount out_of_range(std::string_view text, std::string_view english, std::string
 }
 
 std::string unit_list(const QuantityRow& row) {
-  std::vector<std::string_view> names;
+  std::vector<std::string> names;
   for (const UnitRow& unit : row.units) {
-    if (unit.use != UnitRow::Use::alias && !unit.name.empty()) names.push_back(unit.name);
+    if (unit.use != UnitRow::Use::alias && !unit.name.empty()) names.emplace_back(unit.name);
   }
-  std::string out;
-  for (std::size_t index = 0; index < names.size(); ++index) {
-    if (index > 0 && index + 1 == names.size()) return say("{1} or {2}", {out, names[index]});
-    out.append(index == 0 ? "" : ", ").append(names[index]);
-  }
-  return out;
+  return alternatives(names);
 }
 
 Amount too_fine(const QuantityRow& row, std::string_view text) {

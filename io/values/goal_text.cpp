@@ -13,9 +13,7 @@
 #include "sim/time.hpp"
 
 namespace ackboard {
-namespace {
 
-// Nothing for a truth, which is no amount.
 std::optional<Quantity> quantity_of(Unit unit) {
   switch (unit) {
     case Unit::count:
@@ -33,6 +31,8 @@ std::optional<Quantity> quantity_of(Unit unit) {
   }
   return std::nullopt;
 }
+
+namespace {
 
 std::string_view form_of(Unit unit) {
   switch (unit) {

@@ -11,10 +11,14 @@
 #include <vector>
 
 #include "io/document/spot.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/goals.hpp"
 #include "sim/measure_kind.hpp"
 
 namespace ackboard {
+
+// The quantity in which a measure is read and written. A yes-or-no measure has none.
+std::optional<Quantity> quantity_of(Unit unit);
 
 // The goal for a measure: "none", a comparison, a range of which both ends are allowed, a value, true or
 // false. The unit must be one of the measure's. Complains and gives nothing if it is none of these.

@@ -30,23 +30,13 @@ std::string shown(const ParamSpec& spec, const Value& value) {
   return text.empty() ? say("nothing") : text;
 }
 
-// "1, 3 or 10".
-std::string any_of(const std::vector<std::string>& values) {
-  std::string text;
-  for (std::size_t at = 0; at < values.size(); ++at) {
-    if (at > 0 && at + 1 == values.size()) return say("{1} or {2}", {text, values[at]});
-    text += (at > 0 ? ", " : "") + values[at];
-  }
-  return text;
-}
-
 std::string refused_choice(const ChangeRule& rule, const Value& value) {
   for (const Value& allowed : rule.one_of) {
     if (canonical(allowed) == value) return {};
   }
   std::vector<std::string> allowed;
   for (const Value& each : rule.one_of) allowed.push_back(shown(*rule.spec, each));
-  return say("This level allows {1}.", {any_of(allowed)});
+  return say("This level allows {1}.", {alternatives(allowed)});
 }
 
 std::string refused_steps(const ChangeRule& rule, const Handler& handler) {
@@ -55,7 +45,7 @@ std::string refused_steps(const ChangeRule& rule, const Handler& handler) {
     std::vector<std::string> allowed;
     for (const HandlerStep& each : rule.steps) allowed.push_back(handler_step_text(each));
     return say("The step {1} cannot be used on this level; expected {2}.",
-               {handler_step_text(step), any_of(allowed)});
+               {handler_step_text(step), alternatives(allowed)});
   }
   return {};
 }

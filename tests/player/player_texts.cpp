@@ -11,6 +11,7 @@
 #include "gui/views/overlays.hpp"
 #include "gui/views/ui.hpp"
 #include "io/files/embedded.hpp"
+#include "io/text/quoted_text.hpp"
 #include "levels/level/level.hpp"
 #include "sim/measure_kind.hpp"
 #include "sim/part_kind.hpp"
@@ -99,7 +100,7 @@ void add_levels(Texts& texts) {
     for (const std::string& hint : lesson.hints) add(texts, hint);
     if (lesson.prediction) add(texts, lesson.prediction->question), add(texts, lesson.prediction->because);
     for (const Part& part : read.level->untouched.board.parts) {
-      for (const Effect& effect : part.effects) add(texts, with_spaces(effect.name));
+      for (const Effect& effect : part.effects) add(texts, name_as_words(effect.name));
     }
   }
   for (const Chapter& chapter : chapters()) add(texts, chapter.title);
@@ -120,9 +121,9 @@ void add_designs(Texts& texts) {
 
 void add_names(Texts& texts, std::span<const ParamSpec> params) {
   for (const ParamSpec& spec : params) {
-    add(texts, with_spaces(spec.name));
+    add(texts, name_as_words(spec.name));
     add(texts, spec.endless);
-    for (const std::string_view choice : spec.choices) add(texts, with_spaces(choice));
+    for (const std::string_view choice : spec.choices) add(texts, name_as_words(choice));
   }
 }
 
@@ -138,7 +139,7 @@ void add_declarations(Texts& texts) {
   for (const PartKind* kind : part_kinds()) {
     for (const std::string_view text : {kind->meaning, kind->effect.done, kind->effect.noun})
       add(texts, text);
-    add(texts, with_spaces(kind->name));
+    add(texts, name_as_words(kind->name));
     add_params(texts, kind->params());
   }
   for (const FaultKind* kind : fault_kinds()) {
