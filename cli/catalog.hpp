@@ -20,6 +20,8 @@ struct CatalogFact {
   std::string_view label{};
 };
 
+std::string label_of(const CatalogFact& fact);
+
 struct CatalogParam {
   std::string_view name;
   std::string_view type;  // "duration"
