@@ -126,9 +126,9 @@ TEST_CASE(
   std::string words;
   for (const Moment& moment : tell_job(board, simulation.trace(), JobId{0})) words += moment.words + "\n";
   CHECK(words.find("crashed\n") != std::string::npos);
-  CHECK(tell_measure(board, simulation.trace(), ToldBy::held)
-            .find("the broker crashed at 0.01 s and did not come up "
-                  "again") != std::string::npos);
+  CHECK(tell_cause(board, simulation.trace(), ToldBy::held)
+            .sentence.find("the broker crashed at 0.01 s and did not come up "
+                           "again") != std::string::npos);
 }
 
 TEST_CASE(
@@ -141,7 +141,7 @@ TEST_CASE(
   Simulation simulation(board);
   simulation.run({.keep = Keep::trace});
   CHECK(
-      tell_measure(board, simulation.trace(), ToldBy::told_failed) ==
+      tell_cause(board, simulation.trace(), ToldBy::told_failed).sentence ==
       "Job 1 was reported as failed to its user at 1.007 s, though it was charged at 2.164 s: the broker "
       "crashed at 0.0005 s before its "
       "confirm had come, "
@@ -157,7 +157,7 @@ TEST_CASE("a copy that had no part in the effect is not told") {
   const auto published = std::count_if(simulation.trace().begin(), simulation.trace().end(),
                                        [](const Entry& entry) { return entry.what == What::published; });
   REQUIRE(published == 2);  // but the first copy was applied
-  const std::string told = tell_measure(board, simulation.trace(), ToldBy::slowest);
+  const std::string told = tell_cause(board, simulation.trace(), ToldBy::slowest).sentence;
   CHECK(told.starts_with("Job 1 waited longest, until it was charged at 0.151 s"));
   CHECK(told.find("published it again") == std::string::npos);
 }

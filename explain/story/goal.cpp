@@ -336,8 +336,4 @@ Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_b
   return GoalStory(chronicle, *deciders.last_applied).tell_applied(later("{1} was {2} last, {3}"));
 }
 
-std::string tell_measure(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on) {
-  return tell_cause(board, trace, told_by, goes_on).sentence;
-}
-
 }  // namespace ackboard

@@ -94,15 +94,6 @@ std::optional<StoryKind> kind_of_story(const MeasureKind& measure) {
   }
 }
 
-std::string ExplainedMiss::sentence() const {
-  std::string text;
-  for (const GoalResult& result : goals) {
-    text += (text.empty() ? "" : "; ") + std::string(result.goal.measure->label) + ": " +
-            measure_text(result.goal, result.value) + " (goal: " + goal_phrase(result.goal) + ")";
-  }
-  return text + "." + (cause.empty() ? "" : " " + cause);
-}
-
 std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const Entry> trace,
                                              const std::vector<GoalResult>& goals,
                                              const std::vector<Story>& stories, bool goes_on) {

@@ -48,20 +48,18 @@ std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace
 std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace, JobId job,
                                 const std::function<bool()>& keep_going = {});
 
-// Why a measure other than those came out as it did: the job that decided it, such as the one applied last
-// for the completion time, and what befell it. Empty: there is none.
-//
-// "Job 10 was charged last, at 2.508 s: payments crashed at 0.501 s before step `effect`."
-// `goes_on`: the trace is the beginning of a run that never settles.
-std::string tell_measure(const Board& board, std::span<const Entry> trace, ToldBy told_by,
-                         bool goes_on = false);
-
-// The same, with what it tells of.
+// An explanation, with the trace events that it mentions.
 struct Cause {
   std::string sentence;
   std::vector<EntryId> entries;  // in the order of time
   EntryId decided = kNoEntry;    // with which the measure came out so; kNoEntry: no moment is told
 };
+
+// Why a measure other than those came out as it did: the job that decided it, such as the one applied last
+// for the completion time, and what befell it. Empty: there is none.
+//
+// "Job 10 was charged last, at 2.508 s: payments crashed at 0.501 s before step `effect`."
+// `goes_on`: the trace is the beginning of a run that never settles.
 Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on = false);
 
 // One line of the story of a job: what happened at a part, to the job or to a connection that mattered to it.
@@ -80,9 +78,6 @@ std::vector<Moment> tell_job(const Board& board, std::span<const Entry> trace, J
 struct ExplainedMiss {
   std::vector<GoalResult> goals;
   std::string cause;  // "Job 10 was charged last, at 12.3 s: ..."; empty: nothing tells it
-
-  // "Completion time: 12.3 s (goal: under 10 s). Job 10 was charged last, at 12.3 s: ..."
-  [[nodiscard]] std::string sentence() const;
 };
 
 // In the order of the goals. `stories`: those of this run; a goal that one of them is about is left out.

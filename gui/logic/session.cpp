@@ -71,7 +71,6 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
 }
 
 std::string Session::name() const { return is_open() ? text_of(edits_->document(), "name") : ""; }
-std::string Session::summary() const { return is_open() ? text_of(edits_->document(), "summary") : ""; }
 
 void Session::change(Node document, std::string name) {
   edits_->change(std::move(document), std::move(name));

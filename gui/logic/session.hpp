@@ -30,7 +30,6 @@ class Session {
   // Whether that file has comments, which saving drops.
   [[nodiscard]] bool has_comments() const { return has_comments_; }
   [[nodiscard]] std::string name() const;
-  [[nodiscard]] std::string summary() const;
 
   // The document, and how it is changed. `name` says what was done.
   [[nodiscard]] const Edits& edits() const { return *edits_; }
