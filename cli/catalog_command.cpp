@@ -54,8 +54,8 @@ ExitStatus show_catalog(const CatalogArguments& arguments, Console& console) {
 
 CommandAction declare_catalog(CLI::App& app) {
   const auto arguments = std::make_shared<CatalogArguments>();
-  app.add_option("KIND", arguments->kind,
-                 "Show only the entry with this name, such as broker, crash or sqs-fifo")
+  add_optional_text(app, "KIND", arguments->kind,
+                    "Show only the entry with this name, such as broker, crash or sqs-fifo")
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json, Format::markdown});
   app.add_flag("--schema", arguments->schema,

@@ -64,6 +64,12 @@ CLI::Option* add_repeatable(CLI::App& app, const std::string& name, std::vector<
 
 }  // namespace
 
+CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::optional<std::string>& value,
+                               const std::string& help) {
+  return app.add_option_function<std::string>(
+      name, [&value](const std::string& text) { value = text; }, help);
+}
+
 CLI::Validator not_empty(const std::string& sentence) {
   const auto judge = [sentence](const std::string& given) {
     return given.empty() ? sentence : std::string();

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,11 @@ void add_files(CLI::App& app, std::vector<std::string>& files);
 
 // --format, with the names of the formats that the command can write.
 void add_format(CLI::App& app, Format& format, const std::vector<Format>& possible);
+
+// Adds an option or positional whose `value` is set whenever it is given, even as "". Use this for every
+// std::optional<std::string>: with add_option(), newer releases of CLI11 treat "" as not given.
+CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::optional<std::string>& value,
+                               const std::string& help);
 
 // Refuses the empty word, with that sentence.
 CLI::Validator not_empty(const std::string& sentence);

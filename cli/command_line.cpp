@@ -127,6 +127,18 @@ std::optional<WrongWords> missing_value(const std::string& said) {
       name + " needs a value: " + name + " " + said.substr(form, said.size() - kMissing.size() - form), ""};
 }
 
+// Newer releases of CLI11 write "not in range [1 - 8]". Ackboard always writes "not in range 1 to 8".
+std::optional<WrongWords> value_out_of_range(const std::string& said) {
+  constexpr std::string_view kOpening = " not in range [", kDash = " - ";
+  const std::size_t opening = said.rfind(kOpening);
+  const std::size_t dash = said.find(kDash, opening);
+  if (dash == std::string::npos || !said.ends_with(']')) return std::nullopt;
+  const std::size_t least = opening + kOpening.size(), most = dash + kDash.size();
+  return WrongWords{said.substr(0, opening) + " not in range " + said.substr(least, dash - least) + " to " +
+                        said.substr(most, said.size() - 1 - most),
+                    ""};
+}
+
 // `app` has just failed to parse `arguments` with that error. Of several things that are wrong, the one that
 // the others may follow from: a command that there is not, then an option that there is not.
 WrongWords wrong_words(CLI::App& app, const std::vector<std::string>& arguments,
@@ -136,6 +148,8 @@ WrongWords wrong_words(CLI::App& app, const std::vector<std::string>& arguments,
   const bool mismatch = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ArgumentMismatch);
   if (auto wrong = mismatch ? repeated_option(app) : std::nullopt) return *wrong;
   if (auto wrong = mismatch ? missing_value(error.what()) : std::nullopt) return *wrong;
+  const bool invalid = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::ValidationError);
+  if (auto wrong = invalid ? value_out_of_range(error.what()) : std::nullopt) return *wrong;
   return {error.what(), ""};
 }
 

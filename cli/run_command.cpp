@@ -185,7 +185,8 @@ void add_report_options(CLI::App& app, RunArguments& arguments) {
          "Also write a report, pass or fail; - is standard output (repeatable)")
       ->allow_extra_args(false)
       ->type_name(names + "=FILE");
-  app.add_option("--baseline", arguments.baseline, "Compare with an earlier report from --report json=FILE")
+  add_optional_text(app, "--baseline", arguments.baseline,
+                    "Compare with an earlier report from --report json=FILE")
       ->type_name("FILE");
   app.add_option_function<std::string>(
          "--fail-on",

@@ -51,7 +51,8 @@ CommandAction declare_merge(CLI::App& app) {
       ->required()
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json});
-  app.add_option("--out", arguments->out, "Save the first counterexample as a scenario")->type_name("FILE");
+  add_optional_text(app, "--out", arguments->out, "Save the first counterexample as a scenario")
+      ->type_name("FILE");
   app.footer(
       "A shard is one machine's share of a search. The output and the exit status are the\n"
       "same as for the whole search on one machine. Missing shards are searched here.\n\n"
