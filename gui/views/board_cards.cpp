@@ -213,7 +213,7 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
   const ImVec2 to(from.x + drawing.layout.card.x, from.y + drawing.layout.card.y);
   ImGui::SetCursorScreenPos(from);
   ImGui::PushID(static_cast<int>(index(id)));
-  const bool clicked = ImGui::InvisibleButton("card", drawing.layout.card);
+  const bool clicked = invisible_button("card", drawing.layout.card);
   player.ui.note("card " + part.name + (drawing.at == 0 ? "" : " 2"));
   if (clicked) player.selection.part = part.name;
   const bool hovered = ImGui::IsItemHovered();

@@ -122,12 +122,42 @@ inline void show_focus() {
 #endif
 }
 
+// Like ImGui::InvisibleButton(), but the keyboard can always reach it: from 1.91.4 on, that needs a flag.
+// The caller draws the focus.
+inline bool invisible_button(const char* name, ImVec2 size) {
+#if IMGUI_VERSION_NUM >= 19140
+  ImGui::PushStyleColor(ImGuiCol_NavCursor, 0U);
+  const bool pressed = ImGui::InvisibleButton(name, size, ImGuiButtonFlags_EnableNav);
+  ImGui::PopStyleColor();
+  return pressed;
+#else
+  return ImGui::InvisibleButton(name, size);
+#endif
+}
+
 // Returns how many misuses of its API ImGui recovered from in the last frame. Older releases assert instead.
 inline int imgui_errors() {
 #if IMGUI_VERSION_NUM >= 19130
   return ImGui::GetCurrentContext()->ErrorCountCurrentFrame;
 #else
   return 0;
+#endif
+}
+
+// ---- Layout
+
+// Draws a horizontal line that takes no height. From 1.92.7 on, ImGui::Separator() takes its thickness.
+inline void thin_separator() {
+  ImGui::Separator();
+#if IMGUI_VERSION_NUM >= 19270
+  ImGui::SetCursorPosY(ImGui::GetCursorPosY() - ImMax(ImGui::GetStyle().SeparatorSize, 1.0F));
+#endif
+}
+
+// Gives scrollbars the padding that is fixed before 1.92.3. Call it after scaling the style.
+inline void set_scrollbar_padding([[maybe_unused]] ImGuiStyle& style) {
+#if IMGUI_VERSION_NUM >= 19230
+  style.ScrollbarPadding = 3;
 #endif
 }
 

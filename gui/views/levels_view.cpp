@@ -20,7 +20,7 @@ void draw_level(Player& player, std::size_t place) {
   const ImVec2 from = ImGui::GetCursorScreenPos();
   const ImVec2 size(ImGui::GetContentRegionAvail().x, ui.px(52));
   ImGui::PushID(static_cast<int>(place));
-  const bool pressed = ImGui::InvisibleButton("level", size);
+  const bool pressed = invisible_button("level", size);
   ui.note("level " + std::to_string(place + 1));
   const bool open = player.levels.place() == place;
   if (open || (!player.levels.place() && place == 0)) ImGui::SetItemDefaultFocus();

@@ -1,5 +1,6 @@
 // Every entry of the trace, or those of one job. The line that stands last before now is marked.
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <optional>
 
@@ -131,7 +132,8 @@ void draw_log(Player& player) {
   }
   if (player.log_followed != now && now < lines) {
     const float row = clipper.ItemsHeight;
-    ImGui::SetScrollY(std::max(0.0F, static_cast<float>(now) * row - ImGui::GetWindowHeight() * 0.5F));
+    const float top = static_cast<float>(now) * row - ImGui::GetWindowHeight() * 0.5F;
+    ImGui::SetScrollY(std::max(0.0F, std::floor(top)));  // releases of ImGui round a fraction differently
     player.log_followed = now;
   }
   ImGui::EndTable();

@@ -40,7 +40,7 @@ void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what) {
     draw_params(player);
     ImGui::EndChild();
   }
-  if (what == SideShows::all) ImGui::Separator();
+  if (what == SideShows::all) thin_separator();
   if (what != SideShows::changes) {
     begin_flat_child("goals");
     draw_goals(player);
@@ -79,7 +79,7 @@ void draw_switch(Player& player, Switch which, bool on) {
   const ImVec2 from = ImGui::GetCursorScreenPos();
   const float room = ImGui::GetContentRegionAvail().x - (has_both_ways ? side + ui.px(4) : 0);
   const ImVec2 size(room, ui.px(52));
-  const bool pressed = ImGui::InvisibleButton(words.name.data(), size);
+  const bool pressed = invisible_button(words.name.data(), size);
   ui.note(words.name);
   if (ImGui::IsItemHovered()) tooltip(ui, words.hint);
   ImDrawList& list = *ImGui::GetWindowDrawList();

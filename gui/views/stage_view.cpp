@@ -20,7 +20,7 @@ Touched touch(const StageDrawing& drawing, const std::string& name, Box box, con
   ImGui::SetCursorScreenPos(box.from);
   Touched touched;
   touched.pressed =
-      ImGui::InvisibleButton(name.c_str(), {std::max(1.0F, box.width()), std::max(1.0F, box.height())});
+      invisible_button(name.c_str(), {std::max(1.0F, box.width()), std::max(1.0F, box.height())});
   touched.hovered = ImGui::IsItemHovered();
   touched.held = ImGui::IsItemActive();
   drawing.ui.note(name);

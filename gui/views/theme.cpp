@@ -1,5 +1,7 @@
 #include "gui/views/theme.hpp"
 
+#include "gui/views/imgui_compat.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -127,9 +129,11 @@ void apply_theme(const Theme& theme, float scale) {
   style.ScrollbarSize = 11;
   style.WindowBorderSize = 0;
   style.ChildBorderSize = 0;
+  style.ScaleAllSizes(scale);
+  set_scrollbar_padding(style);
+  // Borders are not scaled. ImGui 1.92.7 and later would round a thin one down to nothing.
   style.PopupBorderSize = theme.border_width;
   style.FrameBorderSize = theme.border_width;
-  style.ScaleAllSizes(scale);
   ImGui::GetStyle() = style;
 }
 

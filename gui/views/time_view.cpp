@@ -163,7 +163,7 @@ void draw_timeline(Player& player) {
   const Bar bar{{from.x + margin, from.y},
                 {from.x + room.x - margin, from.y + room.y},
                 player.session.cursor().end() - kStart};
-  ImGui::InvisibleButton("timeline", {room.x, std::max(room.y, player.ui.px(20))});
+  invisible_button("timeline", {room.x, std::max(room.y, player.ui.px(20))});
   player.ui.note("timeline", {bar.from.x, bar.to.y - player.ui.px(20)}, bar.to);
   const bool over_bar = ImGui::GetIO().MousePos.y >= bar.to.y - player.ui.px(20);
   const bool active = ImGui::IsItemActive();

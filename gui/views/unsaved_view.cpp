@@ -21,7 +21,10 @@ void draw_unsaved(Player& player) {
     if (player.unsaved_focus == at) focus_item();
   };
   const bool saves = button(ui, "Save", ButtonLook::accent, nullptr, "save and go on");
-  if (appears) ImGui::SetKeyboardFocusHere(-1);
+  if (appears) {
+    ImGui::SetKeyboardFocusHere(-1);
+    show_focus();  // Enter presses a button only while its focus is visible
+  }
   note_focus(0);
   ImGui::SameLine();
   const bool drops = button(ui, "Go on without saving");

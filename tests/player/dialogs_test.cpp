@@ -144,6 +144,12 @@ TEST_CASE("Tab goes from button to button where edits would go", "[player][dialo
   driver.key(Key::tab);
   driver.frames(2);
   CHECK(driver.focused() == "Stay");
+  driver.key(Key::tab);
+  driver.frames(2);
+  CHECK(driver.focused() == "save and go on");
+  driver.key(Key::tab, false, true);
+  driver.frames(2);
+  CHECK(driver.focused() == "Stay");
   driver.key(Key::enter);
   driver.frames(2);
   CHECK(driver.player.overlay == Overlay::none);

@@ -57,7 +57,8 @@ void Driver::frame(Duration passed) {
     unsigned char* pixels = nullptr;
     int width = 0;
     int height = 0;
-    io.Fonts->GetTexDataAsAlpha8(&pixels, &width, &height);
+    // ImGui 1.92 keeps this format for later pictures, and its OpenGL backend reads only RGBA.
+    io.Fonts->GetTexDataAsRGBA32(&pixels, &width, &height);
     player.fonts_are_old = false;
   }
   ImGui::NewFrame();
