@@ -7,7 +7,7 @@
 #include "cli/product_terms.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
-#include "cli/search_doubts.hpp"
+#include "verdict/search_doubts.hpp"
 #include "cli/search_extent.hpp"
 #include "explain/story/story.hpp"
 #include "io/text/unit_text.hpp"

@@ -1,4 +1,4 @@
-#include "cli/search_doubts.hpp"
+#include "verdict/search_doubts.hpp"
 
 #include <algorithm>
 #include <optional>
