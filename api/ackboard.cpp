@@ -2,7 +2,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
-#include "verdict/run_doubts.hpp"
+#include "verdict/run_verdict.hpp"
 
 namespace ackboard::api {
 namespace {
@@ -20,8 +20,10 @@ std::string error_lines(const std::vector<Problem>& problems) {
 }
 
 VariantResult simulate(const Variant& variant, std::uint64_t seed) {
-  const RunReport report = run_and_judge(variant.board, seed, variant.goals);
-  if (!report.outcome.fault.empty()) throw std::logic_error("a bug in Ackboard: " + report.outcome.fault);
+  const JudgedRun judged = judge_run(variant, run_and_judge(variant.board, seed, variant.goals));
+  const RunReport& report = judged.report;
+  const Conclusion conclusion = conclusion_of(judged);
+  if (conclusion == Conclusion::error) throw std::logic_error("a bug in Ackboard: " + report.outcome.fault);
 
   VariantResult result;
   result.name = variant.name;
@@ -31,9 +33,9 @@ VariantResult simulate(const Variant& variant, std::uint64_t seed) {
   for (const MeasureResult& each : report.measures) {
     if (each.value) result.measures.emplace(each.measure->name, *each.value);
   }
-  if (report.met) {
-    result.reasons = doubts_of(variant, report);
-    result.verdict = result.reasons.empty() ? Verdict::pass : Verdict::inconclusive;
+  if (conclusion != Conclusion::fail) {
+    result.reasons = judged.doubts;
+    result.verdict = conclusion == Conclusion::pass ? Verdict::pass : Verdict::inconclusive;
     return result;
   }
   result.verdict = Verdict::fail;

@@ -89,42 +89,6 @@ std::vector<FaultResult> fault_results(const Variant& variant, const RunReport& 
   return results;
 }
 
-// How far a value is from what the goal asks for; the higher, the worse. Nothing is worse than one that does
-// not exist.
-std::int64_t distance(const Goal& goal, std::optional<std::int64_t> value) {
-  if (goal.is_any()) return 0;
-  if (!value) return INT64_MAX;
-  std::int64_t farthest = INT64_MIN;
-  if (goal.most) farthest = std::max(farthest, *value - *goal.most);
-  if (goal.least) farthest = std::max(farthest, *goal.least - *value);
-  return farthest;
-}
-
-void add_to(GoalSpread& spread, const GoalResult& result) {
-  spread.missed += std::uint64_t{!result.met};
-  spread.always_exists = spread.always_exists && result.value.has_value();
-  if (!result.value) return;
-  spread.least = std::min(spread.least.value_or(*result.value), *result.value);
-  spread.most = std::max(spread.most.value_or(*result.value), *result.value);
-}
-
-// A goal holds if it holds on all seeds, and is shown with its worst value; a fault hits if it does on one.
-void add_seed(VariantResult& entry, const RunReport& report, std::uint64_t seed) {
-  RunReport& whole = entry.report;
-  for (std::size_t at = 0; at < report.goals.size(); ++at) {
-    add_to(entry.spreads[at], report.goals[at]);
-    if (distance(report.goals[at].goal, report.goals[at].value) <=
-        distance(whole.goals[at].goal, whole.goals[at].value))
-      continue;
-    whole.goals[at] = report.goals[at];
-    entry.spreads[at].worst_seed = seed;
-  }
-  whole.met = whole.met && report.met;
-  whole.draws += report.draws;
-  if (whole.outcome.fault.empty()) whole.outcome.fault = report.outcome.fault;
-  for (std::size_t at = 0; at < report.faults.size(); ++at) whole.faults[at] += report.faults[at];
-}
-
 // A trace of more jobs takes too much memory for a run. `ackboard explain` still records it.
 constexpr std::uint32_t kMostExplainedJobs = 5'000;
 
@@ -153,26 +117,14 @@ class ScenarioRun {
   // Nothing if an interrupt came before its end.
   std::optional<VariantResult> run(const Variant& variant) {
     VariantResult entry;
-    static_cast<VariantHead&>(entry) = variant;
+    static_cast<JudgedRun&>(entry) = judge_runs(variant, scenario_.seed, options_.seeds,
+                                                [&](std::uint64_t seed) { return run_once(variant, seed); });
+    if (options_.check_determinism && !interrupted()) entry.repeat = run_once(variant, scenario_.seed);
+    if (entry.report.interrupted || (entry.repeat && entry.repeat->interrupted)) return std::nullopt;
     entry.until = variant.board.until;
     entry.conditions = conditions_of(variant.board);
     entry.replaces_faults = variant.replaces_faults;
-    entry.report = run_once(variant, scenario_.seed);
-    if (options_.check_determinism && !interrupted()) entry.repeat = run_once(variant, scenario_.seed);
-    entry.seeds = options_.seeds;
-    if (entry.seeds > 1) {
-      for (const GoalResult& result : entry.report.goals) {
-        entry.spreads.push_back({.worst_seed = scenario_.seed});
-        add_to(entry.spreads.back(), result);
-      }
-    }
-    for (std::uint64_t more = 1; more < entry.seeds; ++more) {
-      if (interrupted()) return std::nullopt;
-      add_seed(entry, run_once(variant, scenario_.seed + more), scenario_.seed + more);
-    }
-    if (is_cut_) return std::nullopt;
     entry.faults = fault_results(variant, entry.report);
-    entry.doubts = doubts_of(variant, entry.report);
     entry.simplification = hosted_provider_line(variant.board);
     if (!kIsJsonOnly && options_.explains && verdict_of(entry) == Verdict::misses)
       explain_failure(variant, scenario_.seed, entry);
@@ -186,14 +138,14 @@ class ScenarioRun {
       return !interrupted();
     });
     progress_.run_finished();
-    is_cut_ = is_cut_ || report.interrupted;
+    // A short run may end without asking, and there may be a million seeds.
+    if (seed != scenario_.seed && interrupted()) report.interrupted = true;
     return report;
   }
 
   const Scenario& scenario_;
   const RunnerOptions& options_;
   ProgressBar progress_;
-  bool is_cut_ = false;  // a run was interrupted
 };
 
 }  // namespace

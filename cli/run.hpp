@@ -15,6 +15,7 @@
 #include "sim/board.hpp"
 #include "sim/report.hpp"
 #include "verdict/run_doubts.hpp"
+#include "verdict/run_verdict.hpp"
 
 namespace ackboard {
 
@@ -36,27 +37,12 @@ struct FaultResult {
   std::uint32_t hits = 0;
 };
 
-// What a goal came to on all seeds of --seeds.
-struct GoalSpread {
-  std::optional<std::int64_t> least{}, most{};  // values; nothing: on no seed there was one
-  bool always_exists = true;
-  std::uint64_t missed = 0;  // seeds on which it was missed
-  std::uint64_t worst_seed = 0;
-};
-
-struct VariantResult : VariantHead {
+struct VariantResult : JudgedRun {
   Duration until = kEndless;
   Conditions conditions;
-  RunReport report;
   std::vector<FaultResult> faults;
-  // Why meeting its goals proves nothing, each as the end of a sentence; empty: it does prove something.
-  std::vector<std::string> doubts;
   bool replaces_faults = false;  // it does not meet those of the file, for it has its own
-  // Of --seeds: how many there were, and each goal on them. `report` then has the worst value of each goal.
-  std::uint64_t seeds = 1;
-  std::vector<GoalSpread> spreads;
-  std::optional<RunReport> repeat;  // of --check-determinism: the same run once more
-  std::string simplification;       // see hosted_provider_line()
+  std::string simplification;    // see hosted_provider_line()
   // Filled in for a failing variant if RunnerOptions::explains is set.
   std::vector<std::string> causes;
   std::optional<VerifiedFix> fix;

@@ -1,17 +1,13 @@
 #include "cli/search.hpp"
 
 #include <algorithm>
-#include <map>
-#include <span>
 
 #include "cli/product_terms.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
-#include "verdict/search_doubts.hpp"
 #include "cli/search_extent.hpp"
 #include "explain/story/story.hpp"
 #include "io/text/unit_text.hpp"
-#include "sim/simulation.hpp"
 
 namespace ackboard {
 
@@ -21,95 +17,9 @@ bool SearchLimit::reached(std::int64_t hundredths) const {
   return interrupted() || (budget_ && Clock::now() - start_ >= *budget_ / 100 * hundredths);
 }
 
-namespace {
-
-// In a run that never settles, what a goal counts comes early.
-std::uint64_t told_event_limit(const Board& board) { return 200'000 + std::uint64_t{board.jobs} * 100; }
-
-// A run to be told, and whether it was too long to be told to its end.
-struct ToldRun {
-  Simulation simulation;
-  bool is_cut = false;
-
-  ToldRun(const Board& board, const SearchOptions& options, const std::vector<Injection>& faults)
-      : simulation(board) {
-    simulation.reset({.seed = options.seed, .keep = Keep::trace, .event_limit = told_event_limit(board)});
-    simulation.inject(faults);
-    while (simulation.step()) {
-    }
-    is_cut = simulation.finish().ending == Ending::event_limit;
-  }
-};
-
-// Of a run that was too long to be told, as `ackboard run` judges it.
-std::optional<std::int64_t> value_at_the_end(const Board& board, const SearchOptions& options,
-                                             BrokenGoal& broken) {
-  Simulation simulation(board);
-  simulation.reset({.seed = options.seed});
-  simulation.inject(broken.found.faults);
-  while (simulation.step()) {
-    const bool asks = simulation.state().counters.events % 100'000 == 0;
-    if (!asks || !options.stop || !options.stop()) continue;
-    broken.is_counted = false;
-    return std::nullopt;
-  }
-  return broken.goal->measure->value(simulation.finish(), board);
-}
-
-void find_value(const Board& board, const SearchOptions& options, ToldRun& run, BrokenGoal& broken) {
-  if (!broken.goal) return;
-  broken.value = broken.goal->measure->value(run.simulation.finish(), board);
-  // What is true or not is so already: the goal is missed.
-  const bool is_final = broken.goal->measure->unit == Unit::truth && !broken.goal->met_by(broken.value);
-  if (run.is_cut && !is_final) broken.value = value_at_the_end(board, options, broken);
-}
-
-std::vector<Story> stories_of(const Board& board, std::span<const Entry> trace, StoryKind kind) {
-  std::vector<Story> stories = tell_stories(board, trace);
-  std::erase_if(stories, [kind](const Story& story) { return story.kind != kind; });
-  return stories;
-}
-
-Cause cause_in(const Story& story) { return {story.sentence, story.entries, story.entry}; }
-
-// The first that the faults brought about: one more of its job than there are without them. Where the file's
-// own faults hit too, the first of all may be theirs.
-Cause first_added(const std::vector<Story>& stories, const std::vector<Story>& without_faults) {
-  std::map<JobId, std::size_t> before;
-  for (const Story& story : without_faults) ++before[story.job];
-  for (const Story& story : stories) {
-    std::size_t& count = before[story.job];
-    if (count == 0) return cause_in(story);
-    --count;
-  }
-  return cause_in(stories.front());
-}
-
-// The story that the goal counts, else that of the job that decided the measure.
-Cause cause_of(const Board& board, const SearchOptions& options, const ToldRun& run,
-               const BrokenGoal& broken) {
-  const std::span<const Entry> trace = run.simulation.trace();
-  if (const auto kind = broken.goal ? kind_of_story(*broken.goal->measure) : std::nullopt) {
-    const std::vector<Story> stories = stories_of(board, trace, *kind);
-    const bool may_be_another = stories.size() > 1 && !broken.found.faults.empty();
-    if (may_be_another) {
-      const ToldRun before(board, options, {});
-      return first_added(stories, stories_of(board, before.simulation.trace(), *kind));
-    }
-    if (!stories.empty()) return cause_in(stories.front());
-  }
-  return tell_cause(board, trace, broken.goal ? broken.goal->measure->told_by : ToldBy::held, run.is_cut);
-}
-
-}  // namespace
-
 std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed) {
   const ProductWording wording(variant.board);
-  SearchOptions options;
-  options.seed = seed;
-  BrokenGoal broken;
-  broken.goal = goal;
-  return cause_of(variant.board, options, ToldRun(variant.board, options, {}), broken).sentence;
+  return first_cause(variant.board, goal, seed);
 }
 
 void find_fixes(ScenarioSearch& search, const SearchLimit& limit) {
@@ -127,35 +37,30 @@ void find_fixes(ScenarioSearch& search, const SearchLimit& limit) {
 }
 
 ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search) {
-  if (!variant.result.fault.empty() || variant.result.out_of_memory) return ExitStatus::internal_fault;
-  if (!variant.broken.empty()) return ExitStatus::goal_missed;
-  if (!variant.doubts.empty()) return ExitStatus::inconclusive;
-  if (variant.result.exhausted || variant.result.endless) return ExitStatus::all_met;
-  return search.end == SearchEnd::interrupted ? ExitStatus::interrupted : ExitStatus::budget_ended;
+  switch (conclusion_of(variant)) {
+    case Conclusion::pass:
+      return ExitStatus::all_met;
+    case Conclusion::fail:
+      return ExitStatus::goal_missed;
+    case Conclusion::inconclusive:
+      return ExitStatus::inconclusive;
+    case Conclusion::incomplete:
+      return search.end == SearchEnd::interrupted ? ExitStatus::interrupted : ExitStatus::budget_ended;
+    case Conclusion::error:
+      break;
+  }
+  return ExitStatus::internal_fault;
 }
 
 ExitStatus status_of(const ScenarioSearch& search) {
-  const bool was_cut = search.end == SearchEnd::budget || search.end == SearchEnd::schedules;
-  ExitStatus status = was_cut                           ? ExitStatus::budget_ended
-                      : search.end == SearchEnd::memory ? ExitStatus::internal_fault
-                                                        : ExitStatus::all_met;
-  for (const VariantSearch& variant : search.variants) {
-    if (!variant.broken.empty()) status = worse(status, ExitStatus::goal_missed);
-    if (!variant.doubts.empty()) status = worse(status, ExitStatus::inconclusive);
-    if (!variant.result.fault.empty()) status = worse(status, ExitStatus::internal_fault);
-  }
+  ExitStatus status = ExitStatus::all_met;
+  for (const VariantSearch& variant : search.variants) status = worse(status, status_of(variant, search));
   return interrupted() ? worse(status, ExitStatus::interrupted) : status;
 }
 
 void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken) {
   const ProductWording wording(variant.board);
-  ToldRun run(variant.board, options, broken.found.faults);
-  find_value(variant.board, options, run, broken);
-  const Cause cause = cause_of(variant.board, options, run, broken);
-  if (cause.sentence.empty()) return;
-  const std::string untold =
-      tell_untold_faults(variant.board, run.simulation.trace(), broken.found.faults, cause);
-  broken.causes.push_back(cause.sentence + (untold.empty() ? "" : " " + untold));
+  find_cause(variant.board, options, broken);
 }
 
 namespace {
@@ -209,17 +114,8 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
 }
 
 VariantSearch search_variant(const Variant& variant, const SearchOptions& options) {
-  VariantSearch one{&variant, search(variant.board, variant.goals, options), {}};
-  for (const Break& found : one.result.breaks) {
-    one.broken.push_back(broken_goal(variant, options, found));
-  }
-  if (one.result.exhausted && one.broken.empty()) {
-    const RunReport report = run_and_judge(variant.board, options.seed, variant.goals);
-    one.doubts = doubts_of(variant, report);
-    for (std::string& each : doubts_of_search(variant, options, one.result))
-      one.doubts.push_back(std::move(each));
-    one.draws = report.draws;
-  }
+  VariantSearch one{judge_search(variant, options), &variant};
+  for (const Break& found : one.result.breaks) one.broken.push_back(broken_goal(variant, options, found));
   return one;
 }
 

@@ -16,25 +16,14 @@
 #include "sim/search/search.hpp"
 #include "sim/search/state_table.hpp"
 #include "sim/time.hpp"
+#include "verdict/broken_goal.hpp"
+#include "verdict/search_verdict.hpp"
 
 namespace ackboard {
 
-// A goal that some schedule of faults misses.
-struct BrokenGoal {
-  std::optional<Goal> goal;           // nothing: the run never settles
-  Break found;                        // its smallest schedule, and how many others
-  std::vector<std::string> faults;    // of that schedule, in words
-  std::vector<std::string> causes;    // sentences that explain it
-  std::optional<std::int64_t> value;  // of the measure then; nothing: it does not exist
-  bool is_counted = true;             // false: the value is not known, for the budget ended before it was
-};
-
-struct VariantSearch {
+struct VariantSearch : JudgedSearch {
   const Variant* variant = nullptr;
-  SearchResult result;
-  std::vector<BrokenGoal> broken;
-  std::vector<std::string> doubts{};  // why it proves nothing that it holds; as of a run without a search
-  std::uint64_t draws = 0;            // of the run without a fault of the search: what another seed changes
+  std::vector<BrokenGoal> broken{};  // result.breaks, explained
   std::optional<VerifiedFix> fix{};
 };
 
@@ -95,7 +84,7 @@ class SearchLimit {
   Clock::time_point start_;
 };
 
-// Runs the schedule of `broken` once more, with its trace, and fills in its value and its causes.
+// find_cause(), in the terms of the board's broker product.
 void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken);
 
 // Why the run with this seed violates the goal. Empty if no job explains it.

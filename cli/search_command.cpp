@@ -261,11 +261,9 @@ std::vector<Variant> chosen_variants(Scenario& scenario, const SearchArguments& 
     } else if (asks_for_all && any_goals && !has_written_goal(variant)) {
       search.without_goals.push_back(variant.name);
     } else {
-      if (!command.keeps_faults && !variant.board.faults.empty()) {
+      if (!command.keeps_faults && !variant.board.faults.empty())
         search.without_faults.push_back(variant.name);
-        remove_faults(variant);
-      }
-      chosen.push_back(for_search(std::move(variant)));
+      chosen.push_back(variant_to_search(std::move(variant), command.keeps_faults));
     }
   }
   return chosen;

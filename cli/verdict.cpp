@@ -51,38 +51,7 @@ std::size_t count_of(const ScenarioResult& scenario, Verdict verdict) {
                     [&](const VariantResult& variant) { return verdict_of(variant) == verdict; }));
 }
 
-// What a variant that is there to fail should miss and does not; empty if it names nothing or misses all of
-// it.
-std::vector<const MeasureKind*> unmissed(const VariantResult& variant) {
-  std::vector<const MeasureKind*> unmissed;
-  const std::vector<GoalResult>& goals = variant.report.goals;
-  for (const MeasureKind* expected : variant.expected_misses) {
-    const bool is_missed = std::any_of(goals.begin(), goals.end(), [expected](const GoalResult& result) {
-      return result.goal.measure == expected && !result.met;
-    });
-    if (!is_missed) unmissed.push_back(expected);
-  }
-  return unmissed;
-}
-
 }  // namespace
-
-Verdict verdict_of(const VariantResult& variant) {
-  const RunReport& report = variant.report;
-  if (!report.outcome.fault.empty() || (variant.repeat && !variant.repeat->outcome.fault.empty())) {
-    return Verdict::faulty;
-  }
-  if (variant.repeat &&
-      (variant.repeat->fingerprint != report.fingerprint || variant.repeat->unseed != report.unseed)) {
-    return Verdict::differs;
-  }
-  if (variant.expect_miss) {
-    const bool misses = !report.met && unmissed(variant).empty();
-    return misses ? Verdict::misses_as_expected : Verdict::meets_unexpectedly;
-  }
-  if (!report.met) return Verdict::misses;
-  return variant.doubts.empty() ? Verdict::meets : Verdict::inconclusive;
-}
 
 std::string_view name_of(Verdict verdict) {
   return std::find_if(kWordings.begin(), kWordings.end(),
@@ -159,7 +128,7 @@ std::string missed_text(const RunReport& report) {
 
 std::string unexpected_text(const VariantResult& variant) {
   std::vector<std::string> expected;
-  for (const MeasureKind* measure : unmissed(variant)) expected.emplace_back(measure->label);
+  for (const MeasureKind* measure : missing_failures(variant)) expected.emplace_back(measure->label);
   if (expected.empty()) return "is expected to fail, but passes every goal";
   const std::string others = missed_text(variant.report);
   return "is expected to fail on " + listed(expected) + ", but " +

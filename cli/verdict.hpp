@@ -13,19 +13,6 @@
 
 namespace ackboard {
 
-enum class Verdict : std::uint8_t {
-  meets,               // all goals, as it should
-  misses_as_expected,  // it is there to fail, and does
-  misses,
-  meets_unexpectedly,  // it is there to fail, and does not
-  inconclusive,        // it meets its goals, but that proves nothing
-  differs,             // two runs of it were not the same
-  faulty,              // the books of the engine do not balance
-};
-
-// From the worst down: faulty, differs, then what the goals say.
-Verdict verdict_of(const VariantResult& variant);
-
 // As in JSON: meets, misses_as_expected, ...
 std::string_view name_of(Verdict verdict);
 

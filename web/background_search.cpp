@@ -44,9 +44,10 @@ std::vector<Injection> faults_of(const Json& json) {
   return faults;
 }
 
-Json json_of(const SearchResult& result) {
+Json json_of(const JudgedSearch& judged) {
+  const SearchResult& result = judged.result;
   Json json = {{"exhausted", result.exhausted}, {"endless", result.endless},       {"fault", result.fault},
-               {"depths", Json::array()},       {"breaks", Json::array()}};
+               {"depths", Json::array()},       {"breaks", Json::array()},         {"doubts", judged.doubts}};
   for (const SearchDepth& depth : result.depths) json["depths"].push_back({depth.schedules, depth.states, depth.broken});
   for (const Break& broken : result.breaks)
     json["breaks"].push_back(
@@ -54,8 +55,9 @@ Json json_of(const SearchResult& result) {
   return json;
 }
 
-SearchResult result_of(const Json& json) {
-  SearchResult result;
+void read_into(JudgedSearch& judged, const Json& json) {
+  judged.doubts = json["doubts"].get<std::vector<std::string>>();
+  SearchResult& result = judged.result;
   result.exhausted = json["exhausted"].get<bool>();
   result.endless = json["endless"].get<bool>();
   result.fault = json["fault"].get<std::string>();
@@ -68,14 +70,15 @@ SearchResult result_of(const Json& json) {
   for (const Json& each : json["breaks"])
     result.breaks.push_back({each["bit"].get<MissedGoals>(), faults_of(each["faults"]),
                              each["also_broken"].get<std::vector<std::uint64_t>>()});
-  return result;
 }
 
 // All that a player's search states.
-Json request_of(const Variant& variant, const SearchOptions& options) {
+Json request_of(const Variant& variant, const SearchOptions& options, SearchFor purpose) {
   Json kinds = Json::array();
   for (const FaultKind* kind : options.kinds) kinds.push_back(kind->name);
   return {{"scenario", document_text(variant_file(variant, "search", "", options.seed))},
+          {"doubts", variant.doubts},  // these come from comparing the variant with the rest of its file
+          {"purpose", static_cast<std::uint32_t>(purpose)},
           {"seed", options.seed},
           {"most_faults", options.most_faults},
           {"kinds", std::move(kinds)}};
@@ -83,10 +86,10 @@ Json request_of(const Variant& variant, const SearchOptions& options) {
 
 }  // namespace
 
-void BackgroundSearch::start(Variant variant, SearchOptions options) {
+void BackgroundSearch::start(Variant variant, SearchOptions options, SearchFor purpose) {
   cancel();
-  page_search(this, request_of(variant, options).dump().c_str());
-  work_ = std::make_unique<FinishedSearch>(FinishedSearch{std::move(variant), std::move(options), {}});
+  page_search(this, request_of(variant, options, purpose).dump().c_str());
+  work_ = std::make_unique<FinishedSearch>(FinishedSearch{{}, std::move(variant), std::move(options)});
   judged_ = all_ = 0;
 }
 
@@ -106,7 +109,7 @@ std::optional<FinishedSearch> BackgroundSearch::take() {
     all_ = said["all"].get<std::uint64_t>();
     return std::nullopt;
   }
-  work_->result = result_of(said);
+  read_into(*work_, said);
   FinishedSearch finished = std::move(*work_);
   work_.reset();
   return finished;
@@ -119,7 +122,8 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   using namespace ackboard;
   static std::string answer;
   const Json request = Json::parse(text);
-  const Variant variant = std::move(read_scenario(request["scenario"].get<std::string>(), {}).scenario->variants.front());
+  Variant variant = std::move(read_scenario(request["scenario"].get<std::string>(), {}).scenario->variants.front());
+  variant.doubts = request["doubts"].get<std::vector<std::string>>();
   SearchOptions options;
   options.seed = request["seed"].get<std::uint64_t>();
   options.most_faults = request["most_faults"].get<std::uint32_t>();
@@ -127,6 +131,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   const auto all = static_cast<double>(count_single_faults(variant.board, options).value_or(0));
   double judged = 0;
   options.progress = [&](std::uint64_t more) { worker_judged(judged += static_cast<double>(more), all); };
-  answer = json_of(search(variant.board, variant.goals, options)).dump();
+  const auto purpose = static_cast<SearchFor>(request["purpose"].get<std::uint32_t>());
+  answer = json_of(search_for(purpose, variant, options)).dump();
   return answer.c_str();
 }

@@ -17,6 +17,7 @@ onmessage = async ({data: {module, request}}) => {
     });
     postMessage(program.ccall('ackboard_search', 'string', ['string'], [request]));
   } catch (fault) {
-    postMessage(JSON.stringify({exhausted: false, endless: false, depths: [], breaks: [], fault: String(fault)}));
+    const nothing = {exhausted: false, endless: false, depths: [], breaks: [], doubts: []};
+    postMessage(JSON.stringify({...nothing, fault: String(fault)}));
   }
 };

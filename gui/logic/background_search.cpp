@@ -4,7 +4,7 @@
 
 namespace ackboard {
 
-void BackgroundSearch::start(Variant variant, SearchOptions options) {
+void BackgroundSearch::start(Variant variant, SearchOptions options, SearchFor purpose) {
   cancel();
   work_ = std::make_unique<FinishedSearch>();
   work_->variant = std::move(variant);
@@ -13,9 +13,9 @@ void BackgroundSearch::start(Variant variant, SearchOptions options) {
   work_->options.progress = [this](std::uint64_t more) { judged_ += more; };
   stop_ = done_ = false;
   judged_ = all_ = 0;
-  thread_ = std::thread([this] {
+  thread_ = std::thread([this, purpose] {
     all_ = count_single_faults(work_->variant.board, work_->options).value_or(0);
-    work_->result = search(work_->variant.board, work_->variant.goals, work_->options);
+    static_cast<JudgedSearch&>(*work_) = search_for(purpose, work_->variant, work_->options);
     done_ = true;
   });
 }

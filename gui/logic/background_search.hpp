@@ -7,16 +7,22 @@
 #include <optional>
 #include <thread>
 
-#include "io/scenario/scenario.hpp"
-#include "sim/search/search.hpp"
+#include "verdict/search_verdict.hpp"
 
 namespace ackboard {
 
-struct FinishedSearch {
+struct FinishedSearch : JudgedSearch {
   Variant variant;  // that was searched
   SearchOptions options;
-  SearchResult result;
 };
+
+// A level's star has its own rule (levels/level/judge.hpp), which needs only the counterexamples.
+enum class SearchFor : std::uint8_t { verdict, star };
+
+inline JudgedSearch search_for(SearchFor purpose, const Variant& variant, const SearchOptions& options) {
+  if (purpose == SearchFor::star) return {search(variant.board, variant.goals, options)};
+  return judge_search_with_and_without_faults(variant, options);
+}
 
 class BackgroundSearch {
  public:
@@ -27,7 +33,7 @@ class BackgroundSearch {
 
   // Tries every fault as the options say; the faults that the variant has hit as well. A search that still
   // runs is called off. `stop` and `progress` of the options are its own.
-  void start(Variant variant, SearchOptions options);
+  void start(Variant variant, SearchOptions options, SearchFor purpose = SearchFor::verdict);
   // Calls it off and waits for it; the next check is at most a run away.
   void cancel();
 

@@ -8,12 +8,14 @@
 #include "explain/story/story.hpp"
 #include "gui/logic/books.hpp"
 #include "gui/logic/marks.hpp"
+#include "verdict/run_verdict.hpp"
 
 namespace ackboard {
 
 struct BoardRun {
   BoardRun(Variant variant, std::uint64_t seed)
       : playback(std::move(variant), seed),
+        judged(judge_run(playback.variant(), playback.report())),
         flights(playback),
         books(playback),
         stories(tell_stories(playback.board(), playback.trace())),
@@ -22,6 +24,7 @@ struct BoardRun {
                                  playback.report().outcome.ending == Ending::event_limit)) {}
 
   Playback playback;
+  JudgedRun judged;
   Flights flights;
   Books books;
   std::vector<Story> stories;

@@ -156,7 +156,7 @@ void LevelPlay::end_run(Progress& progress) {
   if (!judgement_.dodged.empty()) not_judged_ = dodged_words(*answer_, judgement_.dodged);
   stars_ = judgement_.stars;
   if (!stars_[Star::goals]) return;
-  search_->start(*answer_, star_search(level, {}));
+  search_->start(*answer_, star_search(level, {}), SearchFor::star);
   if (is_shown_solution()) return;
   solved_ = true;
   changed_ = keep(progress) || changed_;

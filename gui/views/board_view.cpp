@@ -38,11 +38,11 @@ void move_camera(Camera& camera, ImVec2 middle) {
 std::string verdict_beside(const Player& player, const BoardRun& run, float title, float room) {
   if (run.playback.report().goals.empty()) return "";
   using Wordings = std::array<std::string, 3>;
-  const RunReport& report = run.playback.report();
-  const bool is_tested = idle_faults(run.playback.board(), report.faults).empty();
-  const Wordings wordings = !report.met  ? Wordings{say("✗ misses a goal"), say("✗ misses"), "✗"}
-                            : !is_tested ? Wordings{say("? a fault did not hit it"), say("? not hit"), "?"}
-                                         : Wordings{say("✓ meets its goals"), say("✓ meets"), "✓"};
+  const Conclusion conclusion = conclusion_of(run.judged);
+  const Wordings wordings =
+      conclusion == Conclusion::fail   ? Wordings{say("✗ misses a goal"), say("✗ misses"), "✗"}
+      : conclusion == Conclusion::pass ? Wordings{say("✓ meets its goals"), say("✓ meets"), "✓"}
+                                       : Wordings{say("? inconclusive"), "?", "?"};
   const ImFont& font = *player.ui.fonts.body;
   for (const std::string& words : wordings) {
     if (title + text_size(player.ui.fonts.body, font_size(&font), words).x <= room) return words;
@@ -79,8 +79,10 @@ void draw_title(const Player& player, std::size_t board, ImVec2 from, ImVec2 to)
   const float size = font_size(ui.fonts.body);
   const float width = text_size(ui.fonts.body, size, verdict).x;
   draw_name(ui, list, {from.x + margin, from.y}, name, room - width);
+  const Conclusion conclusion = conclusion_of(run.judged);
+  const auto otherwise = conclusion == Conclusion::fail ? ui.theme.bad : ui.theme.warning;
   draw_text(list, ui.fonts.body, size, {to.x - width - margin, from.y + ui.px(10)},
-            run.playback.report().met ? ui.theme.good : ui.theme.bad, verdict);
+            conclusion == Conclusion::pass ? ui.theme.good : otherwise, verdict);
 }
 
 void tell_of(const BoardDrawing& drawing, const PickedFlight& picked) {

@@ -66,9 +66,21 @@ std::vector<Goal> goals_shown(const Session& session) {
   return shown;
 }
 
+void draw_inconclusive(Player& player, const std::string& subject, const std::vector<std::string>& reasons) {
+  Ui& ui = player.ui;
+  wrapped(ui.theme.warning, ui.fonts.bold, say("? inconclusive") + (subject.empty() ? "" : ": " + subject));
+  ui.note("inconclusive");
+  for (const std::string& reason : reasons) wrapped(ui.theme.text, ui.fonts.small, "• " + reason);
+}
+
 void draw_goals(Player& player) {
   const Ui& ui = player.ui;
   const std::size_t boards = player.session.boards();
+  for (std::size_t board = 0; board < boards; ++board) {
+    const JudgedRun& run = player.session.board(board).judged;
+    if (conclusion_of(run) == Conclusion::inconclusive)
+      draw_inconclusive(player, boards > 1 ? say(run.label) : "", run.doubts);
+  }
   const std::vector<Goal> goals = goals_shown(player.session);
   const bool has_goals = !goals.empty();
   const bool has_columns = boards > 1 && has_goals;

@@ -145,7 +145,7 @@ void Player::try_every_fault() {
   }
   session.cursor().clock().pause();
   searched_generation = session.generation();
-  search.start(for_search(*variant), std::move(options));
+  search.start(variant_to_search(*variant, true), std::move(options));
 }
 
 void Player::load_counterexample(std::size_t which) {

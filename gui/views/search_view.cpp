@@ -5,6 +5,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/side_view.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 
@@ -71,7 +72,10 @@ void draw_found(Player& player, const FinishedSearch& found) {
             "The board was changed since. This is what was found before:");
   std::uint64_t tried = 0;
   for (std::size_t at = 1; at < found.result.depths.size(); ++at) tried += found.result.depths[at].schedules;
-  if (found.result.breaks.empty() && found.result.exhausted) {
+  const Conclusion conclusion = conclusion_of(found);
+  if (conclusion == Conclusion::error) return draw_inconclusive(player, "", {found.result.fault});
+  if (conclusion == Conclusion::inconclusive) draw_inconclusive(player, "", found.doubts);
+  if (conclusion == Conclusion::pass && found.result.exhausted) {
     const std::string words = is_old ? say("Held under all {1} single faults", {count(tried)})
                                      : say("✓ Holds under all {1} single faults", {count(tried)});
     text(is_old ? player.ui.theme.faint : player.ui.theme.good, player.ui.fonts.bold, words);
@@ -81,6 +85,9 @@ void draw_found(Player& player, const FinishedSearch& found) {
     return;
   }
   const std::uint64_t broken = found.result.depths.size() > 1 ? found.result.depths[1].broken : 0;
+  if (found.result.breaks.empty())
+    return wrapped(player.ui.theme.faint, player.ui.fonts.body,
+                   say("No goal was violated by the {1} single faults that were tried.", {count(tried)}));
   wrapped(
       player.ui.theme.text, player.ui.fonts.body,
       say("{1} of {2} single faults break a goal. The first for each goal:", {count(broken), count(tried)}));

@@ -22,6 +22,8 @@ void draw_switches(Player& player);
 void draw_handler(Player& player);
 void draw_params(Player& player);
 void draw_goals(Player& player);
+// Says that a run or a search is inconclusive, and why. `subject` names the board, or is empty.
+void draw_inconclusive(Player& player, const std::string& subject, const std::vector<std::string>& reasons);
 // Of all boards that are shown; those that nobody wrote only where one misses them.
 std::vector<Goal> goals_shown(const Session& session);
 

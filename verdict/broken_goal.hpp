@@ -1,0 +1,28 @@
+// Replays a counterexample with a trace, to find the value of the violated goal and its cause.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/search/search.hpp"
+
+namespace ackboard {
+
+struct BrokenGoal {
+  std::optional<Goal> goal;           // empty if the violation is that the run never finishes
+  Break found;                        // the smallest fault schedule that violates the goal
+  std::vector<std::string> faults;    // the faults of that schedule, in words
+  std::vector<std::string> causes;    // sentences that explain the violation
+  std::optional<std::int64_t> value;  // of the measure; empty if the run has no such value
+  bool is_counted = true;             // false if options.stop ended the replay before the value was known
+};
+
+// Replays the schedule of `broken`, and fills in its value and its causes.
+void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& broken);
+
+// Why the run with this seed violates the goal. Empty if no job explains it.
+std::string first_cause(const Board& board, const Goal& goal, std::uint64_t seed);
+
+}  // namespace ackboard

@@ -1,0 +1,96 @@
+#include "verdict/run_verdict.hpp"
+
+#include <algorithm>
+
+#include "verdict/run_doubts.hpp"
+
+namespace ackboard {
+namespace {
+
+// How far a value is from its goal. Higher is worse, and a missing value is the worst.
+std::int64_t distance(const Goal& goal, std::optional<std::int64_t> value) {
+  if (goal.is_any()) return 0;
+  if (!value) return INT64_MAX;
+  std::int64_t farthest = INT64_MIN;
+  if (goal.most) farthest = std::max(farthest, *value - *goal.most);
+  if (goal.least) farthest = std::max(farthest, *goal.least - *value);
+  return farthest;
+}
+
+void add_to(GoalSpread& spread, const GoalResult& result) {
+  spread.missed += std::uint64_t{!result.met};
+  spread.always_exists = spread.always_exists && result.value.has_value();
+  if (!result.value) return;
+  spread.least = std::min(spread.least.value_or(*result.value), *result.value);
+  spread.most = std::max(spread.most.value_or(*result.value), *result.value);
+}
+
+// A goal holds if it holds on all seeds, and is shown with its worst value; a fault hits if it does on one.
+void add_seed(JudgedRun& entry, const RunReport& report, std::uint64_t seed) {
+  RunReport& whole = entry.report;
+  for (std::size_t at = 0; at < report.goals.size(); ++at) {
+    add_to(entry.spreads[at], report.goals[at]);
+    if (distance(report.goals[at].goal, report.goals[at].value) <=
+        distance(whole.goals[at].goal, whole.goals[at].value))
+      continue;
+    whole.goals[at] = report.goals[at];
+    entry.spreads[at].worst_seed = seed;
+  }
+  whole.met = whole.met && report.met;
+  whole.draws += report.draws;
+  if (whole.outcome.fault.empty()) whole.outcome.fault = report.outcome.fault;
+  for (std::size_t at = 0; at < report.faults.size(); ++at) whole.faults[at] += report.faults[at];
+}
+
+}  // namespace
+
+JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint64_t seeds,
+                     const std::function<RunReport(std::uint64_t seed)>& run) {
+  JudgedRun judged{variant, run(first_seed), {}, seeds, {}, {}};
+  for (std::size_t at = 0; seeds > 1 && at < judged.report.goals.size(); ++at) {
+    judged.spreads.push_back({.worst_seed = first_seed});
+    add_to(judged.spreads.back(), judged.report.goals[at]);
+  }
+  for (std::uint64_t more = 1; more < seeds && !judged.report.interrupted; ++more) {
+    const RunReport report = run(first_seed + more);
+    judged.report.interrupted = report.interrupted;
+    add_seed(judged, report, first_seed + more);
+  }
+  if (!judged.report.interrupted) judged.doubts = doubts_of(variant, judged.report);
+  return judged;
+}
+
+JudgedRun judge_run(const Variant& variant, const RunReport& report) {
+  return {variant, report, doubts_of(variant, report), 1, {}, {}};
+}
+
+Conclusion conclusion_of(const JudgedRun& run) {
+  if (!run.report.outcome.fault.empty() || (run.repeat && !run.repeat->outcome.fault.empty()))
+    return Conclusion::error;
+  if (!run.report.met) return Conclusion::fail;
+  return run.doubts.empty() ? Conclusion::pass : Conclusion::inconclusive;
+}
+
+Verdict verdict_of(const JudgedRun& run) {
+  const Conclusion conclusion = conclusion_of(run);
+  if (conclusion == Conclusion::error) return Verdict::faulty;
+  if (run.repeat &&
+      (run.repeat->fingerprint != run.report.fingerprint || run.repeat->unseed != run.report.unseed))
+    return Verdict::differs;
+  if (run.expect_miss) {
+    const bool fails = conclusion == Conclusion::fail && missing_failures(run).empty();
+    return fails ? Verdict::misses_as_expected : Verdict::meets_unexpectedly;
+  }
+  if (conclusion == Conclusion::fail) return Verdict::misses;
+  return conclusion == Conclusion::pass ? Verdict::meets : Verdict::inconclusive;
+}
+
+std::vector<const MeasureKind*> missing_failures(const JudgedRun& run) {
+  std::vector<const MeasureKind*> missing = run.expected_misses;
+  for (const GoalResult& result : run.report.goals) {
+    if (!result.met) std::erase(missing, result.goal.measure);
+  }
+  return missing;
+}
+
+}  // namespace ackboard
