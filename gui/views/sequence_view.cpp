@@ -85,7 +85,7 @@ void draw_moment(Diagram& diagram, const Moment& moment, const Arrow* arrow, flo
   const std::string words = time + moment.words;
   const ImVec2 extent = ui.fonts.small->CalcTextSizeA(font_size(ui.fonts.small), 1e6F, width, words.c_str());
   ImGui::PushID(static_cast<int>(index(moment.entry)));
-  if (ImGui::InvisibleButton("moment", {width, line + extent.y + ui.px(6)})) {
+  if (invisible_button("moment", {width, line + extent.y + ui.px(6)})) {
     player.session.cursor().go_to_position(diagram.board, diagram.run.playback.position_of(moment.entry));
   }
   ui.note("moment " + std::to_string(index(moment.entry)));
