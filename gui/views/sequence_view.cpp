@@ -85,7 +85,7 @@ void draw_moment(Diagram& diagram, const Moment& moment, const Arrow* arrow, flo
   const std::string words = time + moment.words;
   const ImVec2 extent = ui.fonts.small->CalcTextSizeA(font_size(ui.fonts.small), 1e6F, width, words.c_str());
   ImGui::PushID(static_cast<int>(index(moment.entry)));
-  if (ImGui::InvisibleButton("moment", {width, line + extent.y + ui.px(6)})) {
+  if (invisible_button("moment", {width, line + extent.y + ui.px(6)})) {
     player.session.cursor().go_to_position(diagram.board, diagram.run.playback.position_of(moment.entry));
   }
   ui.note("moment " + std::to_string(index(moment.entry)));
@@ -131,10 +131,11 @@ void draw_sequence(Player& player, std::size_t board, JobId job) {
 }
 
 bool is_bad(What what) {
-  return what == What::applied_again || what == What::publish_lost || what == What::confirm_lost ||
-         what == What::delivery_lost || what == What::acknowledgment_lost || what == What::crashed ||
-         what == What::request_lost || what == What::answer_lost || what == What::connection_lost ||
-         what == What::dropped;
+  if (what == What::dead_lettered || what == What::lost_in_crash)
+    return false;  // the job's story marks these
+  const EventCategory category = event_kind(what).category;
+  return category == EventCategory::loss || category == EventCategory::damage ||
+         what == What::connection_lost;
 }
 
 }  // namespace ackboard
