@@ -163,7 +163,7 @@ const PartKind& client_kind() {
     each.on_connection = [](Simulation&, PartId, LinkId, bool, EntryId) {};
     each.on_crash = [](Simulation&, PartId, EntryId) {};
     each.held = [](Simulation&, PartId) { return kNoRoom; };
-    each.hidden_state = nullptr;
+    each.hash_state = do_nothing;
     return each;
   }();
   return kind;

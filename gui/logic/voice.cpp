@@ -199,9 +199,10 @@ class Teller {
     const Part& part = board_.parts[index(entry.part)];
     if (part.role != Role::consumer) {
       return Said{Weight::crash,
-                  {part.role == Role::broker  ? say("The queue is down.")
-                   : part.role == Role::store ? say("The database is down.")
-                                              : say("The other company is down."),
+                  {part.role == Role::broker     ? say("The queue is down.")
+                   : part.kind->is_transactional ? say("The database is down.")
+                   : part.role == Role::store    ? say("{1} is down.", {part.name})
+                                                 : say("The other company is down."),
                    say("Open pencil is erased; ink stays.")}};
     }
     const Held* attempt = scene.latest();
