@@ -3,17 +3,11 @@
 #include <algorithm>
 
 namespace ackboard {
-namespace {
 
-bool finishes_step(What what) {
-  constexpr std::array kAll{What::transaction_begun,     What::key_not_found, What::key_recorded,
-                            What::effect_done,           What::applied,       What::applied_again,
-                            What::transaction_committed, What::acknowledged,  What::marked,
-                            What::result_saved,          What::unchanged,     What::key_taken_up};
-  return std::find(kAll.begin(), kAll.end(), what) != kAll.end();
+bool removes_message(What what) {
+  return what == What::settled || what == What::skipped || what == What::dead_lettered ||
+         what == What::dropped || what == What::lost_in_crash;
 }
-
-}  // namespace
 
 void StepCount::read(What what) {
   if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
@@ -26,7 +20,7 @@ void StepCount::read(What what) {
     return;
   }
   if (what == What::transaction_committed) by_commit_ = pending_;
-  done_ += std::size_t{finishes_step(what)};
+  done_ += std::size_t{event_kind(what).ends_step};
 }
 
 namespace {
@@ -42,10 +36,7 @@ class JobReader {
     if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
     if (entry.message == kNoMessage || entry.what == What::stored) return;
     MessageTrack& message = message_of(entry.message);
-    if (entry.what == What::settled || entry.what == What::dead_lettered || entry.what == What::dropped ||
-        entry.what == What::lost_in_crash || entry.what == What::skipped) {
-      message.gone = id;
-    }
+    if (removes_message(entry.what)) message.gone = id;
     if (entry.what == What::reopened || entry.what == What::redriven) message.gone = kNoEntry;
     const bool is_set_aside = entry.what == What::dead_lettered || entry.what == What::dropped;
     if (is_set_aside && !message.deliveries.empty()) message.deliveries.back().next = id;
@@ -55,9 +46,9 @@ class JobReader {
     }
     const bool begins = entry.what == What::sent || entry.what == What::received;
     if (begins && entry.delivery > 1) message.deliveries[entry.delivery - 2].next = id;
-    message.deliveries[entry.delivery - 1].steps.read(entry.what);
-    EntryId& first = message.deliveries[entry.delivery - 1].first[static_cast<std::size_t>(entry.what)];
-    if (first == kNoEntry) first = id;
+    DeliveryTrack& delivery = message.deliveries[entry.delivery - 1];
+    delivery.steps.read(entry.what);
+    if (!delivery.has(entry.what)) delivery.first.emplace_back(entry.what, id);
   }
 
   JobTrack take() { return std::move(track_); }
@@ -146,6 +137,13 @@ class JobReader {
 };
 
 }  // namespace
+
+EntryId DeliveryTrack::operator[](What what) const {
+  for (const auto& [kind, id] : first) {
+    if (kind == what) return id;
+  }
+  return kNoEntry;
+}
 
 std::size_t JobTrack::place_of(MessageId id) const {
   const auto place = std::lower_bound(messages.begin(), messages.end(), id,

@@ -112,6 +112,7 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
       return lines;
     }
     case Role::store: {
+      if (!part.kind->is_transactional) return {};
       std::vector<Line> lines{{say("rows {1}", {number(counts.books.effects)}), theme.text},
                               {say("records {1}", {number(counts.books.records)}), theme.text}};
       if (counts.books.undone > 0)
@@ -213,7 +214,7 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
   const ImVec2 to(from.x + drawing.layout.card.x, from.y + drawing.layout.card.y);
   ImGui::SetCursorScreenPos(from);
   ImGui::PushID(static_cast<int>(index(id)));
-  const bool clicked = ImGui::InvisibleButton("card", drawing.layout.card);
+  const bool clicked = invisible_button("card", drawing.layout.card);
   player.ui.note("card " + part.name + (drawing.at == 0 ? "" : " 2"));
   if (clicked) player.selection.part = part.name;
   const bool hovered = ImGui::IsItemHovered();

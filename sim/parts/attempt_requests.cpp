@@ -1,0 +1,180 @@
+// The requests of an attempt. A store responds unless the connection is lost. A request to a service or a
+// broker has a timeout, and is retried.
+#include <algorithm>
+#include <utility>
+
+#include "sim/parts/attempt.hpp"
+
+namespace ackboard {
+
+void Attempt::ask() {
+  if (!is_in(AttemptPhase::running)) return;
+  const BoardStep& step = current_step();
+  const LinkRow& link = link_row(step.link);
+  // Measured with pika's blocking connection: a publish on a connection that the broker has closed fails.
+  if (step.role == StepRole::publishes && is_given_up(step.link)) {
+    row_.kept_by = simulation_.lose_connection(step.link, link.client_session, link.lost);
+    return fail(params_.on_failure);
+  }
+  if (!is_store(step.link)) {
+    ++row_.requests;
+    if (step.role == StepRole::calls) note(What::called, row_, row_.requests, row_.kept_by);
+    schedule(step.timeout, Signal::answer_overdue);
+  }
+  if (send_request(step.link, row_.step, false)) return;
+  row_.kept_by = link.lost;
+  if (!is_store(step.link)) return ask_again();
+  // The request waits if a new connection is being opened, and fails if the store refuses connections.
+  if (link.connecting == kNone) return fail(params_.on_failure);
+  row_.phase = AttemptPhase::reconnecting;
+}
+
+// Returns false if the connection is down. A rollback gets no response.
+bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
+  if (!link_row(over).client_up) return false;
+  std::vector<CallRow>& calls = simulation_.state().calls;
+  const auto id = static_cast<std::uint32_t>(calls.size());
+  if (row_.first_call == kNone) row_.first_call = id;
+  calls.push_back({.attempt = id_,
+                   .delivery = row_.delivery,
+                   .entry = row_.entry,
+                   .link = over,
+                   .session = link_row(over).client_session,
+                   .step = step,
+                   .rolls_back = rolls_back});
+  CallRow& call = calls.back();
+  if (!rolls_back) {
+    row_.call = id;
+    call.key = key_of(part_.steps[step], id);
+    call.request =
+        row_.phase == AttemptPhase::failing ? Request::kCleanup : std::max<std::uint8_t>(row_.requests, 1);
+    if (is_store(over)) call.takes = time_of(part_.steps[step]);
+  }
+  if (simulation_.board().links[index(over)].talk == Talk::publishing) {
+    publish(id);
+  } else {
+    const Event event{
+        .signal = Signal::request_arrives, .link = over, .session = call.session, .subject = id};
+    simulation_.send(Crossing::request, event, call.entry, [&] { return simulation_.passage_of(call); });
+  }
+  return true;
+}
+
+// Publishes to a broker, whose confirm is the response. A retry publishes the same submission again.
+void Attempt::publish(std::uint32_t id) {
+  State& state = simulation_.state();
+  CallRow& call = state.calls[id];
+  const std::uint32_t first = state.calls[row_.first_call].submission;
+  const SubmissionId submission =
+      first == kNone ? simulation_.submit_again(message_of(row_.delivery), row_.entry) : SubmissionId{first};
+  call.submission = static_cast<std::uint32_t>(submission);
+  state.submissions[index(submission)].call = id;
+  const Passage whose = note_published(submission, call.link);
+  call.entry = state.submissions[index(submission)].entry;
+  const Event event{.signal = Signal::publish_arrives,
+                    .link = call.link,
+                    .session = call.session,
+                    .subject = call.submission,
+                    .number = whose.copy};
+  simulation_.send(Crossing::publish, event, call.entry, [&whose] { return whose; });
+}
+
+// Publishes within the Kafka transaction that also commits the delivery's offset.
+void Attempt::stage(LinkId topic) {
+  const SubmissionId id = simulation_.submit_again(message_of(row_.delivery), row_.entry);
+  note_published(id, topic);
+  row_.entry = simulation_.state().submissions[index(id)].entry;
+  simulation_.state().staged.push_back({row_.delivery, id, topic});
+}
+
+Passage Attempt::note_published(SubmissionId id, LinkId link) {
+  SubmissionRow& own = simulation_.state().submissions[index(id)];
+  own.state = SubmissionState::accepted;  // only this attempt waits for the confirm
+  const PartId broker = simulation_.board().links[index(link)].server;
+  const std::uint32_t copy = ++simulation_.relayed_row(own.job, broker).publishes;
+  own.entry =
+      simulation_.note(What::published, part_id_, own.job, kNoMessage, copy, row_.entry, link_detail(link));
+  return {.job = own.job, .copy = copy};
+}
+
+void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
+  const CallRow& call = simulation_.state().calls[id];
+  if (!link_row(call.link).client_up || link_row(call.link).client_session != event.session) return;
+  if (!row_.is_active() || row_.call != id) return;  // the attempt no longer waits for this request
+  cancel_event();
+  row_.call = kNone;
+  row_.entry = event.cause;
+  if (row_.phase == AttemptPhase::failing) return clean_up(call.step);
+  if (!is_in(AttemptPhase::running)) return;
+  const BoardStep& step = current_step();
+  if (answer == Answer::done || answer == Answer::repeat) {
+    if (!finish_step(step, answer == Answer::repeat ? StepResult::repeat : StepResult::go_on)) return;
+    row_.requests = 0;
+    row_.first_call = kNone;
+    return advance();
+  }
+  row_.kept_by = event.cause;
+  if (is_store(step.link)) return fail(params_.on_failure);
+  const AfterAnswer then = answer == Answer::busy       ? step.on_409
+                           : answer == Answer::mismatch ? step.on_422
+                           : answer == Answer::error    ? step.on_error
+                                                     : AfterAnswer::refuse;  // a retry would lack the key too
+  if (then == AfterAnswer::retry) return ask_again();
+  fail(then == AfterAnswer::requeue ? OnFailure::requeue
+       : then == AfterAnswer::ack   ? OnFailure::ack
+                                    : OnFailure::refuse);
+}
+
+// Retries after a pause that doubles, up to ten times the first. The handler fails after its last request.
+void Attempt::ask_again() {
+  if (!is_in(AttemptPhase::running)) return;
+  cancel_event();
+  if (row_.call != kNone) row_.kept_by = simulation_.state().calls[row_.call].entry;
+  row_.call = kNone;
+  if (row_.requests >= current_step().requests) return fail(params_.on_failure);
+  schedule(std::min<Duration>(params_.retry_pause * (1U << std::min(row_.requests - 1U, 4U)),
+                              params_.retry_pause * 10),
+           Signal::pause_over);
+}
+
+void Attempt::on_connection_up(LinkId link) {
+  if (row_.phase != AttemptPhase::reconnecting || current_step().link != link) return;
+  row_.phase = AttemptPhase::running;
+  ask();
+}
+
+// Losing a store's connection fails the attempts that were using it. A request to another part is retried.
+void Attempt::on_connection_lost(LinkId link, EntryId cause) {
+  if (!row_.is_active()) return;
+  const std::vector<CallRow>& calls = simulation_.state().calls;
+  const bool asks = row_.call != kNone && calls[row_.call].link == link;
+  if (row_.phase == AttemptPhase::failing) return asks ? clean_up(calls[row_.call].step) : void();
+  if (!is_store(link)) return asks ? ask_again() : void();
+  const bool waits = row_.phase == AttemptPhase::reconnecting && current_step().link == link;
+  if (!asks && !waits && !(row_.open && transaction_link() == link)) return;
+  row_.phase = AttemptPhase::running;
+  row_.kept_by = cause;
+  fail(params_.on_failure);
+}
+
+// A worker has at most one transactional store, so every `begin` has the same link. kNoLink is its own table.
+LinkId Attempt::transaction_link() const {
+  const auto opens = [](const BoardStep& step) { return step.role == StepRole::opens; };
+  return std::find_if(part_.steps.begin(), part_.steps.end(), opens)->link;
+}
+
+// Rolls back the open transaction, and cancels an unanswered request to a store. A crashed process sends
+// nothing; its stores learn that the connection has closed.
+void Attempt::roll_back() {
+  // Both are reset first, so that losing the rollback itself does not fail the attempt.
+  const std::uint32_t call = std::exchange(row_.call, kNone);
+  const bool was_open = std::exchange(row_.open, false);
+  const LinkId transaction = was_open ? transaction_link() : kNoLink;
+  if (was_open && transaction == kNoLink) own_store().roll_back(own_errand());
+  if (!simulation_.state().parts[index(part_id_)].up) return;
+  if (transaction != kNoLink) send_request(transaction, row_.step, true);
+  const LinkId asked = call == kNone ? kNoLink : simulation_.state().calls[call].link;
+  if (asked != kNoLink && asked != transaction && is_store(asked)) send_request(asked, row_.step, true);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,163 @@
+#include "sim/stores/called.hpp"
+
+namespace ackboard {
+namespace {
+
+// Follows the IETF draft on idempotency keys: a known key gets the first response again, 409 while the first
+// request is in progress, or 422 if the amount differs.
+class CalledRequest : Request {
+ public:
+  CalledRequest(Simulation& run, const Event& event, const CalledParams& params)
+      : Request(run, event), params_(params), has_key_(call().key != 0 && params.idempotency_keys) {}
+
+  void begin(EntryId cause) {
+    call().entry = cause;
+    if (!has_key_ && params_.requires_key) return refuse(Answer::missing_key);
+    if (has_key_) {
+      if (params_.keys_kept_for != kEndless) forget_old_keys(simulation, part, params_.keys_kept_for, true);
+      std::uint32_t& key = simulation.key_row(call().key);
+      if (key != kNoRow) return answer_again(key);
+      key = call().attempt + 1;
+    }
+    if (fails(false)) {
+      if (params_.remembers_errors) remember(true);
+      if (!params_.remembers_errors && has_key_) simulation.key_row(call().key) = kNoRow;
+      return refuse(Answer::error);
+    }
+    note(What::work_begun);
+    if (params_.is_provider) ++simulation.state().counters.provider_calls;
+    simulation.schedule_work(part, time_of_work(handling_time()), id);
+  }
+
+  void finish() {
+    apply_effect(simulation, step(), part, call().attempt, call().delivery, call().entry);
+    const bool fails_now = fails(true);
+    remember(fails_now && params_.remembers_errors);
+    fails_now ? refuse(Answer::error) : answer(Answer::done);
+  }
+
+ private:
+  void answer_again(std::uint32_t key) {
+    if (!is_answered(key)) {
+      note(What::still_busy);
+      return answer(Answer::busy);
+    }
+    const bool had_error = key == answered(amount(), true);
+    const bool is_same = had_error || key == answered(amount(), false);
+    if (!is_same && params_.compares_amount) return refuse(Answer::mismatch);
+    note(What::recognized);
+    had_error ? refuse(Answer::error) : answer(Answer::done);
+  }
+
+  void refuse(Answer why) {
+    note(What::error_answered, static_cast<std::uint8_t>(why));
+    answer(why);
+  }
+
+  void remember(bool with_error) {
+    if (!has_key_) return;
+    simulation.key_row(call().key) = answered(amount(), with_error);
+    if (params_.keys_kept_for != kEndless)
+      keep_key(simulation, part, call().key, call().delivery, call().entry);
+  }
+
+  bool fails(bool after) {
+    if (!simulation.asks(Question::answering, part)) return false;
+    FaultPoint here = point(Question::answering);
+    here.after = after;
+    return simulation.hit(here).hits;
+  }
+
+  [[nodiscard]] std::uint8_t amount() const {
+    const State& state = simulation.state();
+    const MessageRow& message = state.messages[index(state.deliveries[call().delivery].message)];
+    return state.submissions[index(message.submission)].amount;
+  }
+
+  [[nodiscard]] Duration handling_time() {
+    if (params_.handling_time.shape == Delay::Shape::fixed) return params_.handling_time.mean;
+    const Passage whose = simulation.passage_of(call());
+    const std::uint32_t which = (whose.number << 8U) | call().request;
+    return scaled(params_.handling_time.mean,
+                  simulation.exponential(simulation.stream(part), index(whose.job), which));
+  }
+
+  const CalledParams& params_;
+  const bool has_key_;
+};
+
+constexpr StepKind kCallSteps[] = {
+    {.name = "call",
+     .meaning = "Calls an external service for an effect, such as a charge; a rollback does not undo it.",
+     .number = 6,
+     .role = StepRole::calls,
+     .runs_at = [](const Part& part) { return part.role == Role::called; }},
+};
+
+// ---- a service
+
+struct ServiceParams : CalledParams {
+  ServiceParams() {
+    idempotency_keys = false;
+    handling_time = {Delay::Shape::fixed, 50ms};
+  }
+};
+
+std::span<const ParamSpec> service_params() {
+  static const std::vector<ParamSpec> specs = [] {
+    std::vector<ParamSpec> all{param<ServiceParams, &ServiceParams::handling_time>(
+        {.name = "handling_time",
+         .type = ParamType::delay,
+         .standard = ServiceParams().handling_time,
+         .least = Duration::zero(),
+         .most = kLongestDuration,
+         .meaning = "How long a request takes. Its effect is applied at the end.",
+         .source = "Ackboard's choice for a partner's API"})};
+    add_called_params<ServiceParams>(all, nullptr);
+    return all;
+  }();
+  return specs;
+}
+
+}  // namespace
+
+void handle_at_called(Simulation& simulation, const CalledParams& params, const Event& event) {
+  if (!is_current(simulation, event)) return;
+  CalledRequest request(simulation, event, params);
+  event.signal == Signal::request_arrives ? request.begin(event.cause) : request.finish();
+}
+
+void crash_called(Simulation& simulation, PartId part) {
+  State& state = simulation.state();
+  const auto set_free = [](std::uint32_t& value) {
+    if (!is_answered(value)) value = kNoRow;
+  };
+  const std::vector<KeySpace>& spaces = simulation.board().key_spaces;
+  for (const KeySpace& space : spaces) {
+    if (space.keeper != part || space.record_at == KeySpace::kNoRecord) continue;
+    for (std::size_t job = 0; job < state.jobs.size(); ++job) set_free(state.record[space.record_at + job]);
+  }
+  for (KeyRow& row : state.keys) {
+    if (spaces[space_of(row.key)].keeper == part) set_free(row.value);
+  }
+}
+
+extern const StoreKind service_store;
+const StoreKind service_store{
+    part_kind<ServiceParams>({
+        .name = "service",
+        .meaning = "An external service that a worker calls, such as a mail sender or a partner's API.",
+        .role = Role::called,
+        .effect = {.done = "sent", .noun = "request"},
+        .params = service_params,
+        .defaults = [] { return std::any(ServiceParams()); },
+        .check = check_is_used,
+        .on_event =
+            [](Simulation& simulation, PartId part, const Event& event) {
+              handle_at_called(simulation, simulation.params<ServiceParams>(part), event);
+            },
+        .on_crash = [](Simulation& simulation, PartId part, EntryId) { crash_called(simulation, part); },
+    }),
+    kCallSteps};
+
+}  // namespace ackboard

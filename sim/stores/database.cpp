@@ -1,0 +1,410 @@
+#include "sim/stores/database.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/machine.hpp"
+
+namespace ackboard {
+
+StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t place, std::uint64_t key) {
+  TransactionRow& open = transaction(errand);
+  switch (step.role) {
+    case StepRole::opens:
+      simulation_.require(!open.is_open, "a transaction began inside another");
+      open.delivery = errand.delivery;
+      open.looked_up = 0;  // all else was left clean by the transaction before
+      open.is_open = true;
+      note(What::transaction_begun, errand);
+      return StepResult::go_on;
+    case StepRole::looks_up:
+      return look_up(errand, key);
+    case StepRole::records:
+      return record(errand, step, key);
+    case StepRole::saves:
+      save_result(errand, step, key);
+      return StepResult::go_on;
+    case StepRole::publishes:
+      if (step.is_inside) {
+        open.pending_effects |= 1U << place;
+      } else {
+        put_in_outbox(errand);
+      }
+      return StepResult::go_on;
+    case StepRole::applies:
+      if (step.is_inside) {
+        open.pending_effects |= 1U << place;
+        note(What::effect_done, errand, step.effect);
+      } else {
+        apply_effect(simulation_, step, errand.part, errand.attempt, errand.delivery, *errand.entry);
+      }
+      return StepResult::go_on;
+    case StepRole::closes:
+      return commit(errand);
+    case StepRole::acknowledges:
+    case StepRole::calls:
+    case StepRole::custom:
+      break;  // these ask somebody else
+  }
+  return StepResult::go_on;
+}
+
+StepResult Store::look_up(const Errand& errand, std::uint64_t key) {
+  forget_old_rows();
+  if (simulation_.key_row(key) == kCommitted) return StepResult::repeat;
+  transaction(errand).looked_up = key;
+  note(What::key_not_found, errand);
+  return StepResult::go_on;
+}
+
+// As PostgreSQL does it: a second insert of a key waits for the first transaction. If that commits, it is a
+// repeat; if that rolls back or its client dies, the second goes on.
+StepResult Store::record(const Errand& errand, const BoardStep& step, std::uint64_t key) {
+  forget_old_rows();
+  std::uint32_t& row = simulation_.key_row(key);
+  if (params_.unique_record) {
+    if (row == kCommitted) return StepResult::repeat;
+    if (row != kNoRow && row != kWithoutResult) {
+      state_.waiting.push_back({key, errand.attempt, errand.call});
+      note(What::waiting_for_key, errand);
+      return StepResult::wait;
+    }
+  }
+  note(row == kWithoutResult ? What::key_taken_up : What::key_recorded, errand);
+  TransactionRow& open = transaction(errand);
+  if (!step.is_inside) {
+    commit_key(errand, key, step.awaits_result, row == kWithoutResult);
+    return StepResult::go_on;
+  }
+  open.has_key = true;
+  open.was_there = row == kWithoutResult;
+  open.awaits_result = step.awaits_result;
+  open.key = key;
+  if (params_.unique_record) row = errand.attempt + 1;
+  return StepResult::go_on;
+}
+
+// Where the record is committed already, the result makes it whole.
+void Store::save_result(const Errand& errand, const BoardStep& step, std::uint64_t key) {
+  TransactionRow& open = transaction(errand);
+  note(What::result_saved, errand);
+  if (step.is_inside && open.has_key) {
+    open.awaits_result = false;
+  } else if (std::uint32_t& row = simulation_.key_row(key); row == kWithoutResult) {
+    row = kCommitted;
+  }
+}
+
+// `was_there`: as a row without a result.
+void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there) {
+  Counters& counters = state_.counters;
+  simulation_.key_row(key) = awaits_result ? kWithoutResult : kCommitted;
+  if (was_there) return;
+  if (++counters.record_rows > counters.record_peak) counters.record_peak = counters.record_rows;
+  if (params_.record_kept_for != kEndless)
+    keep_key(simulation_, part_id_, key, errand.delivery, *errand.entry);
+}
+
+// The open transaction ends: its effects count now, and its key is there for all to see.
+StepResult Store::commit(const Errand& errand) {
+  TransactionRow& closed = transaction(errand);
+  simulation_.require(closed.is_open, "a transaction committed that was not open");
+  closed.is_committing = false;
+  const bool was_recorded = params_.isolation == Isolation::serializable && closed.looked_up != 0 &&
+                            simulation_.key_row(closed.looked_up) == kCommitted;
+  if (was_recorded) {
+    note(What::commit_refused, errand);
+    return StepResult::refuse;
+  }
+  closed.is_open = false;
+  note(What::transaction_committed, errand);
+  for (std::size_t step = 0; closed.pending_effects != 0; ++step, closed.pending_effects >>= 1U) {
+    if ((closed.pending_effects & 1U) == 0) continue;
+    if (errand.steps[step].role == StepRole::publishes) {
+      put_in_outbox(errand);
+      continue;
+    }
+    apply_effect(simulation_, errand.steps[step], errand.part, errand.attempt, errand.delivery,
+                 *errand.entry);
+  }
+  if (!closed.has_key) return StepResult::go_on;
+  closed.has_key = false;
+  commit_key(errand, closed.key, closed.awaits_result, closed.was_there);
+  if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
+  return StepResult::go_on;
+}
+
+// It is of the same job, and names the same payment, as the message that was handled.
+void Store::put_in_outbox(const Errand& errand) {
+  const MessageRow& handled = state_.messages[index(state_.deliveries[errand.delivery].message)];
+  note(What::put_in_outbox, errand);
+  state_.outbox.push_back({simulation_.submit_again(handled, *errand.entry), part_id_});
+  for (const LinkId link : simulation_.board().parts[index(part_id_)].links) {
+    const Link& each = simulation_.board().links[index(link)];
+    if (each.talk == Talk::relaying)
+      simulation_.schedule(Duration::zero(), {.part = each.client, .signal = Signal::outbox_filled});
+  }
+}
+
+void Store::roll_back(const Errand& errand) {
+  TransactionRow& closed = transaction(errand);
+  closed.is_open = closed.is_committing = false;
+  closed.pending_effects = 0;
+  note(What::rolled_back, errand);
+  if (!closed.has_key) return;
+  closed.has_key = false;
+  std::uint32_t& row = simulation_.key_row(closed.key);
+  if (row != errand.attempt + 1) return;  // without a unique key nobody waits for it
+  row = closed.was_there ? kWithoutResult : kNoRow;
+  if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
+}
+
+// ---- keys that are kept for a time: as long for each, so the oldest goes first
+
+void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uint32_t delivery,
+              EntryId entry) {
+  State& state = simulation.state();
+  PartRow& part = state.parts[index(keeper)];
+  const auto id = static_cast<std::uint32_t>(state.kept.size());
+  (part.newest_key == kNone ? part.oldest_key : state.kept[part.newest_key].next) = id;
+  part.newest_key = id;
+  state.kept.push_back({key, state.now, kNone, delivery, entry});
+}
+
+std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration kept_for, bool is_unique) {
+  State& state = simulation.state();
+  PartRow& part = state.parts[index(keeper)];
+  std::uint32_t forgotten = 0;
+  for (; part.oldest_key != kNone; ++forgotten) {
+    const KeptRow& oldest = state.kept[part.oldest_key];
+    if (state.now < later(oldest.at, kept_for)) return forgotten;
+    const bool is_there_again =
+        !is_unique && std::any_of(state.kept.begin() + part.oldest_key + 1, state.kept.end(),
+                                  [&oldest](const KeptRow& row) { return row.key == oldest.key; });
+    if (!is_there_again) simulation.key_row(oldest.key) = kNoRow;
+    simulation.note_of(What::key_forgotten, keeper, oldest.delivery, oldest.entry);
+    part.oldest_key = oldest.next;
+    if (part.oldest_key == kNone) part.newest_key = kNone;
+  }
+  return forgotten;
+}
+
+// ---- a database that workers reach over links
+
+namespace {
+
+struct DatabaseParams : Machine, StoreParams {};
+
+class Database {
+ public:
+  Database(Simulation& simulation, PartId part)
+      : simulation_(simulation), state_(simulation.state()), part_id_(part) {}
+
+  void on_event(const Event& event) {
+    if (event.signal == Signal::outbox_asked)
+      return is_current(simulation_, event) ? show_outbox(event) : void();
+    const Request request(simulation_, event);
+    if (!request.call().rolls_back && request.step().role == StepRole::custom)
+      return serve_custom_step(simulation_, part_id_, event);
+    if (!is_current(simulation_, event)) return;
+    event.signal == Signal::request_arrives ? on_request(request, event.cause) : work(request);
+  }
+
+  // Rolls back the transactions of a client that has gone. A commit that had arrived still completes.
+  void on_client(const Event& event, bool up, EntryId cause) {
+    if (!up) end_transactions({&event.link, 1}, cause, false);
+  }
+
+  void on_crash(EntryId cause) {
+    end_transactions(simulation_.board().parts[index(part_id_)].links, cause, true);
+    forget_left_behind();
+  }
+
+ private:
+  Store store() { return {simulation_, part_id_, simulation_.params<DatabaseParams>(part_id_)}; }
+
+  [[nodiscard]] const Part& client_of(LinkId link) const {
+    return simulation_.board().parts[index(simulation_.board().links[index(link)].client)];
+  }
+
+  // Waiting requests go first. Otherwise a rollback would wake a transaction that is about to end too.
+  void end_transactions(std::span<const LinkId> links, EntryId cause, bool commits_too) {
+    for (const LinkId link : links) {
+      for (std::uint32_t at = 0; at < client_of(link).workers; ++at)
+        forget_waiting(state_, client_of(link).first_worker + at);
+    }
+    for (const LinkId link : links) roll_back(link, cause, commits_too);
+  }
+
+  void roll_back(LinkId link, EntryId cause, bool commits_too) {
+    const Part& client = client_of(link);
+    for (std::uint32_t at = 0; at < state_.transactions.size(); ++at) {
+      const TransactionRow& row = state_.transactions[at];
+      const std::uint32_t worker = row.left_by == kNone ? at : row.left_by;
+      const bool is_of_client =
+          worker >= client.first_worker && worker < client.first_worker + client.workers;
+      EntryId entry = cause;
+      if (is_of_client && row.is_open && (commits_too || !row.is_committing))
+        store().roll_back({part_id_, worker, row.delivery, client.steps.data(), &entry, kNone, at});
+    }
+  }
+
+  // Marks as sent what lies before the row that the relay is at, and tells it how many there are.
+  void show_outbox(const Event& event) {
+    std::uint32_t& sent = state_.parts[index(part_id_)].sent;
+    if (event.subject != kNone) sent = event.subject;
+    const Event answer{.signal = Signal::outbox_read,
+                       .link = event.link,
+                       .session = event.session,
+                       .subject = sent,
+                       .number = static_cast<std::uint32_t>(state_.outbox.size())};
+    EntryId entry = event.cause;
+    simulation_.send(Crossing::answer, answer, entry, [] { return Passage{}; });
+  }
+
+  void on_request(const Request& request, EntryId cause) {
+    CallRow& call = request.call();
+    call.entry = cause;
+    const Duration takes = request.time_of_work(call.takes);
+    if (takes == Duration::zero()) return work(request);
+    const bool commits = !call.rolls_back && request.step().role == StepRole::closes;
+    if (commits && is_open(call)) state_.transactions[transaction_of(call)].is_committing = true;
+    simulation_.schedule_work(part_id_, takes, request.id);
+  }
+
+  // That of its worker, unless it was left behind.
+  [[nodiscard]] std::uint32_t transaction_of(const CallRow& call) const {
+    for (std::uint32_t at = simulation_.board().workers; at < state_.transactions.size(); ++at) {
+      if (state_.transactions[at].delivery == call.delivery) return at;
+    }
+    return call.attempt;
+  }
+
+  // Whether that transaction is one for the delivery that the request is about.
+  [[nodiscard]] bool is_open(const CallRow& call) const {
+    const TransactionRow& row = state_.transactions[transaction_of(call)];
+    return row.is_open && row.delivery == call.delivery;
+  }
+
+  void work(const Request& request) {
+    CallRow& call = request.call();
+    const BoardStep* steps = request.client().steps.data();
+    const Errand errand{part_id_,    call.attempt, call.delivery,       steps,
+                        &call.entry, request.id,   transaction_of(call)};
+    if (call.rolls_back) {
+      forget_waiting(state_, call.attempt, call.delivery);
+      if (is_open(call) && !state_.transactions[errand.transaction].is_committing) store().roll_back(errand);
+      return;
+    }
+    // Its transaction was rolled back while this was on its way or still ran, so it comes to nothing.
+    const AttemptRow& asker = state_.attempts[call.attempt];
+    const bool is_awaited = asker.is_active() && asker.call == request.id;
+    const bool opens = steps[call.step].role == StepRole::opens;
+    if ((steps[call.step].is_inside && !is_open(call)) || (opens && !is_awaited))
+      return is_awaited ? request.answer(Answer::error) : void();
+    if (opens) end_earlier(call, steps);
+    const StepResult result = store().run(errand, steps[call.step], call.step, call.key);
+    if (result == StepResult::wait) return;  // it answers when the key is free
+    if (result == StepResult::refuse && !is_awaited) store().roll_back(errand);  // nobody else will
+    forget_left_behind();
+    request.answer(result == StepResult::go_on    ? Answer::done
+                   : result == StepResult::repeat ? Answer::repeat
+                                                  : Answer::error);
+  }
+
+  // What the worker left open when it went on to its next delivery. A commit takes its time all the same: the
+  // new transaction has another connection, and that a backend of its own.
+  void end_earlier(CallRow& call, const BoardStep* steps) {
+    const TransactionRow row = state_.transactions[call.attempt];
+    if (!row.is_open) return;
+    if (!row.is_committing)
+      return store().roll_back({part_id_, call.attempt, row.delivery, steps, &call.entry});
+    state_.transactions[call.attempt] = {};
+    state_.transactions.push_back(row);
+    state_.transactions.back().left_by = call.attempt;
+  }
+
+  void forget_left_behind() {
+    std::vector<TransactionRow>& all = state_.transactions;
+    const auto first = all.begin() + simulation_.board().workers;
+    all.erase(std::remove_if(first, all.end(), [](const TransactionRow& row) { return !row.is_open; }),
+              all.end());
+  }
+
+  Simulation& simulation_;
+  State& state_;
+  PartId part_id_;
+};
+
+std::span<const ParamSpec> database_params() {
+  static const std::vector<ParamSpec> specs = [] {
+    std::vector<ParamSpec> all;
+    add_store_params<DatabaseParams>(all, nullptr);
+    add_machine_params<DatabaseParams>(all, 1000, 1'000'000'000);
+    return all;
+  }();
+  return specs;
+}
+
+// A worker without a database runs these steps on a table of its own.
+constexpr StepKind kDatabaseSteps[] = {
+    {.name = "begin",
+     .meaning = "Opens a database transaction; writes inside it count only when it commits.",
+     .number = 0,
+     .role = StepRole::opens,
+     .joins_transaction = true},
+    {.name = "check",
+     .meaning = "Looks for the key among the committed rows of the deduplication table; if it is there, the "
+                "delivery is a duplicate.",
+     .number = 1,
+     .role = StepRole::looks_up,
+     .joins_transaction = true},
+    {.name = "record",
+     .meaning = "Inserts the key into the deduplication table; with a unique index, it waits for any open "
+                "transaction that has the key; a committed key makes the delivery a duplicate.",
+     .number = 2,
+     .role = StepRole::records,
+     .joins_transaction = true,
+     .if_repeated = "{1} appears twice; a handler records one key per delivery"},
+    {.name = "effect",
+     .meaning =
+         "Applies a local effect, such as a ledger row; inside a transaction, it counts at the commit.",
+     .number = 3,
+     .role = StepRole::applies,
+     .takes_handling_time = true,
+     .joins_transaction = true},
+    {.name = "commit",
+     .meaning = "Commits the transaction: its key, effects and outbox messages become permanent.",
+     .number = 4,
+     .role = StepRole::closes,
+     .joins_transaction = true},
+    {.name = "save_result",
+     .meaning = "Stores the call's result with the recorded key; a redelivery that finds the key without a "
+                "result calls again.",
+     .number = 7,
+     .role = StepRole::saves,
+     .joins_transaction = true,
+     .follows = "record",
+     .if_first = "{1} needs a `record` step before it"},
+};
+
+}  // namespace
+
+extern const StoreKind database_store;
+const StoreKind database_store{
+    part_kind<DatabaseParams>({
+        .name = "database",
+        .meaning = "A transactional database shared by the workers linked to it; it stores their effects, "
+                   "deduplication "
+                   "table and outbox.",
+        .role = Role::store,
+        .is_transactional = true,
+        .params = database_params,
+        .defaults = [] { return std::any(DatabaseParams{}); },
+        .check = check_is_used,
+        .on_event = call_method<Database, &Database::on_event>,
+        .on_client = call_method<Database, &Database::on_client>,
+        .on_crash = call_method<Database, &Database::on_crash>,
+    }),
+    kDatabaseSteps};
+
+}  // namespace ackboard
