@@ -131,7 +131,7 @@ endif()
 if(EMSCRIPTEN)
   set(before_a_run ${sim_sources})
   list(FILTER before_a_run INCLUDE REGEX
-       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|steps|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|consumer_group|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
+       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|stores/(all|store_kind)|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   set_source_files_properties(${before_a_run} PROPERTIES COMPILE_OPTIONS -Oz)
 endif()
 ackboard_library(ackboard_io QUICK -Og SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
