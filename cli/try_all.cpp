@@ -12,9 +12,9 @@
 #include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/own_broker.hpp"
-#include "try/own_worker.hpp"
-#include "try/simulated.hpp"
+#include "try/model/own_worker.hpp"
+#include "try/model/simulated.hpp"
+#include "try/process/own_broker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {

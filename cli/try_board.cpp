@@ -7,7 +7,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/handler_place.hpp"
+#include "try/model/handler_place.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/input.hpp"
-#include "try/design.hpp"
+#include "try/model/design.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard {

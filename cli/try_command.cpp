@@ -20,9 +20,9 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/job_ids.hpp"
-#include "try/section.hpp"
-#include "try/simulated.hpp"
+#include "try/core/job_ids.hpp"
+#include "try/model/section.hpp"
+#include "try/model/simulated.hpp"
 #include "try/trial.hpp"
 #include "try/verdict.hpp"
 

@@ -3,8 +3,8 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/database_session.hpp"
 #include "try/harness.hpp"
+#include "try/services/postgres/database_session.hpp"
 
 namespace ackboard::trial {
 

@@ -11,14 +11,14 @@
 #include <unordered_map>
 #include <vector>
 
-#include "try/amqp_client.hpp"
-#include "try/http.hpp"
-#include "try/job_ids.hpp"
-#include "try/loop.hpp"
-#include "try/moment.hpp"
-#include "try/own_broker.hpp"
-#include "try/processes.hpp"
-#include "try/provider_book.hpp"
+#include "try/core/http.hpp"
+#include "try/core/job_ids.hpp"
+#include "try/core/loop.hpp"
+#include "try/core/moment.hpp"
+#include "try/process/own_broker.hpp"
+#include "try/process/processes.hpp"
+#include "try/services/provider/provider_book.hpp"
+#include "try/sources/rabbitmq/amqp_client.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {

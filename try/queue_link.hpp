@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "try/amqp_frames.hpp"
 #include "try/harness.hpp"
+#include "try/sources/rabbitmq/amqp_frames.hpp"
 
 namespace ackboard::trial {
 

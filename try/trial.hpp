@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "try/moment.hpp"
-#include "try/provider_book.hpp"
+#include "try/core/moment.hpp"
+#include "try/services/provider/provider_book.hpp"
 
 namespace ackboard::trial {
 

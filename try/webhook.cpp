@@ -7,7 +7,7 @@
 #include <array>
 
 #include "try/harness.hpp"
-#include "try/signature.hpp"
+#include "try/sources/webhook/signature.hpp"
 
 namespace ackboard::trial {
 

@@ -1,4 +1,4 @@
-// The member "try"; try/section.cpp reads it, docs/try.md says more.
+// The member "try"; try/model/section.cpp reads it, docs/try.md says more.
 #include "cli/schema/scenario_schema.hpp"
 #include "cli/schema/value_schema.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "tests/temporary_folder.hpp"
 #include "tests/try/programs.hpp"
-#include "try/own_broker.hpp"
+#include "try/process/own_broker.hpp"
 
 using ackboard::TemporaryFolder;
 

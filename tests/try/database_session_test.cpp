@@ -1,5 +1,5 @@
 // Which commits are seen, however a client words them.
-#include "try/database_session.hpp"
+#include "try/services/postgres/database_session.hpp"
 
 #include <vector>
 

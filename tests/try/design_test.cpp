@@ -1,9 +1,9 @@
 // Boards beside trials: the same faults on both, and what a consumer does as steps of a handler.
-#include "try/design.hpp"
+#include "try/model/design.hpp"
 
 #include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
-#include "try/handler_place.hpp"
+#include "try/model/handler_place.hpp"
 
 using namespace ackboard::trial;
 

@@ -7,8 +7,8 @@
 
 #include "tests/temporary_folder.hpp"
 #include "tests/try/programs.hpp"
-#include "try/design.hpp"
-#include "try/own_broker.hpp"
+#include "try/model/design.hpp"
+#include "try/process/own_broker.hpp"
 
 using namespace ackboard::trial;
 using ackboard::TemporaryFolder;

@@ -5,12 +5,12 @@
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
-#include "try/job_ids.hpp"
-#include "try/moment.hpp"
-#include "try/provider_book.hpp"
-#include "try/section.hpp"
-#include "try/signature.hpp"
-#include "try/simulated.hpp"
+#include "try/core/job_ids.hpp"
+#include "try/core/moment.hpp"
+#include "try/model/section.hpp"
+#include "try/model/simulated.hpp"
+#include "try/services/provider/provider_book.hpp"
+#include "try/sources/webhook/signature.hpp"
 
 using ackboard::parse_document;
 using ackboard::ParsedDocument;

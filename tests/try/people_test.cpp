@@ -8,8 +8,8 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
-#include "try/own_broker.hpp"
-#include "try/processes.hpp"
+#include "try/process/own_broker.hpp"
+#include "try/process/processes.hpp"
 
 using namespace ackboard::trial;
 using ackboard::TemporaryFolder;

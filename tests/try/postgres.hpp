@@ -7,7 +7,7 @@
 #include <string>
 
 #include "tests/try/programs.hpp"
-#include "try/own_broker.hpp"
+#include "try/process/own_broker.hpp"
 
 class OwnPostgres {
  public:

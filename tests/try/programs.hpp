@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tests/catch.hpp"
-#include "try/own_worker.hpp"
+#include "try/model/own_worker.hpp"
 #include "try/trial.hpp"
 
 inline bool works(const std::string& command) {

@@ -4,8 +4,8 @@
 
 #include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
-#include "try/own_worker.hpp"
-#include "try/simulated.hpp"
+#include "try/model/own_worker.hpp"
+#include "try/model/simulated.hpp"
 
 using namespace ackboard::trial;
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "try/amqp_client.hpp"
-#include "try/processes.hpp"
+#include "try/process/processes.hpp"
+#include "try/sources/rabbitmq/amqp_client.hpp"
 
 namespace ackboard::trial {
 

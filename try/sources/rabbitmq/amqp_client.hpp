@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "try/amqp_frames.hpp"
-#include "try/processes.hpp"
+#include "try/process/processes.hpp"
+#include "try/sources/rabbitmq/amqp_frames.hpp"
 
 namespace ackboard::trial {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "try/simulated.hpp"
+#include "try/model/simulated.hpp"
 
 namespace ackboard::trial {
 

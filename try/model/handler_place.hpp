@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "try/design.hpp"
+#include "try/model/design.hpp"
 
 namespace ackboard::trial {
 

@@ -1,4 +1,4 @@
-#include "try/simulated.hpp"
+#include "try/model/simulated.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "try/http.hpp"
+#include "try/core/http.hpp"
 
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>

@@ -1,4 +1,4 @@
-#include "try/moment.hpp"
+#include "try/core/moment.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
-#include "try/design.hpp"
+#include "try/model/design.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "try/job_ids.hpp"
-#include "try/section.hpp"
+#include "try/core/job_ids.hpp"
+#include "try/model/section.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,4 +1,4 @@
-#include "try/provider_book.hpp"
+#include "try/services/provider/provider_book.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

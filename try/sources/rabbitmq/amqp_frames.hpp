@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "try/loop.hpp"
+#include "try/core/loop.hpp"
 
 namespace ackboard::trial {
 

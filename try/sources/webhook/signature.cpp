@@ -1,4 +1,4 @@
-#include "try/signature.hpp"
+#include "try/sources/webhook/signature.hpp"
 
 #include <openssl/evp.h>
 #include <openssl/hmac.h>

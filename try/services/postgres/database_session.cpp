@@ -1,4 +1,4 @@
-#include "try/database_session.hpp"
+#include "try/services/postgres/database_session.hpp"
 
 #include <algorithm>
 #include <cctype>

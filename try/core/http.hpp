@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "try/loop.hpp"
+#include "try/core/loop.hpp"
 
 namespace ackboard::trial {
 

@@ -1,4 +1,4 @@
-#include "try/amqp_client.hpp"
+#include "try/sources/rabbitmq/amqp_client.hpp"
 
 #include <cstdlib>
 #include <set>

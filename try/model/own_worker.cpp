@@ -1,4 +1,4 @@
-#include "try/own_worker.hpp"
+#include "try/model/own_worker.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -9,11 +9,11 @@
 #include "io/files/embedded.hpp"
 #include "sim/handler.hpp"
 #include "sim/parts/consumer.hpp"
-#include "try/simulated.hpp"
+#include "try/model/simulated.hpp"
 
 namespace ackboard {
 
-std::span<const EmbeddedFile> own_worker_files();  // try/steps_worker.py alone
+std::span<const EmbeddedFile> own_worker_files();  // try/model/steps_worker.py alone
 
 namespace trial {
 namespace {

@@ -1,4 +1,4 @@
-#include "try/section.hpp"
+#include "try/model/section.hpp"
 
 #include <algorithm>
 #include <array>

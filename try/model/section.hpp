@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "io/document/document.hpp"
-#include "try/simulated.hpp"
+#include "try/model/simulated.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {

@@ -1,4 +1,4 @@
-#include "try/processes.hpp"
+#include "try/process/processes.hpp"
 
 #include <fcntl.h>
 #include <signal.h>

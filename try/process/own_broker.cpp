@@ -1,4 +1,4 @@
-#include "try/own_broker.hpp"
+#include "try/process/own_broker.hpp"
 
 #include <sys/wait.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "try/amqp_frames.hpp"
+#include "try/sources/rabbitmq/amqp_frames.hpp"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "try/handler_place.hpp"
+#include "try/model/handler_place.hpp"
 
 #include "io/document/document.hpp"
 #include "io/scenario/standard_words.hpp"

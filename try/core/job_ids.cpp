@@ -1,4 +1,4 @@
-#include "try/job_ids.hpp"
+#include "try/core/job_ids.hpp"
 
 #include <algorithm>
 #include <array>
