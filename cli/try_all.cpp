@@ -168,10 +168,6 @@ class BoardTrials {
                   {"left_out", Json::array()}};
 };
 
-}  // namespace
-
-namespace {
-
 struct RowsOfTrials {
   std::string database;
   ~RowsOfTrials() {
@@ -194,13 +190,13 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
   if (!given_files.empty.empty())
     return report_bad_input("there is no scenario in the folder " + in_quotes(given_files.empty.front()), "",
                             Format::text, console);
-  const RowsOfTrials rows{options.database};
+  const RowsOfTrials rows{options.setting("database")};
   std::optional<trial::OwnBroker> broker;
-  if (options.broker.empty()) {
+  if (options.settings["broker"].empty()) {
     broker.emplace(options.interrupted);
     if (interrupted()) return ExitStatus::interrupted;
     if (!broker->trouble().empty()) return report_bad_input(broker->trouble(), "", Format::text, console);
-    options.broker = trial::url_through(broker->address(), broker->address().port);
+    options.settings["broker"] = trial::url_through(broker->address(), broker->address().port);
   }
   BoardTrials trials(options, console);
   for (const std::string& file : given_files.files) {

@@ -20,7 +20,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/job_ids.hpp"
+#include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
 #include "try/trial.hpp"
@@ -56,14 +56,9 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
   }
   ExitStatus status =
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
-  if (answer.crowd) return ExitStatus::goal_missed;
-  if (answer.shares_transactions) status = worse(status, ExitStatus::inconclusive);
-  for (const auto* const rows : {&answer.rows, &answer.pairs}) {
-    for (const trial::TrialRow& row : *rows) {
-      if (row.outcome == trial::Outcome::inconclusive) status = worse(status, ExitStatus::inconclusive);
-      if (trial::is_break(row.outcome)) return ExitStatus::goal_missed;
-    }
-  }
+  if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
+  if (answer.shares_transactions || trial::decisive_run(answer) != nullptr)
+    status = worse(status, ExitStatus::inconclusive);
   return status;
 }
 
@@ -87,6 +82,26 @@ bool is_program(const std::string& word) {
   return (file.permissions() & may_run) != std::filesystem::perms::none && !word.ends_with(".json");
 }
 
+// The sources that the options select. A trial needs exactly one.
+std::vector<std::string> selected_sources(const trial::TrialOptions& options) {
+  std::vector<std::string> names;
+  for (const trial::SourceKind* const source : trial::Sources::all()) {
+    if (!options.setting(source->selector.name).empty()) names.emplace_back(source->selector.name);
+  }
+  return names;
+}
+
+// "--webhook URL, --queue NAME", or the same as members of a scenario.
+std::string source_choices(bool as_members = false) {
+  std::string text;
+  for (const trial::SourceKind* const source : trial::Sources::all()) {
+    const std::string name(source->selector.name), value(source->selector.value_name);
+    if (!text.empty()) text += as_members && source == trial::Sources::all().back() ? " and " : ", ";
+    text += as_members ? '"' + name + '"' : "--" + name + " " + value;
+  }
+  return text;
+}
+
 // Whether that part can have a consumer in its place.
 std::vector<Problem> problems_of_part(const ScenarioFile& file, const std::string& part) {
   const Board& board = file.scenario->variants.front().board;
@@ -103,10 +118,9 @@ std::vector<Problem> problems_of_part(const ScenarioFile& file, const std::strin
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard& board, Console& console) {
   if (options.command.empty()) return std::nullopt;
   const std::string path = options.command.front();
-  // The consumer itself, where nothing stands before --.
-  // How jobs come: what the command line says of it goes before what the file says.
-  const std::string webhook = options.webhook, queue = options.queue;
-  const bool is_said = !webhook.empty() || !queue.empty();
+  // A source on the command line overrides the one in the file.
+  const trial::TrialOptions given = options;
+  const bool is_said = !selected_sources(given).empty();
   const bool may_be_scenario = !is_said || path.ends_with(".json") || path.ends_with(".jsonc");
   if (!may_be_scenario || is_program(path)) return std::nullopt;
   options.command.erase(options.command.begin());
@@ -115,22 +129,21 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
     const ExitStatus status =
         report_problems(path, file.name, file.text, file.problems, Format::text, console);
     if (file.text.empty())
-      console.error
-          << "Specify how your consumer receives payments: --webhook URL, --queue NAME or a scenario.\n";
+      console.error << "Specify how your consumer receives payments: " << source_choices()
+                    << " or a scenario.\n";
     return status;
   }
   const Node root = *parse_document(file.text).root;
   std::vector<Problem> problems;
   if (!is_said || root.find("try") != nullptr) problems = trial::read_section(root, options);
-  if (is_said) {
-    options.webhook = webhook;
-    options.queue = queue;
+  for (const std::string& name : selected_sources(options)) {
+    if (is_said) options.settings[name] = given.setting(name);
   }
   if (problems.empty()) problems = problems_of_part(file, options.part);
-  if (problems.empty() && !is_said && options.webhook.empty() == options.queue.empty())
+  if (problems.empty() && !is_said && selected_sources(options).size() != 1)
     problems.push_back(
         {root.find("try")->place, "try",
-         "specify how your consumer receives payments: set exactly one of \"webhook\" and \"queue\"", ""});
+         "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
   if (!problems.empty()) return report_problems(path, file.name, file.text, problems, Format::text, console);
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
   board.file = std::move(file);
@@ -157,13 +170,12 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
     faults.push_back(std::move(conflict));
   if (options.command.empty())
     faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
-  if (options.webhook.empty() == options.queue.empty())
-    faults.emplace_back(
-        "specify how your consumer receives payments: give exactly one of --webhook URL, --queue NAME or a "
-        "scenario before --");
-  if (!options.payload.empty() && trial::fill_template(options.payload, 0) == options.payload)
+  if (selected_sources(options).size() != 1)
+    faults.emplace_back("specify how your consumer receives payments: give exactly one of " +
+                        source_choices() + " or a scenario before --");
+  if (trial::payload_of(options, 0) == options.setting("payload"))
     faults.emplace_back("the payload has no payment ID: put {id}, {number} or {uuid} where the ID belongs");
-  if (options.effects.find("{id}") != std::string::npos)
+  if (options.setting("effects").find("{id}") != std::string::npos)
     faults.emplace_back(
         "the --effects command runs once for all payments, so it cannot use {id}: make it print each payment "
         "ID and its count");
@@ -194,7 +206,7 @@ void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answe
     console.error << trial::verdict_line(answer) << " Increase --budget.\n";
   if (answer.rows.empty()) return;
   if (arguments.writes_diagram) {
-    console.out << trial_diagram(told_row(answer), answer.transport);
+    console.out << trial_diagram(told_row(answer), *answer.source);
     return;
   }
   std::string text = trial_text(answer, console.out_style);
@@ -236,10 +248,9 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
   if (!faults.empty()) return ExitStatus::bad_input;
-  options.transport = options.queue.empty() ? trial::Transport::webhook : trial::Transport::queue;
-  if (options.secret.empty()) {
+  if (options.settings["secret"].empty()) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");
-    options.secret = secret == nullptr ? "whsec_ackboard" : secret;
+    options.settings["secret"] = secret == nullptr ? "whsec_ackboard" : secret;
   }
   const InterruptWatch watch;
   options.interrupted = [] { return interrupted(); };
@@ -288,76 +299,59 @@ void add_time(CLI::App& app, const std::string& name, std::chrono::milliseconds&
 CommandAction declare_try(CLI::App& app) {
   const auto arguments = std::make_shared<TryArguments>();
   trial::TrialOptions* const options = &arguments->options;
+  const auto add = [&app](const std::string& name, auto& value, std::string_view type,
+                          std::string_view help) {
+    return app.add_option(name, value, std::string(help))->type_name(std::string(type));
+  };
+  const auto add_text = [&](const trial::OptionSpec& spec) {
+    add("--" + std::string(spec.name), options->settings[std::string(spec.name)], spec.value_name, spec.help);
+  };
+  const auto add_repeatable = [&app](const char* name, const char* type, const std::string& help, auto read) {
+    const auto read_all = [read](const std::vector<std::string>& all) {
+      std::for_each(all.begin(), all.end(), read);
+    };
+    app.add_option_function<std::vector<std::string>>(name, read_all, help)
+        ->allow_extra_args(false)
+        ->type_name(type);
+  };
   // Two of them, for CLI11 goes on after `--` only where another word may come.
-  app.add_option("SCENARIO", arguments->scenario,
-                 "Optional scenario to compare with; its \"try\" member supplies the options")
-      ->type_name("");
-  app.add_option("COMMAND", options->command, "The command that starts your consumer, after --")
-      ->type_name("");
-  app.add_option("--webhook", options->webhook, "Send payment events to this path or local URL")
-      ->type_name("URL");
-  app.add_option("--queue", options->queue, "Publish payments to this RabbitMQ queue")->type_name("NAME");
-  app.add_option("--broker", options->broker, "Use this RabbitMQ (default: start a temporary one)")
-      ->type_name("amqp://...");
-  app.add_option("--database", options->database,
-                 "Proxy this PostgreSQL test database and inject faults at its commits")
-      ->type_name("postgres://...");
-  app.add_option("--allow-host", options->allowed_hosts,
-                 "Allow --broker and --database to be on this remote host (repeatable)")
-      ->allow_extra_args(false)
-      ->type_name("NAME");
-  app.add_option("--secret", options->secret, "Sign events with this secret (default: $WEBHOOK_SECRET)")
-      ->type_name("TEXT");
-  app.add_option("--payload", options->payload,
-                 "Event or message body, with {id}, {number} or {uuid} for the payment ID")
-      ->type_name("JSON");
-  app.add_option("--effects", options->effects,
-                 "Shell command that prints each payment ID and how often it was processed")
-      ->type_name("COMMAND");
-  app.add_option("--jobs", arguments->jobs, "Payments per run (default: 3)")
-      ->type_name("N")
-      ->check(CLI::Range(1, 100));
-  app.add_option("--replicas", arguments->replicas,
-                 "Endpoint processes to run at once (default: 2 with --database, otherwise 1)")
-      ->type_name("N")
+  add("SCENARIO", arguments->scenario, "",
+      "Optional scenario to compare with; its \"try\" member supplies the options");
+  add("COMMAND", options->command, "", "The command that starts your consumer, after --");
+  for (const trial::OptionSpec& spec : trial::text_options({})) add_text(spec);
+  add("--allow-host", options->allowed_hosts, "NAME",
+      "Allow --broker and --database to be on this remote host (repeatable)")
+      ->allow_extra_args(false);
+  for (const trial::OptionSpec& spec : trial::kCommonOptions) add_text(spec);
+  add("--jobs", arguments->jobs, "N", "Payments per run (default: 3)")->check(CLI::Range(1, 100));
+  add("--replicas", arguments->replicas, "N",
+      "Endpoint processes to run at once (default: 2 with --database, otherwise 1)")
       ->check(CLI::Range(1, 2));
   CLI::Option* const fault =
-      app.add_option("--fault", options->fault, "Inject only this fault and print a trace")
-          ->type_name("NAME");
+      add("--fault", options->fault, "NAME", "Inject only this fault and print a trace");
   app.add_flag("--mermaid", arguments->writes_diagram, "Print the trace as a Mermaid sequence diagram")
       ->needs(fault);
-  app.add_option_function<std::vector<std::string>>(
-         "--env",
-         [options](const std::vector<std::string>& given) {
-           for (const std::string& each : given) {
-             const std::size_t equals = each.find('=');
-             if (equals == std::string::npos || equals == 0)
-               throw CLI::ValidationError("--env", "\"" + each + "\" is not NAME=VALUE");
-             options->environment.emplace_back(each.substr(0, equals), each.substr(equals + 1));
-           }
-         },
-         "Set a variable for your consumer; {provider}, {port} and {queue_port} are substituted (repeatable)")
-      ->allow_extra_args(false)
-      ->type_name("NAME=VALUE");
-  app.add_option("--all", arguments->all,
-                 "Check the simulator instead: run each scenario's handler in a built-in worker on RabbitMQ "
-                 "(repeatable)")
-      ->allow_extra_args(false)
-      ->type_name("FOLDER");
-  app.add_option("--faults", options->most_faults, "Faults per run: 1 (default), or 2 to test pairs too")
-      ->type_name("N")
+  add_repeatable(
+      "--env", "NAME=VALUE",
+      "Set a variable for your consumer; {provider}, {port} and {queue_port} are substituted (repeatable)",
+      [options](const std::string& text) {
+        const std::size_t equals = text.find('=');
+        if (equals == std::string::npos || equals == 0)
+          throw CLI::ValidationError("--env", "\"" + text + "\" is not NAME=VALUE");
+        options->environment.emplace_back(text.substr(0, equals), text.substr(equals + 1));
+      });
+  add("--all", arguments->all, "FOLDER",
+      "Check the simulator instead: run each scenario's handler in a built-in worker on RabbitMQ "
+      "(repeatable)")
+      ->allow_extra_args(false);
+  add("--faults", options->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
-  app.add_option("--write-board", arguments->board_file,
-                 "Save a scenario with the handler inferred from your consumer")
-      ->type_name("FILE");
-  app.add_option_function<std::vector<std::string>>(
-         "--report",
-         [arguments](const std::vector<std::string>& texts) {
-           for (const std::string& text : texts) arguments->reports.push_back(read_trial_report(text));
-         },
-         "Also write the results to a file (repeatable); - is standard output")
-      ->allow_extra_args(false)
-      ->type_name("json|junit|markdown|github|csv=FILE");
+  add("--write-board", arguments->board_file, "FILE",
+      "Save a scenario with the handler inferred from your consumer");
+  add_repeatable(
+      "--report", "json|junit|markdown|github|csv=FILE",
+      "Also write the results to a file (repeatable); - is standard output",
+      [arguments](const std::string& text) { arguments->reports.push_back(read_trial_report(text)); });
   add_time(app, "--wait", options->wait,
            "Test timeouts: delay a provider response, and wait for retries, for this long");
   add_time(app, "--budget", options->budget, "Stop after this time, such as \"60 s\"");

@@ -1,7 +1,6 @@
 // A trial of one fault as a sequence diagram: what was on a wire is an arrow, with a cross where it did not
 // arrive.
-#include <algorithm>
-#include <array>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -11,23 +10,9 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array kParties{trial::Party::source, trial::Party::guest, trial::Party::second,
-                              trial::Party::provider, trial::Party::database};
-
-std::string_view party_name(trial::Party party, trial::Transport transport) {
-  switch (party) {
-    case trial::Party::source:
-      return transport == trial::Transport::webhook ? "webhook sender" : "broker";
-    case trial::Party::guest:
-      return "your consumer";
-    case trial::Party::second:
-      return "second process";
-    case trial::Party::provider:
-      return "payment provider";
-    case trial::Party::database:
-      return "database";
-  }
-  return {};
+std::string_view party_name(trial::Party party, const trial::SourceKind& source) {
+  if (party == trial::Party::consumer) return "your consumer";
+  return party == trial::Party::second ? "second process" : trial::participant_of(party, source).title;
 }
 
 std::string party_id(trial::Party party) { return "p" + std::to_string(static_cast<int>(party)); }
@@ -42,16 +27,12 @@ std::string line_text(const trial::StoryLine& line) {
 
 }  // namespace
 
-std::string trial_diagram(const trial::TrialRow& row, trial::Transport transport) {
+std::string trial_diagram(const trial::TrialRow& row, const trial::SourceKind& source) {
   std::string text = "sequenceDiagram\n";
-  for (const trial::Party party : kParties) {
-    const bool takes_part =
-        std::any_of(row.story.begin(), row.story.end(), [&](const trial::StoryLine& line) {
-          return line.crossing.from == party || line.crossing.to == party;
-        });
-    if (takes_part)
-      text += "  participant " + party_id(party) + " as " + std::string(party_name(party, transport)) + "\n";
-  }
+  std::set<trial::Party> parties;
+  for (const trial::StoryLine& line : row.story) parties.insert({line.crossing.from, line.crossing.to});
+  for (const trial::Party party : parties)
+    text += "  participant " + party_id(party) + " as " + std::string(party_name(party, source)) + "\n";
   for (const trial::StoryLine& line : with_short_output(row.story, 1)) text += "  " + line_text(line) + "\n";
   return text;
 }

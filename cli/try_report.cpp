@@ -10,7 +10,7 @@
 #include "cli/shell_words.hpp"
 #include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
-#include "try/advice.hpp"
+#include "try/kinds.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -66,9 +66,11 @@ std::string json_of_trial(const TrialReport& report) {
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   const trial::TrialOptions& options = report.options;
   std::string words = "ackboard try";
-  std::vector<std::pair<std::string, std::string>> given{
-      {"--webhook", options.webhook},   {"--queue", options.queue},     {"--broker", options.broker},
-      {"--database", options.database}, {"--payload", options.payload}, {"--effects", options.effects}};
+  std::vector<std::pair<std::string, std::string>> given;
+  for (const trial::OptionSpec& option : trial::text_options()) {
+    if (option.scope != trial::OptionSpec::Scope::secret)
+      given.emplace_back("--" + std::string(option.name), options.setting(option.name));
+  }
   for (const auto& [name, value] : options.environment) given.emplace_back("--env", name + "=" + value);
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
@@ -151,7 +153,7 @@ std::string markdown_of_trial(const TrialReport& report) {
     text +=
         "\n`" + trial::run_name(answer, *row) + "`: " + plain_markdown(run_explanation(answer, *row)) + "\n";
   text += markdown_list("Fix", trial::advice_for(answer));
-  if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), answer.transport));
+  if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
   if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
   return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));
 }

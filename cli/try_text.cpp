@@ -11,7 +11,6 @@
 
 #include "cli/progress.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/advice.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {

@@ -47,6 +47,6 @@ std::string trial_story(const trial::TrialRow& row, const Style& style);
 std::vector<trial::StoryLine> with_short_output(const std::vector<trial::StoryLine>& story, std::size_t most);
 
 // The same as a sequence diagram, for markdown.
-std::string trial_diagram(const trial::TrialRow& row, trial::Transport transport);
+std::string trial_diagram(const trial::TrialRow& row, const trial::SourceKind& source);
 
 }  // namespace ackboard

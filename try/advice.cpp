@@ -1,5 +1,4 @@
-#include "try/advice.hpp"
-
+// How to fix what a trial found.
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -49,7 +48,6 @@ class Symptoms {
              return row->outcome == Outcome::inconclusive && row->doubt == doubt;
            });
   }
-  [[nodiscard]] bool is_webhook() const { return answer.transport == Transport::webhook; }
 
   static bool misses_something(const TrialRow& row) {
     return row.harms.contains(Harm::missing_charge) || row.harms.contains(Harm::missing_effect) ||
@@ -79,7 +77,7 @@ bool is_left_hanging(const TrialRow& row) {
 
 struct AdviceRule {
   bool (*applies)(const Symptoms&);
-  std::string_view text;
+  std::string_view text;  // empty: the advice of the source
 };
 
 // Every rule that applies is printed, in this order.
@@ -134,13 +132,7 @@ constexpr std::array kAdviceRules{
                "from there. Alternatively, publish it again on every redelivery."},
     AdviceRule{[](const Symptoms& seen) { return seen.loses_work() && seen.answer.auto_ack; },
                "Turn off automatic acknowledgments (auto-ack)."},
-    AdviceRule{[](const Symptoms& seen) { return seen.loses_work() && seen.is_webhook(); },
-               "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
-               "transaction as its effect, never earlier."},
-    AdviceRule{[](const Symptoms& seen) { return seen.loses_work() && !seen.is_webhook(); },
-               "Acknowledge only after all the work has succeeded, and requeue a message that fails. Mark a "
-               "payment as done in the same transaction as its effect, never earlier. Do not skip a "
-               "redelivered message: it may never have been processed."},
+    AdviceRule{[](const Symptoms& seen) { return seen.loses_work(); }, ""},
     AdviceRule{
         [](const Symptoms& seen) { return seen.any_failure(is_left_hanging); },
         "Find out why your consumer stopped making progress after the fault. Look for an open transaction, a "
@@ -161,7 +153,8 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
   const Symptoms symptoms(answer);
   std::vector<std::string> advice;
   for (const AdviceRule& rule : kAdviceRules) {
-    if (rule.applies(symptoms)) advice.emplace_back(rule.text);
+    if (rule.applies(symptoms))
+      advice.emplace_back(rule.text.empty() ? answer.source->advice_on_loss : rule.text);
   }
   return advice;
 }

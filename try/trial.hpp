@@ -9,34 +9,26 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "try/core/moment.hpp"
+#include "try/core/job_ids.hpp"
+#include "try/core/kind.hpp"
 #include "try/services/provider/provider_book.hpp"
 
 namespace ackboard::trial {
 
 struct TrialOptions {
-  std::vector<std::string> command;  // the guest
-  Transport transport = Transport::webhook;
-  std::string webhook;   // where it listens: http://127.0.0.1:4242/webhook, or /webhook for a port that it is
-                         // given as PORT
-  std::string queue;     // or: the queue that it reads from
-  std::string broker;    // amqp://...; empty: one that is started for the trial
-  std::string database;  // postgres://..., for tests; empty: none that is watched
-  std::vector<std::string> allowed_hosts;  // where those two may be, besides this machine
-  std::string secret;                      // signs the events
-  std::string payload;  // with {id}, {number} or {uuid}; empty: an event as Stripe sends it
-  std::string effects;  // a command for the shell that prints `id count`; empty: the mock of the provider
-                        // counts alone
-  std::vector<std::pair<std::string, std::string>>
-      environment;         // more for the guest; {provider}, {port} and {queue_port} are filled in
-  ProviderRules provider;  // of the mock
-  std::string part;        // of a scenario's board, that the guest stands for; empty: it has only one
+  std::vector<std::string> command;             // the guest
+  std::map<std::string, std::string> settings;  // the text options in try/kinds.hpp, by name
+  std::vector<std::string> allowed_hosts;       // remote hosts that a broker or a database may be on
+  std::vector<std::pair<std::string, std::string>> environment;  // --env, with placeholders such as {port}
+  ProviderRules provider;                                        // of the mock
+  std::string part;  // of a scenario's board, that the guest stands for; empty: it has only one
   std::uint32_t jobs = 3;
   std::uint32_t replicas = 0;      // processes of an endpoint, 1 or 2; 0: 2 with a database, else 1
   std::string fault;               // try this one alone, by its name; empty: all
@@ -49,7 +41,17 @@ struct TrialOptions {
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
+
+  // Returns an empty string for an option that is not set.
+  [[nodiscard]] std::string setting(std::string_view name) const {
+    const auto found = settings.find(std::string(name));
+    return found == settings.end() ? "" : found->second;
+  }
 };
+
+const SourceKind& source_of(const TrialOptions& options);
+// The body of the event or message for a job.
+std::string payload_of(const TrialOptions& options, JobId id);
 
 enum class Outcome : std::uint8_t {
   holds,
@@ -129,12 +131,15 @@ enum class TrialEnd : std::uint8_t {
   interrupted,
 };
 
-struct TrialAnswer {
+struct Ending {
   TrialEnd end = TrialEnd::tried;
   std::string trouble;  // why it ended early: sentences for people
   std::string nearest;  // of a name that there is not
   std::string output;   // the last lines that the guest wrote, where they may help
-  Transport transport = Transport::webhook;
+};
+
+struct TrialAnswer : Ending {
+  const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early
   std::vector<TrialRow> pairs;  // of faults, where a single one breaks nothing
@@ -147,14 +152,16 @@ struct TrialAnswer {
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are
   bool sees_commits = false;
-  bool shares_transactions = false;    // two handlers were in one; what that breaks was left to chance
-  bool has_keys = true;                // the provider tells a repeat by its key
-  bool auto_ack = false;               // it settles nothing: the broker forgets what it sends
-  bool asks_again = false;             // a call that was cut off is repeated without a new delivery
-  std::vector<StoryLine> quiet_story;  // of the run without faults
+  bool shares_transactions = false;  // two handlers were in one; what that breaks was left to chance
+  bool has_keys = true;              // the provider tells a repeat by its key
+  bool auto_ack = false;             // it settles nothing: the broker forgets what it sends
+  bool asks_again = false;           // a call that was cut off is repeated without a new delivery
 };
 
-// Never throws for what a guest does. At most one at a time in a process.
-TrialAnswer run_trial(const TrialOptions& options);
+struct History;
+
+// Never throws for what a consumer does. A process can run one trial at a time. `record` receives the
+// history.
+TrialAnswer run_trial(const TrialOptions& options, History* record = nullptr);
 
 }  // namespace ackboard::trial

@@ -142,10 +142,9 @@ std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
 std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
   if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::not_hit)
     return "Ackboard could not inject this fault.";
-  if (!is_crowd_run(answer, row)) return fault_sentence(row.faults, answer.transport) + ".";
+  if (!is_crowd_run(answer, row)) return fault_sentence(row.faults, *answer.source) + ".";
   if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
-  if (answer.transport == Transport::webhook)
-    return "Your consumer received each event several times at once.";
+  if (!answer.source->has_queue) return "Your consumer received each event several times at once.";
   if (row.faults.empty()) return "Your consumer received many payments at once.";
   const bool is_kill = row.faults.front().action == FaultAction::kill;
   return std::string(is_kill ? "Your consumer was killed" : "Your consumer lost a connection") +

@@ -1,4 +1,4 @@
-// The result of a trial in words: PASS, FAIL or INCONCLUSIVE, and the run that explains it.
+// The result of a trial in words: PASS, FAIL or INCONCLUSIVE, the run that explains it, and the fix.
 #pragma once
 
 #include <string>
@@ -32,5 +32,8 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row);
 
 // "the time budget ran out after 2 of 12 faults". Empty if the trial ran to its end.
 std::string why_incomplete(const TrialAnswer& answer);
+
+// One short paragraph for each distinct cause of a failure or of an inconclusive result. Empty for a pass.
+std::vector<std::string> advice_for(const TrialAnswer& answer);
 
 }  // namespace ackboard::trial

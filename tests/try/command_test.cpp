@@ -179,7 +179,7 @@ TEST_CASE("all that is wrong with a command line is told at once") {
   CHECK(bare.out.find("the payload has no payment ID") != std::string::npos);
 }
 
-TEST_CASE("what the provider does only under a fault is not passed over", "[real]") {
+TEST_CASE("what the provider does only under a fault is not passed over", "[long][real]") {
   NEEDS("node --version");
   const std::string words =
       "--webhook /webhook --jobs 1 --fault 'cut after the charge of job 1' -- node "

@@ -3,6 +3,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
+#include "try/kinds.hpp"
 #include "try/model/handler_place.hpp"
 
 using namespace ackboard::trial;
@@ -14,15 +15,15 @@ using Outcomes = std::vector<std::optional<Outcome>>;
 // What a trial of one payment would have seen.
 TrialAnswer answer_with(const std::vector<Sight>& sights) {
   TrialAnswer answer;
-  answer.transport = Transport::queue;
+  answer.source = &RabbitMq::kKind;
   answer.sights = sights;
   answer.counts_charges = true;
   std::vector<Moment> moments;
   for (const Sight& sight : sights) moments.push_back({sight.kind, 1, 1});
-  for (const TrialFault& fault : single_faults(moments)) {
+  for (const TrialFault& fault : single_faults(moments, RabbitMq::kKind)) {
     TrialRow row;
     row.faults = {fault};
-    row.name = fault_name(fault, Transport::queue);
+    row.name = fault_name({fault}, RabbitMq::kKind);
     answer.rows.push_back(row);
   }
   return answer;

@@ -18,15 +18,16 @@ namespace {
 TrialOptions webhook_trial(std::vector<std::string> command) {
   TrialOptions options;
   options.command = std::move(command);
-  options.webhook = "/webhook";
-  options.secret = "whsec_test";
+  options.settings["webhook"] = "/webhook";
+  options.settings["secret"] = "whsec_test";
   options.jobs = 1;
   return options;
 }
 
 }  // namespace
 
-TEST_CASE("an endpoint that charges for each event charges twice when it dies after the charge", "[real]") {
+TEST_CASE("an endpoint that charges for each event charges twice when it dies after the charge",
+          "[long][real]") {
   NEEDS("python3 --version");
   const TrialAnswer answer = run_trial(webhook_trial({"python3", example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);
@@ -45,8 +46,8 @@ TEST_CASE("the mended endpoint holds under every fault, at the provider and in i
   const std::string database = folder.file("shop.db");
   TrialOptions options = webhook_trial({"python3", example("webhook_mended.py")});
   options.environment = {{"SHOP_DB", database}};
-  options.effects = "python3 -c \"import sqlite3; [print(*row) for row in sqlite3.connect('" + database +
-                    "').execute('select id, count(*) from shipments group by id')]\"";
+  options.settings["effects"] = "python3 -c \"import sqlite3; [print(*row) for row in sqlite3.connect('" +
+                                database + "').execute('select id, count(*) from shipments group by id')]\"";
   const TrialAnswer answer = run_trial(options);
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
@@ -108,7 +109,7 @@ TEST_CASE("a process of one fault does not do the work of another", "[real]") {
   CHECK(std::count(lost.begin(), lost.end(), "kill before the charge") == 1);
 }
 
-TEST_CASE("what a process does wrongly with one payment only is found", "[real]") {
+TEST_CASE("what a process does wrongly with one payment only is found", "[long][real]") {
   NEEDS("node --version");
   // The faults that end so, each with its job.
   const auto faults_of = [](const std::string& design, std::uint32_t jobs, Outcome outcome) {
@@ -159,7 +160,7 @@ TEST_CASE("rows that come from an inbox, long after the answer, are waited for",
   const TemporaryFolder inbox, books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "inbox"});
   options.environment = {{"LEASES", inbox.file("")}, {"BOOKS", books.file("")}};
-  options.effects = "ls " + books.file("");
+  options.settings["effects"] = "ls " + books.file("");
   options.fault = "kill after the answer of job 1";
   const TrialAnswer answer = run_trial(options);
   INFO(answer.trouble << answer.output);
@@ -186,18 +187,18 @@ TEST_CASE("a first copy is held until its lease has ended", "[real]") {
   const TemporaryFolder folder;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "unfenced_lease", "409"});
   options.environment = {{"LEASES", folder.file("")}};
-  options.effects = "cat " + folder.file("books");
+  options.settings["effects"] = "cat " + folder.file("books");
   options.fault = "twin after the charge of job 1";
   CHECK(names_of(run_trial(options), Outcome::twice) == Names{"twin after the charge"});
 }
 
-TEST_CASE("a lock in memory keeps no copy away from a second process", "[real]") {
+TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][real]") {
   NEEDS("node --version");
   const TemporaryFolder folder;
   std::ofstream(folder.file("books")).flush();
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "locks_in_memory"});
   options.environment = {{"BOOKS", folder.file("books")}};
-  options.effects = "cat " + folder.file("books");
+  options.settings["effects"] = "cat " + folder.file("books");
   SECTION("which the answer says where there was only one") {
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::holds).size() == 12);
@@ -219,7 +220,7 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[real]")
   }
 }
 
-TEST_CASE("an error of the provider does not prove that nothing was charged", "[real]") {
+TEST_CASE("an error of the provider does not prove that nothing was charged", "[long][real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "new_key_after_error"});
   const TrialAnswer answer = run_trial(options);
@@ -233,12 +234,13 @@ TEST_CASE("an error of the provider does not prove that nothing was charged", "[
   CHECK(names_of(run_trial(options), Outcome::holds) == Names{"fail after the charge"});
 }
 
-TEST_CASE("a provider that still works on a dead process's request answers its repeat with 409", "[real]") {
+TEST_CASE("a provider that still works on a dead process's request answers its repeat with 409",
+          "[long][real]") {
   NEEDS("node --version");
   const TemporaryFolder books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "conflict_is_done"});
   options.environment = {{"BOOKS", books.file("")}};
-  options.effects = "ls " + books.file("");
+  options.settings["effects"] = "ls " + books.file("");
   const TrialAnswer answer = run_trial(options);
   CHECK(names_of(answer, Outcome::holds).size() == 12);
   REQUIRE(answer.pairs.size() == 1);
@@ -247,12 +249,12 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   CHECK(answer.pairs.front().found == "payment 1 never counted");
 
   options.command.back() = "keyed";
-  options.effects.clear();
+  options.settings["effects"].clear();
   options.fault = answer.pairs.front().name;
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
 
-TEST_CASE("a slow payment is lost with a death where another has committed its record", "[real]") {
+TEST_CASE("a slow payment is lost with a death where another has committed its record", "[long][real]") {
   NEEDS("node --version");
   const TemporaryFolder books;
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
@@ -264,6 +266,53 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   CHECK(answer.crowd->found == "payments are never charged");
 }
 
+// The [long] tests run all faults for these endpoints.
+TEST_CASE("one fault exposes each of these endpoints", "[real]") {
+  NEEDS("node --version");
+  const TemporaryFolder books;
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), ""});
+  options.environment = {{"BOOKS", books.file("")}};
+  const auto trial_of = [&](const char* design, const char* fault) {
+    options.command.back() = design;
+    options.fault = fault;
+    return run_trial(options);
+  };
+  SECTION("an error after the charge") {
+    CHECK(trial_of("new_key_after_error", "fail after the charge of job 1").rows.at(0).outcome ==
+          Outcome::twice);
+  }
+  SECTION("a 409 after a crash") {
+    options.settings["effects"] = "ls " + books.file("");
+    const char* const pair = "kill after the charge of job 1, then busy before the 2nd charge of job 1";
+    CHECK(trial_of("conflict_is_done", pair).pairs.at(0).found == "payment 1 never counted");
+  }
+  SECTION("a kill while the first copy is paused") {
+    const char* const pair = "twin before the charge of job 1, then kill before the charge of job 1";
+    CHECK(trial_of("running_is_done", pair).pairs.at(0).found == "payment 1 never charged");
+  }
+  SECTION("a kill after the response to the first of two payments") {
+    options.jobs = 2;
+    CHECK(trial_of("late_at_first", "kill after the answer of job 1").rows.at(0).found ==
+          "payment 1 never charged");
+  }
+  SECTION("a second process that cannot start gives no verdict") {
+    options.replicas = 2;
+    options.environment.emplace_back("METRICS_PORT", std::to_string(free_port()));
+    const TrialAnswer answer = trial_of("keyed", "replica after the charge of job 1");
+    CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
+    CHECK(answer.notes.at(0).find("add --replicas 1") != std::string::npos);
+  }
+}
+
+TEST_CASE("a request that names an object of the provider belongs to that object's payment", "[real]") {
+  NEEDS("node --version");
+  TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "two_steps"});
+  options.fault = "kill after the 2nd charge of job 1";
+  const TrialAnswer answer = run_trial(options);
+  CHECK(answer.rows.at(0).outcome == Outcome::holds);
+  for (const std::string& gap : answer.not_tested) CHECK_FALSE(gap.starts_with("different payments at once"));
+}
+
 TEST_CASE("a lookup at the provider can fail too", "[real]") {
   NEEDS("node --version");
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "asks_first"});
@@ -273,7 +322,7 @@ TEST_CASE("a lookup at the provider can fail too", "[real]") {
   CHECK(answer.pairs.at(0).found == "payment 1 charged twice");
 }
 
-TEST_CASE("a request that names what the provider has made is of that payment", "[real]") {
+TEST_CASE("a request that names what the provider has made is of that payment", "[long][real]") {
   NEEDS("node --version");
   const TrialAnswer answer = run_trial(webhook_trial({"node", guest_program("endpoint.js"), "two_steps"}));
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
@@ -312,7 +361,7 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
   SECTION("an address that is not on this machine") {
     TrialOptions options = webhook_trial({"true"});
     // Ackboard takes 127.1 for a host name.
-    options.webhook = "http://127.1:" + std::to_string(free_port()) + "/webhook";
+    options.settings["webhook"] = "http://127.1:" + std::to_string(free_port()) + "/webhook";
     CHECK(run_trial(options).end == TrialEnd::bad_input);
   }
   SECTION("a fault that there is not") {

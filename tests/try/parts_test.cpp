@@ -7,6 +7,7 @@
 #include "tests/catch.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/moment.hpp"
+#include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
 #include "try/services/provider/provider_book.hpp"
@@ -98,8 +99,9 @@ TEST_CASE("the provider has the rules of the board's") {
 
 TEST_CASE("the provider can fail where it is asked, and there alone") {
   std::vector<std::string> names;
-  for (const TrialFault& fault : single_faults({{MomentKind::requested, 2, 1}, {MomentKind::charged, 2, 1}}))
-    names.push_back(fault_sentence({fault}, Transport::queue));
+  for (const TrialFault& fault :
+       single_faults({{MomentKind::requested, 2, 1}, {MomentKind::charged, 2, 1}}, RabbitMq::kKind))
+    names.push_back(fault_sentence({fault}, RabbitMq::kKind));
   CHECK(names.size() == 7);
   CHECK(names.at(2) == "Your consumer received an error when it requested the charge for payment 2");
 }
@@ -130,9 +132,10 @@ TEST_CASE("a request's operation is its path without ids") {
 
 TEST_CASE("each moment has its faults, with names to ask for them again") {
   const std::vector<TrialFault> faults = single_faults(
-      {{MomentKind::delivered, 1, 1}, {MomentKind::charged, 1, 2}, {MomentKind::acknowledged, 1, 1}});
+      {{MomentKind::delivered, 1, 1}, {MomentKind::charged, 1, 2}, {MomentKind::acknowledged, 1, 1}},
+      RabbitMq::kKind);
   std::vector<std::string> names;
-  for (const TrialFault& fault : faults) names.push_back(fault_name(fault, Transport::queue));
+  for (const TrialFault& fault : faults) names.push_back(fault_name({fault}, RabbitMq::kKind));
   CHECK(names == std::vector<std::string>{
                      "kill at the delivery of job 1", "cut at the delivery of job 1",
                      "kill after the 2nd charge of job 1", "cut after the 2nd charge of job 1",

@@ -55,9 +55,8 @@ void check_verdicts(TrialOptions options, const std::vector<std::string>& progra
 
 TrialOptions payments_of(const OwnBroker& broker, std::uint32_t jobs) {
   TrialOptions options;
-  options.transport = Transport::queue;
-  options.queue = "payments";
-  options.broker = url_through(broker.address(), broker.address().port);
+  options.settings["queue"] = "payments";
+  options.settings["broker"] = url_through(broker.address(), broker.address().port);
   options.jobs = jobs;
   return options;
 }
@@ -72,8 +71,8 @@ std::string rows_of(const std::string& database) {
 TEST_CASE("endpoints that people write get the right verdict", "[people][long][real]") {
   NEEDS("node --version");
   TrialOptions options;
-  options.webhook = "/webhook";
-  options.secret = "whsec_test";
+  options.settings["webhook"] = "/webhook";
+  options.settings["secret"] = "whsec_test";
   options.jobs = 2;
   check_verdicts(options, {"node", guest_program("endpoint.js")},
                  {{"naive", Outcome::twice},
@@ -92,10 +91,10 @@ TEST_CASE("endpoints that people write get the right verdict", "[people][long][r
 }
 
 TEST_CASE("who accepts a repeat while the first copy runs loses the payment when that dies",
-          "[people][real]") {
+          "[people][long][real]") {
   NEEDS("node --version");
   TrialOptions options;
-  options.webhook = "/webhook";
+  options.settings["webhook"] = "/webhook";
   options.jobs = 1;
   options.tries_many_at_once = false;
   options.command = {"node", guest_program("endpoint.js"), "running_is_done"};
@@ -149,7 +148,7 @@ TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq]
     for (const Expected& design : designs) {  // each with tables of its own: only one has a unique column
       const TemporaryFolder folder;
       options.environment = {{"SHOP_DB", folder.file("shop.db")}};
-      options.effects = rows_of(folder.file("shop.db"));
+      options.settings["effects"] = rows_of(folder.file("shop.db"));
       check_verdicts(options, program, {design});
     }
   }
@@ -165,9 +164,10 @@ TEST_CASE(
   const OwnBroker broker([] { return false; });
   const TemporaryFolder notes;
   TrialOptions options = payments_of(broker, 1);
-  options.database = postgres.url();
+  options.settings["database"] = postgres.url();
   options.environment = {{"NOTES", notes.file("")}};
-  options.effects = "psql -At " + postgres.url() + " -c 'select id, count(*) from payments group by id'";
+  options.settings["effects"] =
+      "psql -At " + postgres.url() + " -c 'select id, count(*) from payments group by id'";
   options.fault = "kill after the commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"commit_twice", Outcome::twice}, {"commit_in_function", Outcome::twice}});
@@ -196,26 +196,39 @@ TEST_CASE(
       {{"conflict_is_unexpected", Outcome::lost}, {"conflict_without_transaction", Outcome::lost}});
 }
 
-TEST_CASE(
-    "an endpoint with a database is tried as two processes, and its handlers may not share a transaction",
-    "[people][real][sanitized]") {
+namespace {
+
+TrialOptions endpoint_with_one_connection(const OwnPostgres& postgres) {
+  TrialOptions options;
+  options.settings = {{"webhook", "/webhook"},
+                      {"payload", "{id}"},
+                      {"database", postgres.url()},
+                      {"effects", "psql -At " + postgres.url() + " -c 'select id from orders'"}};
+  options.jobs = 1;
+  options.command = {python_with_pika(), guest_program("one_connection.py")};
+  return options;
+}
+
+}  // namespace
+
+TEST_CASE("an endpoint with a database is tried as two processes", "[people][real][sanitized]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
   NEEDS(postgres.is_there() ? "true" : "false");
-  TrialOptions options;
-  options.webhook = "/webhook";
-  options.payload = "{id}";
-  options.jobs = 1;
-  options.database = postgres.url();
-  options.effects = "psql -At " + postgres.url() + " -c 'select id from orders'";
-  options.command = {python_with_pika(), guest_program("one_connection.py")};
+  TrialOptions options = endpoint_with_one_connection(postgres);
   options.fault = "replica before the commit of job 1";
   const TrialAnswer apart = run_trial(options);
   CHECK(apart.rows.at(0).outcome == Outcome::holds);
   CHECK_FALSE(apart.shares_transactions);
   const auto is_commit = [](const Sight& sight) { return sight.kind == MomentKind::committing; };
   CHECK(std::count_if(apart.sights.begin(), apart.sights.end(), is_commit) == 1);  // none of its idle relay
-  options.fault.clear();
+}
+
+TEST_CASE("the handlers of an endpoint may not share a transaction", "[people][real]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2'");
+  const OwnPostgres postgres;
+  NEEDS(postgres.is_there() ? "true" : "false");
+  TrialOptions options = endpoint_with_one_connection(postgres);
   options.budget = std::chrono::minutes(2);
   CHECK(run_trial(options).shares_transactions);
 }
@@ -226,7 +239,7 @@ namespace {
 TrialAnswer with_retry_queue(const OwnBroker& broker, const std::string& design,
                              const std::string& delay_ms) {
   TrialOptions options = payments_of(broker, 1);
-  options.queue = design;
+  options.settings["queue"] = design;
   options.environment = {{"QUEUE", design}, {"DELAY_MS", delay_ms}};
   options.command = {python_with_pika(), guest_program("worker.py"), design};
   options.fault =
@@ -253,19 +266,29 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
   CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in retry_with_new_key.retry"));
 }
 
-TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq][real]") {
+TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
+  TrialOptions options = payments_of(broker, 1);
+  options.command = {"sleep", "100"};
+  const TrialAnswer answer = run_trial(options);
+  CHECK(answer.end == TrialEnd::guest_failed);
+  CHECK(answer.trouble.find("the worker never read from a queue at AMQP_URL") != std::string::npos);
+}
+
+TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq][real]") {
+  NEEDS_RABBITMQ();
+  static const OwnBroker broker([] { return false; });  // one for all sections
   REQUIRE(broker.trouble().empty());
   TrialOptions options = payments_of(broker, 1);
   const std::string look = python_with_pika() +
                            " -c \"import pika; c = pika.BlockingConnection(pika.URLParameters('" +
-                           options.broker + "')).channel(); ";
-  SECTION("it never consumes") {
-    options.command = {"sleep", "100"};
+                           options.settings["broker"] + "')).channel(); ";
+  SECTION("it is wrong without any fault") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "charge_twice"};
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(answer.trouble.find("the worker never read from a queue at AMQP_URL") != std::string::npos);
+    CHECK(answer.trouble == "even without a fault, payment 1 was charged twice (expected once)");
   }
   SECTION("somebody's message lies in its queue, and stays there") {
     REQUIRE(
@@ -288,12 +311,6 @@ TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq
     CHECK(run_trial(options).trouble.find("another trial is using the queue payments") == 0);
     pclose(other);
   }
-  SECTION("it is wrong without any fault") {
-    options.command = {python_with_pika(), guest_program("worker.py"), "charge_twice"};
-    const TrialAnswer answer = run_trial(options);
-    CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(answer.trouble == "even without a fault, payment 1 was charged twice (expected once)");
-  }
 }
 
 TEST_CASE("a port that another trial has given away is not given again") {
@@ -312,11 +329,11 @@ TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq][
   NEEDS_RABBITMQ();
   const TemporaryFolder folder;
   TrialOptions options;
-  options.transport = Transport::queue;
-  options.queue = "payments";
+  options.settings["queue"] = "payments";
   options.command = {python_with_pika(), guest_program("worker.py"), "parent"};
   options.environment = {{"CHILDREN", folder.file("children")}};
   options.jobs = 1;
+  options.fault = "twin after the charge of job 1";
   const TrialAnswer answer = run_trial(options);
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);

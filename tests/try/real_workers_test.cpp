@@ -4,6 +4,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "tests/catch.hpp"
+#include "try/kinds.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"
 
@@ -24,7 +25,7 @@ std::map<std::string, TrialFault> faults_by_name() {
       for (const FaultAction action :
            {FaultAction::kill, FaultAction::cut, FaultAction::fail, FaultAction::twin}) {
         const TrialFault fault{action, {static_cast<MomentKind>(kind), 1, count}};
-        faults[fault_name(fault, Transport::queue)] = fault;
+        faults[fault_name({fault}, RabbitMq::kKind)] = fault;
       }
     }
   }
@@ -40,7 +41,7 @@ TrialAnswer answer_of(const Json& worker) {
   static const auto faults = faults_by_name();
   static const auto outcomes = outcomes_by_text();
   TrialAnswer answer;
-  answer.transport = Transport::queue;
+  answer.source = &RabbitMq::kKind;
   answer.sees_commits = true;
   const std::string steps = worker.at("steps");
   answer.counts_charges = steps.find("\"call\"") != std::string::npos;

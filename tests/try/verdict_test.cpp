@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tests/catch.hpp"
-#include "try/advice.hpp"
+#include "try/kinds.hpp"
 
 namespace ackboard::trial::verdict_test {
 
@@ -15,7 +15,7 @@ TrialRow run_of(FaultAction action, MomentKind kind, Outcome outcome = Outcome::
                 std::set<Harm> harms = {}) {
   TrialRow row;
   row.faults = {{action, {kind, 1, 1}}};
-  row.name = fault_name(row.faults, Transport::webhook);
+  row.name = fault_name(row.faults, Webhook::kKind);
   row.outcome = outcome;
   row.harms = std::move(harms);
   return row;
@@ -24,6 +24,7 @@ TrialRow run_of(FaultAction action, MomentKind kind, Outcome outcome = Outcome::
 // A trial of two faults that both pass.
 TrialAnswer passing_trial() {
   TrialAnswer answer;
+  answer.source = &Webhook::kKind;
   answer.rows = {run_of(FaultAction::twin, MomentKind::requested),
                  run_of(FaultAction::kill, MomentKind::charged)};
   answer.faults = 2;

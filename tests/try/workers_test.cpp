@@ -15,9 +15,8 @@ struct Worker {
   void use_broker() {
     static const OwnBroker broker([] { return false; });  // one for all sections
     REQUIRE(broker.trouble().empty());
-    options.transport = Transport::queue;
-    options.queue = "payments";
-    options.broker = url_through(broker.address(), broker.address().port);
+    options.settings["queue"] = "payments";
+    options.settings["broker"] = url_through(broker.address(), broker.address().port);
     options.jobs = 1;
   }
 
@@ -39,19 +38,20 @@ struct Worker {
 TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
   NEEDS_RABBITMQ();
   use_broker();
-  SECTION("charges twice when it acknowledges after the charge") {
-    options.command = {python_with_pika(), example("worker_naive.py")};
-    const TrialAnswer answer = run_trial(options);
-    INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::twice) ==
-          Names{"twin before the charge", "kill after the charge", "cut after the charge",
-                "twin after the charge", "kill before the acknowledgment", "cut before the acknowledgment"});
-  }
   SECTION("holds when its charges have keys") {
     options.command = {python_with_pika(), example("worker_mended.py")};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("charges twice without keys when its acknowledgment is lost") {
+    options.command = {python_with_pika(), example("worker_naive.py")};
+    options.fault = "cut before the acknowledgment of job 1";
+    CHECK(run_trial(options).rows.at(0).outcome == Outcome::twice);
+  }
+  SECTION("may leave its queue undeclared, or read it from two processes") {
+    for (const char* const design : {"undeclared", "two_readers"})
+      CHECK(row_under(design, "kill after the charge of job 1").outcome == Outcome::holds);
   }
   SECTION("does the same in Node") {
     NEEDS("npm install --no-audit --no-fund --prefix " + notes.file("") + " amqplib@2.4.4");
@@ -68,27 +68,6 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
     CHECK(design_text(design_of(answer).value()) == "call with key message_id, ack");
-  }
-  SECTION("is started again when it gave up waiting for its turn") {
-    options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
-    options.tries_many_at_once = false;  // it is slow
-    const TrialAnswer answer = run_trial(options);
-    INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
-  }
-  SECTION("may leave it to others to declare its queue") {
-    options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
-    const TrialAnswer answer = run_trial(options);
-    INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
-  }
-  SECTION("may read a new queue from two processes") {
-    options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
-    options.queue = "new-payments";
-    options.environment = {{"QUEUE", options.queue}};
-    const TrialAnswer answer = run_trial(options);
-    INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
   }
   SECTION("is started again at once when it dies while it connects") {
     const std::vector<StoryLine> story = row_under("half_open", "kill after the charge of job 1").story;
@@ -111,7 +90,7 @@ TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is kill
   const std::string mark = notes.file("mark");
   const std::string guest = python_with_pika() + " " + guest_program("worker.py") + " keeps_it";
   const std::string trial = "MARK=" + mark + " exec " ACKBOARD_COMMAND " try --queue payments --broker " +
-                            options.broker + " -- " + guest;
+                            options.settings["broker"] + " -- " + guest;
   REQUIRE(works("(" + trial + ") & for each in $(seq 600); do test -e " + mark +
                 " && break; sleep 0.05; done; kill -KILL $!; sleep 1; test -e " + mark));
   CHECK(row_under("keyed", "kill at the delivery of job 1").outcome == Outcome::holds);  // and is not refused
@@ -175,6 +154,49 @@ TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq
     INFO(answer.trouble << answer.output);
     REQUIRE(answer.pairs.size() == 1);
     CHECK(answer.pairs.front().outcome == Outcome::holds);
+  }
+  SECTION("loses the job of a killed child unless it requeues that job") {
+    const std::string fault = "kill the child before the charge of job 1";
+    CHECK(row_under("child_is_written_off", fault).outcome == Outcome::lost);
+    CHECK(row_under("child", fault).outcome == Outcome::holds);
+  }
+  SECTION("loses its prefetched jobs with auto-ack") {
+    options.jobs = 3;
+    CHECK(row_under("auto_ack", "kill after the charge of job 2").found == "payment 3 never charged");
+  }
+}
+
+TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][real]") {
+  NEEDS_RABBITMQ();
+  use_broker();
+  SECTION("charges twice when it acknowledges after the charge") {
+    options.command = {python_with_pika(), example("worker_naive.py")};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::twice) ==
+          Names{"twin before the charge", "kill after the charge", "cut after the charge",
+                "twin after the charge", "kill before the acknowledgment", "cut before the acknowledgment"});
+  }
+  SECTION("is started again when it gave up waiting for its turn") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
+    options.tries_many_at_once = false;  // it is slow
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("may leave it to others to declare its queue") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
+  }
+  SECTION("may read a new queue from two processes") {
+    options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
+    options.settings["queue"] = "new-payments";
+    options.environment = {{"QUEUE", options.settings["queue"]}};
+    const TrialAnswer answer = run_trial(options);
+    INFO(answer.trouble << answer.output);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
   }
   SECTION("loses the job of a child that is killed alone, unless it gives that back") {
     options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};

@@ -51,12 +51,6 @@ enum class FaultAction : std::uint8_t {
   replica,
 };
 
-// The guest waits for the provider, or for a commit.
-inline bool is_at_work(MomentKind kind) {
-  return kind == MomentKind::requested || kind == MomentKind::charged || kind == MomentKind::committing ||
-         kind == MomentKind::committed;
-}
-
 inline bool is_error(FaultAction action) {
   return action == FaultAction::fail || action == FaultAction::busy;
 }
@@ -71,41 +65,34 @@ struct TrialFault {
   friend auto operator<=>(const TrialFault&, const TrialFault&) = default;
 };
 
-// How jobs come to the guest; it decides how some moments are called.
-enum class Transport : std::uint8_t { webhook, queue };
+struct SourceKind;
 
-// Who takes part in what is seen.
-enum class Party : std::uint8_t {
-  source,  // of the jobs: the sender of events, or the broker
-  guest,
-  second,  // another process of it, which is given the same job
-  provider,
-  database,
-};
+// The participants of a trace. `second` is another process of the consumer. The services follow in list
+// order.
+enum class Party : std::uint8_t { source, consumer, second, first_service };
 
 // What is on a wire at a moment: an arrow of a diagram.
 struct Crossing {
-  Party from = Party::guest, to = Party::guest;
+  Party from = Party::consumer, to = Party::consumer;
   std::string what;  // "charge payment 2"
 };
-Crossing crossing_of(const Moment& moment, Transport transport);
+Crossing crossing_of(const Moment& moment, const SourceKind& source);
 
 struct ActionWords {
-  std::string_view name;     // starts a fault's name, so it must not change: "cut"
-  std::string_view meaning;  // for legends: "connection reset"
+  std::string_view name;           // starts a fault's name, so it must not change: "cut"
+  std::string_view meaning;        // for legends: "connection reset"
+  std::string_view before, after;  // surround the time in a sentence that starts with "Your consumer"
 };
 ActionWords action_words(FaultAction action);
 
-// "kill after the charge of job 2": for tables, and to ask for this fault again.
-std::string fault_name(const TrialFault& fault, Transport transport);
-// "kill after the charge of job 2, then cut before the 2nd charge of job 2".
-std::string fault_name(const std::vector<TrialFault>& faults, Transport transport);
+// "kill after the charge of job 2, then cut before the 2nd charge of job 2". --fault accepts it.
+std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& source);
 
 // "Your consumer was killed after the provider charged payment 2 but before the response arrived".
-std::string fault_sentence(const std::vector<TrialFault>& faults, Transport transport);
+std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKind& source);
 
 // What had happened, for a story: "The provider has charged payment 2."
-std::string moment_sentence(const Moment& moment, Transport transport);
+std::string moment_sentence(const Moment& moment, const SourceKind& source);
 
 // What cannot happen to every guest.
 struct FurtherFaults {
@@ -113,11 +100,11 @@ struct FurtherFaults {
   bool has_replica = false;
   bool provider_stalls = false;
   bool works_in_child = false;
-  bool charges_fail_late =
-      false;  // a gateway before the provider answers with an error, and the charge is made
+  bool charges_fail_late = false;  // a gateway returns an error although the charge was made
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.
-std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, FurtherFaults further = {});
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const SourceKind& source,
+                                      FurtherFaults further = {});
 
 }  // namespace ackboard::trial

@@ -197,8 +197,7 @@ Json worker_with(const Design& design) {
 }
 
 Json plain_scenario(const Design& design, const TrialAnswer& answer) {
-  const bool is_webhook = answer.transport == Transport::webhook;
-  const std::string protocol = is_webhook ? "http1" : "amqp", source = is_webhook ? "events" : "queue";
+  const std::string protocol(answer.source->board_protocol), source(answer.source->board_part);
   Json board = {{"shop", {{"kind", "users"}, {"jobs", 10}, {"arrivals", "every 1 s"}}},
                 {source, {{"kind", "broker"}, {"tries", 20}}},
                 {kWorker, worker_with(design)}};
@@ -214,10 +213,6 @@ Json plain_scenario(const Design& design, const TrialAnswer& answer) {
   }
   return {{"version", 1}, {"name", "my-consumer"}, {"board", board}, {"links", links}};
 }
-
-}  // namespace
-
-namespace {
 
 // How far a board is from what was seen. The smaller the better, by the first member that differs.
 struct Misfit {

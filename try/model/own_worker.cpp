@@ -112,11 +112,11 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   }
   own.steps = steps.dump();
   own.options.command = {python_with_pika(), program};
-  own.options.queue = "ackboard";
+  own.options.settings["queue"] = "ackboard";
   own.options.tries_many_at_once = false;  // chance decides there, so no board could be compared
-  own.options.transport = Transport::queue;
   own.options.environment = {{"STEPS", own.steps}, {"ROWS", rows}};
-  if (!effects.empty()) own.options.effects = counting_command(rows, options.database, effects.size());
+  if (!effects.empty())
+    own.options.settings["effects"] = counting_command(rows, options.setting("database"), effects.size());
   return own;
 }
 

@@ -1,28 +1,13 @@
 #include "try/model/section.hpp"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "io/text/nearest.hpp"
+#include "try/kinds.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-struct TextMember {
-  std::string_view name;
-  std::string TrialOptions::*value;
-};
-
-constexpr std::array kTextMembers{
-    TextMember{"webhook", &TrialOptions::webhook}, TextMember{"queue", &TrialOptions::queue},
-    TextMember{"broker", &TrialOptions::broker},   TextMember{"database", &TrialOptions::database},
-    TextMember{"secret", &TrialOptions::secret},   TextMember{"payload", &TrialOptions::payload},
-    TextMember{"effects", &TrialOptions::effects},
-};
-constexpr std::array<std::string_view, 11> kMembers{"replicas", "database", "webhook",    "queue",
-                                                    "broker",   "secret",   "payload",    "effects",
-                                                    "jobs",     "part",     "environment"};
 
 class SectionReader {
  public:
@@ -54,10 +39,12 @@ class SectionReader {
 
   void read_member(const Member& member) {
     const std::string path = "try." + member.name;
-    for (const TextMember& text : kTextMembers) {
+    std::vector<std::string_view> known{"replicas"};
+    for (const OptionSpec& text : text_options()) {
+      known.push_back(text.name);
       if (text.name != member.name) continue;
-      std::string& value = options_.*text.value;
-      if (member.name == "payload" && member.value.kind == Node::Kind::object) {
+      std::string& value = options_.settings[member.name];
+      if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
         if (value.empty()) value = document_text(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {
         value = member.value.text;
@@ -73,7 +60,8 @@ class SectionReader {
     } else if (member.name == "environment") {
       read_environment(member.value, path);
     } else {
-      add(member.place, path, "there is no such member", nearest_name(member.name, kMembers));
+      known.insert(known.end(), {"jobs", "part", "environment"});
+      add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }
 
@@ -120,12 +108,10 @@ std::vector<Problem> read_section(const Node& file, TrialOptions& options) {
 
 Json section_of(const TrialOptions& options, const std::string& part) {
   Json section = {{"part", part}};
-  for (const TextMember& member : kTextMembers) {
-    const std::string& value = options.*member.value;
-    const bool is_of_this_machine =
-        member.name == "secret" || member.name == "broker" || member.name == "database";
-    if (value.empty() || is_of_this_machine) continue;
-    Json payload = member.name == "payload" ? Json::parse(value, nullptr, false) : Json();
+  for (const OptionSpec& member : text_options()) {
+    const std::string value = options.setting(member.name);
+    if (value.empty() || member.scope != OptionSpec::Scope::portable) continue;
+    Json payload = member.value_name == "JSON" ? Json::parse(value, nullptr, false) : Json();
     section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
   }
   if (options.jobs != TrialOptions{}.jobs) section["jobs"] = options.jobs;

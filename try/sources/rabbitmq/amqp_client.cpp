@@ -3,6 +3,8 @@
 #include <cstdlib>
 #include <set>
 
+#include "try/core/address.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -27,7 +29,7 @@ std::string unescaped(std::string_view text) {
 }
 
 std::string escaped(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
   std::string url;
   for (const char character : text) {
     const auto code = static_cast<unsigned char>(character);
@@ -35,7 +37,7 @@ std::string escaped(std::string_view text) {
     if (is_plain) {
       url += character;
     } else {
-      url += {'%', kDigits[code >> 4U], kDigits[code & 15U]};
+      url += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
     }
   }
   return url;
@@ -43,29 +45,18 @@ std::string escaped(std::string_view text) {
 
 }  // namespace
 
-std::optional<BrokerAddress> read_broker_address(std::string_view url) {
-  constexpr std::string_view kScheme = "amqp://";
-  if (!url.starts_with(kScheme)) return std::nullopt;
-  url.remove_prefix(kScheme.size());
+std::optional<BrokerAddress> read_broker_address(std::string_view text) {
+  const Url url(text);
+  if (url.scheme != "amqp" || url.has_bad_port()) return std::nullopt;
   BrokerAddress broker;
-  if (const std::size_t slash = url.find('/'); slash != std::string_view::npos) {
-    if (slash + 1 < url.size())
-      broker.virtual_host = unescaped(url.substr(slash + 1, url.find('?') - slash - 1));
-    url = url.substr(0, slash);
-  }
-  if (const std::size_t at = url.rfind('@'); at != std::string_view::npos) {
-    const std::string_view who = url.substr(0, at);
+  if (url.rest.size() > 1) broker.virtual_host = unescaped(url.rest.substr(1, url.rest.find('?') - 1));
+  if (!url.credentials.empty()) {
+    const std::string who = url.credentials.substr(0, url.credentials.size() - 1);
     broker.user = unescaped(who.substr(0, who.find(':')));
-    if (who.find(':') != std::string_view::npos) broker.password = unescaped(who.substr(who.find(':') + 1));
-    url.remove_prefix(at + 1);
+    if (who.find(':') != who.npos) broker.password = unescaped(who.substr(who.find(':') + 1));
   }
-  if (const std::size_t colon = url.rfind(':'); colon != std::string_view::npos && !url.ends_with(']')) {
-    const int port = std::atoi(std::string(url.substr(colon + 1)).c_str());
-    if (port <= 0 || port > 65535) return std::nullopt;
-    broker.port = static_cast<std::uint16_t>(port);
-    url = url.substr(0, colon);
-  }
-  if (!url.empty()) broker.host = std::string(url);
+  if (url.port) broker.port = static_cast<std::uint16_t>(*url.port);
+  if (!url.host.empty()) broker.host = url.host;
   return broker;
 }
 
@@ -76,9 +67,7 @@ std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
 
 Task<bool> AmqpClient::send(Frame frame) {
   const std::string bytes = bytes_of(frame);
-  boost::system::error_code fault;
-  co_await asio::async_write(socket_, asio::buffer(bytes), asio::redirect_error(kAwait, fault));
-  co_return !fault;
+  co_return co_await write_bytes(socket_, bytes);
 }
 
 // Nothing, too, if none comes: what listens there may be no broker.
@@ -94,9 +83,7 @@ Task<std::optional<Frame>> AmqpClient::answer(Method expected) {
     const Method method = method_of(*frame);
     if (method == expected) co_return frame;
     if (method != methods::kClose && method != methods::kChannelClose) continue;
-    FieldReader fields(std::string_view(frame->payload).substr(4));
-    fields.number(2);
-    trouble_ = fields.short_text();
+    trouble_ = fields_of(*frame, 2).short_text();
     if (method == methods::kChannelClose) {
       FieldWriter agreed(methods::kChannelCloseOk);
       const Frame last = method_frame(frame->channel, agreed);
@@ -107,15 +94,8 @@ Task<std::optional<Frame>> AmqpClient::answer(Method expected) {
 }
 
 Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
-  boost::system::error_code fault;
   socket_ = tcp::socket(socket_.get_executor());  // the last try may have left one behind
-  const asio::ip::address address = asio::ip::make_address(broker.host, fault);
-  if (!fault) {
-    const tcp::endpoint there(address, broker.port);
-    co_await socket_.async_connect(there, asio::redirect_error(kAwait, fault));
-  }
-  // A message is three frames; held back until the first is confirmed, each would take 45 ms.
-  if (!fault) socket_.set_option(tcp::no_delay(true), fault);
+  ErrorCode fault = co_await connect_to(socket_, broker.host, broker.port);
   if (!fault)
     co_await asio::async_write(socket_, asio::buffer(kProtocolHeader), asio::redirect_error(kAwait, fault));
   if (fault) {

@@ -17,7 +17,7 @@ struct BrokerAddress {
 };
 
 // amqp://user:password@host:port/virtual-host; nothing if it is none.
-std::optional<BrokerAddress> read_broker_address(std::string_view url);
+std::optional<BrokerAddress> read_broker_address(std::string_view text);
 // The same broker at another port of this machine.
 std::string url_through(const BrokerAddress& broker, std::uint16_t port);
 

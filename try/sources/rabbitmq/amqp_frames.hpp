@@ -55,6 +55,11 @@ class FieldReader {
   std::string_view rest_;
 };
 
+// The fields after the first four bytes of a method or a header, and after `skipped` more.
+inline FieldReader fields_of(const Frame& frame, std::size_t skipped = 0) {
+  return FieldReader(std::string_view(frame.payload).substr(std::min(frame.payload.size(), 4 + skipped)));
+}
+
 class FieldWriter {
  public:
   FieldWriter() = default;

@@ -1,0 +1,67 @@
+#include "try/core/address.hpp"
+
+#include <algorithm>
+
+namespace ackboard::trial {
+namespace {
+
+std::string without_brackets(const std::string& host) {
+  return host.starts_with('[') && host.ends_with(']') ? host.substr(1, host.size() - 2) : host;
+}
+
+}  // namespace
+
+Url::Url(std::string_view text) : rest(text) {
+  const std::size_t separator = text.find("://");
+  if (separator == text.npos) return;
+  scheme = text.substr(0, separator);
+  text.remove_prefix(separator + 3);
+  host = text.substr(0, text.find('/'));
+  rest = text.substr(host.size());
+  credentials = host.substr(0, host.rfind('@') + 1);
+  host.erase(0, credentials.size());
+  const std::size_t colon = host.rfind(':');
+  if (colon == host.npos || host.ends_with(']')) return;
+  port = std::atoi(host.c_str() + colon + 1);
+  host.resize(colon);
+}
+
+bool is_loopback(const std::string& host) {
+  ErrorCode is_name;
+  return host == "localhost" || asio::ip::make_address(without_brackets(host), is_name).is_loopback();
+}
+
+std::string resolve_allowed(const std::string& server, const std::string& host, const TrialOptions& options,
+                            Loop& loop) {
+  if (is_loopback(host)) return host == "localhost" ? "127.0.0.1" : without_brackets(host);
+  if (std::ranges::count(options.allowed_hosts, host) == 0) {
+    const char* const advice = "If it is a test server, such as a CI service container, add --allow-host ";
+    loop.refuse(server + " at " + host + " is not on this machine. " + advice + host);
+    return "";
+  }
+  ErrorCode error;
+  const auto found =
+      tcp::resolver(loop.io()).resolve(without_brackets(host), "0", tcp::resolver::numeric_service, error);
+  for (const auto& each : found) {  // many servers listen on IPv4 only
+    if (each.endpoint().address().is_v4()) return each.endpoint().address().to_string();
+  }
+  if (!found.empty()) return found.begin()->endpoint().address().to_string();
+  loop.refuse("cannot resolve the host of " + server + ", " + host + ": " + error.message());
+  return "";
+}
+
+Task<ErrorCode> connect_to(tcp::socket& socket, const std::string& host, std::uint16_t port) {
+  ErrorCode error;
+  const tcp::endpoint server(asio::ip::make_address(host, error), port);
+  if (!error) co_await socket.async_connect(server, asio::redirect_error(kAwait, error));
+  if (!error) socket.set_option(tcp::no_delay(true), error);
+  co_return error;
+}
+
+Task<bool> write_bytes(tcp::socket& socket, std::string_view bytes) {
+  ErrorCode error;
+  co_await asio::async_write(socket, asio::buffer(bytes), asio::redirect_error(kAwait, error));
+  co_return !error;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,27 @@
+// URLs, connections to servers, and the guard that keeps a trial on this machine.
+#pragma once
+
+#include "try/core/loop.hpp"
+
+namespace ackboard::trial {
+
+// "postgres", "user:password@", "127.0.0.1", 5432, "/name?query". Without "://", all of the text is `rest`.
+struct Url {
+  explicit Url(std::string_view text);
+  [[nodiscard]] bool has_bad_port() const { return port && (*port <= 0 || *port > 65535); }
+
+  std::string scheme, credentials, host, rest;
+  std::optional<int> port;
+};
+
+bool is_loopback(const std::string& host);
+
+// Returns the numeric address. Fails the trial if the host is remote and --allow-host does not name it.
+std::string resolve_allowed(const std::string& server, const std::string& host, const TrialOptions& options,
+                            Loop& loop);
+
+// `host` must be numeric. Nagle's algorithm is turned off, because it would delay each message by 40 ms.
+Task<ErrorCode> connect_to(tcp::socket& socket, const std::string& host, std::uint16_t port);
+Task<bool> write_bytes(tcp::socket& socket, std::string_view bytes);
+
+}  // namespace ackboard::trial

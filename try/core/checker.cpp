@@ -1,0 +1,286 @@
+#include "try/core/checker.hpp"
+
+#include <algorithm>
+
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// An effect that these jobs had `count` times instead of once.
+struct Finding {
+  Harm harm;
+  std::string verb;  // "charged"
+  std::uint32_t count = 0;
+  std::vector<std::uint32_t> jobs{};
+
+  [[nodiscard]] bool is_duplicate() const { return count > 1; }
+};
+
+std::string times_text(std::uint32_t count) {
+  return count == 1 ? "once" : count == 2 ? "twice" : std::to_string(count) + " times";
+}
+
+std::string charge_verb(const Baseline& baseline, const std::string& operation) {
+  return baseline.operations.size() == 1 ? "charged" : "sent to " + operation;
+}
+
+// "payment 1", "payments 1 and 3", "payments 1 to 3".
+std::string payments_text(const std::vector<std::uint32_t>& numbers) {
+  const std::string first = std::to_string(numbers.front());
+  if (numbers.size() == 1) return "payment " + first;
+  if (numbers.size() > 2 && numbers.back() - numbers.front() + 1 == numbers.size())
+    return "payments " + first + " to " + std::to_string(numbers.back());
+  std::string text = "payments " + first;
+  for (std::size_t i = 1; i < numbers.size(); ++i)
+    text += (i + 1 == numbers.size() ? " and " : ", ") + std::to_string(numbers[i]);
+  return text;
+}
+
+bool reverses_charge(const std::string& operation) {
+  return std::ranges::any_of(std::array{"refund", "cancel", "void", "revers"},
+                             [&](const char* word) { return operation.find(word) != std::string::npos; });
+}
+
+std::vector<std::string> unexpected_operations(const Baseline& baseline, const Job& job) {
+  std::vector<std::string> unexpected;
+  for (const auto& [operation, count] : job.charges) {
+    if (std::ranges::count(baseline.operations, operation) == 0) unexpected.push_back(operation);
+  }
+  return unexpected;
+}
+
+std::vector<Finding> findings_in(const Baseline& baseline, const Run& run) {
+  std::vector<Finding> findings;
+  for (const Job& job : run.jobs) {
+    const auto add = [&](Harm harm, const std::string& verb, std::uint32_t count) {
+      auto same = std::ranges::find_if(
+          findings, [&](const Finding& each) { return each.verb == verb && each.count == count; });
+      if (same == findings.end()) same = findings.insert(same, {harm, verb, count});
+      same->jobs.push_back(job.number);
+    };
+    for (const std::string& operation : baseline.operations) {
+      const std::uint32_t count = job.missed.contains(operation) ? 0 : count_of(job.charges, operation);
+      if (count == 0 || (count > 1 && !is_preparation(operation, baseline.operations)))
+        add(count > 1 ? Harm::duplicate_charge : Harm::missing_charge, charge_verb(baseline, operation),
+            count);
+    }
+    for (const std::string& operation : unexpected_operations(baseline, job)) {
+      if (reverses_charge(operation)) add(Harm::reversed_charge, "taken back at " + operation, 0);
+    }
+    for (const std::string& destination : baseline.destinations) {  // a repeated message is only a note
+      if (job.missed.contains(destination) || count_of(job.messages, destination) == 0)
+        add(Harm::missing_message, "published to " + destination, 0);
+    }
+    const std::uint32_t rows = job.missed.contains(kRow) ? 0 : job.rows;
+    if (baseline.counts_rows && rows != 1)
+      add(rows > 1 ? Harm::duplicate_effect : Harm::missing_effect, "counted", rows);
+  }
+  return findings;
+}
+
+std::string finding_text(const Finding& finding) {
+  if (finding.is_duplicate()) return finding.verb + " " + times_text(finding.count);
+  return (finding.harm == Harm::reversed_charge ? "" : "never ") + finding.verb;
+}
+
+// Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data.
+void describe(const std::vector<Finding>& findings, bool is_serial, TrialRow& row) {
+  std::set<std::uint32_t> jobs;
+  for (std::size_t i = 0; i < findings.size(); ++i) {
+    const bool has_same_jobs = i > 0 && findings[i - 1].jobs == findings[i].jobs;
+    row.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + payments_text(findings[i].jobs) + " ";
+    row.found += finding_text(findings[i]);
+    row.harms.insert(findings[i].harm);
+    jobs.insert(findings[i].jobs.begin(), findings[i].jobs.end());
+  }
+  row.broken_jobs.assign(jobs.begin(), jobs.end());
+  row.lacks_only_messages = row.harms == std::set{Harm::missing_message};
+  const Finding& worst = *std::ranges::max_element(findings, {}, &Finding::is_duplicate);
+  row.outcome = worst.is_duplicate() ? Outcome::twice : Outcome::lost;
+  if (is_serial) return;
+  // Chance decides which payments a concurrent run hits, and how often. Omitting both keeps it reproducible.
+  row.found = "payments are " + (worst.is_duplicate() ? worst.verb + " more than once" : finding_text(worst));
+  row.harms = {worst.harm};
+}
+
+void mark_inconclusive(TrialRow& row, Doubt doubt, std::string found) {
+  row.outcome = Outcome::inconclusive;
+  row.doubt = doubt;
+  row.found = std::move(found);
+}
+
+void judge_stuck_run(const Run& run, const SourceKind& source, TrialRow& row) {
+  const auto unsettled = std::ranges::find(run.jobs, false, &Job::is_settled);
+  if (row.outcome != Outcome::holds) {
+    row.found += " (your consumer did not recover: " + run.trouble + ")";
+    row.harms.insert(Harm::no_recovery);
+  } else if (unsettled != run.jobs.end()) {
+    row.outcome = Outcome::lost;
+    row.broken_jobs.push_back(unsettled->number);
+    row.harms.insert(Harm::never_accepted);
+    row.found =
+        unsettled->name() + " done, but never " + std::string(source.accepted) + " (" + run.trouble + ")";
+  }
+  const auto may_finish = [](const Job& job) { return job.is_settled || job.is_wanted_later; };
+  if (row.outcome == Outcome::lost && !source.has_queue && std::ranges::all_of(run.jobs, may_finish))
+    mark_inconclusive(
+        row, Doubt::put_off,
+        row.found + "; either a lease has not expired yet, or your consumer will never accept the payment");
+}
+
+void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
+  const auto job = std::ranges::find_if(run.jobs, [](const Job& each) {
+    return !each.put_aside.empty() || (each.is_retry && !each.is_settled);
+  });
+  if (job == run.jobs.end() || row.outcome == Outcome::twice) return;
+  if (run.awaits_retry) {
+    mark_inconclusive(row, Doubt::still_waits, job->name() + " still waits for its retry");
+  } else if (row.outcome == Outcome::lost && !run.is_stuck && !job->put_aside.empty()) {
+    const std::string& place = job->put_aside.back();
+    if (place != kRejected) row.found += " (its message went to " + place + " and was not redelivered)";
+    if (place == kRejected && traits.has_dead_letters)
+      row.found += " (its message was dead-lettered and not redelivered)";
+  }
+}
+
+TrialRow judge(const History& history, const Run& run, const SourceKind& source) {
+  TrialRow row;
+  row.faults = run.faults;
+  row.name = fault_name(run.faults, source);
+  row.story = run.story;
+  row.was_refused = run.reused_key;
+  row.was_overtaken = run.pace == Pace::overtaken;
+  const std::vector<Finding> findings = findings_in(history.baseline, run);
+  if (!findings.empty()) describe(findings, run.is_serial(), row);
+  if (run.is_stuck && run.is_serial()) judge_stuck_run(run, source, row);
+  judge_retries(run, history.traits, row);
+  for (const Job& job : run.jobs) {
+    const std::vector<std::string> unexpected = unexpected_operations(history.baseline, job);
+    if (!unexpected.empty() && row.outcome == Outcome::holds)
+      mark_inconclusive(row, Doubt::other_call, job.name() + " also sent to " + unexpected.front());
+  }
+  if (!run.has_hit())
+    mark_inconclusive(row, Doubt::not_hit, "your consumer did not reach this injection point again");
+  return row;
+}
+
+// Whether the consumer retried a request after a connection reset, without a redelivery.
+bool retries_request(const History& history, const Run& run) {
+  const auto [action, moment] = run.faults.front();
+  if (action != FaultAction::cut || moment.kind != MomentKind::requested || !run.has_hit()) return false;
+  const Job &job = run.jobs[moment.job - 1], &usual = history.fault_free().jobs[moment.job - 1];
+  return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);
+}
+
+}  // namespace
+
+Baseline baseline_of(const TrialOptions& options, const Run& fault_free) {
+  Baseline baseline{{}, {}, !options.setting("effects").empty(), fault_free.jobs.back().sights};
+  for (const Job& job : fault_free.jobs) {
+    for (const std::string& operation : unexpected_operations(baseline, job))
+      baseline.operations.push_back(operation);
+  }
+  for (const auto& sent : fault_free.jobs.front().messages) {
+    if (std::ranges::all_of(fault_free.jobs,
+                            [&](const Job& job) { return job.messages.contains(sent.first); }))
+      baseline.destinations.push_back(sent.first);
+  }
+  return baseline;
+}
+
+std::string baseline_error(const History& history) {
+  const Baseline& baseline = history.baseline;
+  const auto error = [](const std::string& what, std::uint32_t count) {
+    return "even without a fault, " + what + " " + times_text(count) + " (expected once)";
+  };
+  for (const Job& job : history.fault_free().jobs) {
+    for (const std::string& operation : baseline.operations) {
+      const std::uint32_t count = count_of(job.charges, operation);
+      if (count != 1) return error(job.name() + " was " + charge_verb(baseline, operation), count);
+    }
+    if (baseline.counts_rows && job.rows != 1)
+      return error("the --effects command counted " + job.name() + " (" + id_text(job.id) + ")", job.rows);
+  }
+  return baseline.operations.empty() && !baseline.counts_rows ? kNothingToCount : "";
+}
+
+std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history) {
+  std::vector<std::reference_wrapper<const Run>> runs;
+  runs.reserve(history.finished.size());
+  for (const std::size_t run : history.finished) runs.emplace_back(history.runs[run]);
+  return runs;
+}
+
+bool ends_with_concurrent_run(const History& history) {
+  return !history.finished.empty() && !history.runs[history.finished.back()].is_serial();
+}
+
+bool works_after_ack(const History& history) {
+  const auto is_late = [](const Job& job) {
+    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
+  };
+  return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
+}
+
+bool has_late_rows(const History& history) {
+  return history.baseline.counts_rows && (history.traits.has_relay || works_after_ack(history));
+}
+
+std::set<std::string> missing_effects(const History& history, const Job& job) {
+  std::set<std::string> missing;
+  for (const std::string& operation : history.baseline.operations) {
+    if (!job.charges.contains(operation)) missing.insert(operation);
+  }
+  for (const std::string& destination : history.baseline.destinations) {
+    if (!job.messages.contains(destination)) missing.insert(destination);
+  }
+  if (has_late_rows(history) && job.rows == 0) missing.insert(kRow);
+  return missing;
+}
+
+bool has_wrong_effects(const History& history, const Run& run) {
+  const auto is_duplicate = [&](const auto& charge) {
+    return charge.second > 1 && !is_preparation(charge.first, history.baseline.operations);
+  };
+  return std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return !job.missed.empty() || !missing_effects(history, job).empty() ||
+           std::ranges::any_of(job.charges, is_duplicate);
+  });
+}
+
+bool has_failure(const History& history) {
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    return run.has_hit() && has_wrong_effects(history, run);
+  });
+}
+
+TrialAnswer check_history(const TrialOptions& options, const History& history) {
+  TrialAnswer answer;
+  answer.source = &source_of(options);
+  answer.is_one_fault = !options.fault.empty();
+  answer.has_keys = options.provider.knows_keys;
+  answer.sights = history.baseline.sights;
+  answer.counts_charges = !history.baseline.operations.empty();
+  answer.counts_rows = history.baseline.counts_rows;
+  answer.sees_commits = history.traits.sees_commits;
+  answer.shares_transactions = history.traits.shares_transactions;
+  answer.auto_ack = history.traits.auto_ack;
+  if (!history.is_counted) return answer;
+  for (const Run& run : finished_runs(history)) {
+    TrialRow row = judge(history, run, *answer.source);
+    if (run.is_serial()) {
+      answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
+      (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
+      continue;
+    }
+    // A burst of events may end before all were sent, and a consumer that looks stuck may only be slow.
+    const bool is_complete = (answer.source->has_queue || run.pace == Pace::overtaken) && !run.is_stuck;
+    if (!answer.crowd && (row.outcome == Outcome::twice || (row.outcome == Outcome::lost && is_complete)))
+      answer.crowd = std::move(row);
+  }
+  add_notes(options, history, answer);
+  return answer;
+}
+
+}  // namespace ackboard::trial

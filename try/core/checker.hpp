@@ -1,0 +1,33 @@
+// Judges a history. All of these functions are pure.
+#pragma once
+
+#include <functional>
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+inline constexpr const char* kNothingToCount =
+    "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, and there is no --effects "
+    "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
+    "shop.db 'select order_id, count(*) from payments group by 1'\".";
+
+Baseline baseline_of(const TrialOptions& options, const Run& fault_free);
+// Why faults would show nothing. Empty if the fault-free run processed each job exactly once.
+std::string baseline_error(const History& history);
+
+std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
+bool ends_with_concurrent_run(const History& history);
+bool works_after_ack(const History& history);
+bool has_late_rows(const History& history);
+// These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
+std::set<std::string> missing_effects(const History& history, const Job& job);
+bool has_wrong_effects(const History& history, const Run& run);
+bool has_failure(const History& history);
+
+// Fills in everything except `faults` and how the trial ended, which the runner knows.
+TrialAnswer check_history(const TrialOptions& options, const History& history);
+// The last step of check_history(): lists the gaps in the trial, so that a pass is not mistaken for a proof.
+void add_notes(const TrialOptions& options, const History& history, TrialAnswer& answer);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,111 @@
+// Everything that a trial observed, as plain data. The planner and the checker read nothing else.
+#pragma once
+
+#include <deque>
+#include <map>
+
+#include "try/core/job_ids.hpp"
+#include "try/core/timeouts.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+template <class Key>
+std::uint32_t count_of(const std::map<Key, std::uint32_t>& counts, const Key& key) {
+  return counts.contains(key) ? counts.at(key) : 0;
+}
+
+// Stands for the count of --effects in Job::missed, and for a rejection without requeue in Job::put_aside.
+inline constexpr const char *kRow = " row", *kRejected = " rejected";
+
+struct Job {
+  std::size_t run = 0;  // index into History::runs
+  std::uint32_t number = 1, attempts = 0;
+  JobId id = 0;
+  bool is_out = false, is_settled = false;  // out: delivered, and neither acknowledged nor rejected yet
+  bool is_retry = false;                    // it has returned from a retry queue
+  bool is_answered = false, is_wanted_later = false;  // later: a status such as 409 asked for a redelivery
+  std::map<MomentKind, std::uint32_t> seen, seen_of_copy;  // the latter while the first copy was paused
+  std::vector<Sight> sights;
+  Elapsed settled_at{0}, last_seen_at{0};
+  std::optional<Elapsed> first_rejected_at;
+  std::map<std::string, std::uint32_t> charges, messages;  // by provider operation, and by destination
+  std::uint32_t rows = 0;                                  // the latest count of --effects
+  std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
+  std::vector<std::string> put_aside;  // the destinations from which it may still return
+
+  [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
+  [[nodiscard]] Millis work_after_ack() const {
+    return std::chrono::duration_cast<Millis>(last_seen_at - settled_at);
+  }
+};
+
+// In a concurrent run all jobs are in flight at once, and a fault's `job` counts events across all of them.
+// In an overtaken run the first job also pauses at the fault until the others have finished.
+enum class Pace : std::uint8_t { serial, concurrent, overtaken };
+
+struct FaultSchedule {
+  std::vector<TrialFault> faults;
+  std::uint32_t job_count = 1;
+  Pace pace = Pace::serial;
+};
+
+// One execution of a fault schedule, with new job IDs and a new consumer process.
+struct Run : FaultSchedule {
+  std::size_t index = 0;
+  Elapsed start{0};
+  std::vector<Job> jobs;
+  std::vector<Moment> moments;
+  std::vector<StoryLine> story;
+  std::uint32_t last_delivered = 0, exits = 0;      // a job's number; how often the consumer exited by itself
+  std::size_t hits = 0, moments_at_hit = 0;         // the faults injected so far, and the events until then
+  bool is_duplicating = false, is_stalled = false;  // such a fault is in progress
+  bool is_stuck = false;                            // the consumer stopped making progress
+  std::string trouble;                              // the consumer's most recent failure
+  bool reused_key = false, awaits_retry = false, had_ack_timeout = false, has_lost_replica = false;
+  bool gave_up_early = false;  // on missing effects, because no relay was known
+
+  [[nodiscard]] bool is_baseline() const { return index == 0; }
+  [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
+  [[nodiscard]] bool has_hit() const { return hits == faults.size() && !has_lost_replica; }
+  [[nodiscard]] bool hits_at(const Moment& at) const {
+    return hits < faults.size() && faults[hits].moment == at;
+  }
+  [[nodiscard]] bool needs_replica() const {
+    return !faults.empty() && faults[0].action == FaultAction::replica;
+  }
+  Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
+};
+
+// What the fault-free run showed, and therefore what every job must have.
+struct Baseline {
+  std::vector<std::string> operations, destinations;  // each operation once; each destination at least once
+  bool counts_rows = false;                           // --effects must count it once
+  std::vector<Sight> sights;                          // of the last job
+};
+
+// What the runs revealed about the consumer. A relay is a background task that finishes work later.
+struct Traits {
+  FurtherFaults further;
+  bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
+  bool replica_fails = false;     // a second process cannot run beside the first
+  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
+  bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
+  bool has_dead_letters = false;  // its queue keeps rejected messages
+  std::size_t unattributed_requests = 0;
+  Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
+  Elapsed last_query_at{0};
+  std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
+};
+
+struct History {
+  std::deque<Run> runs;               // the first has no faults
+  std::vector<std::size_t> finished;  // the runs to judge, in order
+  Baseline baseline;
+  Traits traits;
+  bool is_counted = false;  // the effects were counted after the last run
+
+  [[nodiscard]] const Run& fault_free() const { return runs.front(); }
+};
+
+}  // namespace ackboard::trial

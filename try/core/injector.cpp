@@ -1,0 +1,152 @@
+#include "try/core/injector.hpp"
+
+#include <algorithm>
+#include <csignal>
+
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+
+void Injector::trace(Run& run, const Moment& moment, std::string_view detail, bool arrives) {
+  if (moment.kind == MomentKind::settled) return;  // the trace already shows the acknowledgment
+  std::string text = moment_sentence(moment, kind_);
+  Crossing crossing = crossing_of(moment, kind_);
+  text.insert(text.size() - 1, detail);
+  crossing.what += detail;
+  if (run.is_duplicating) text.insert(0, "Second copy: ");
+  if (run.is_duplicating && (kind_.has_queue || run.needs_replica()))
+    (crossing.from == Party::consumer ? crossing.from : crossing.to) = Party::second;
+  recorder.trace(run, text, StoryLine::Kind::crossing, crossing);
+  run.story.back().arrives = arrives;
+}
+
+Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
+                        std::string_view detail) {
+  Consumer& consumer = *connection->consumer;
+  if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
+  Run& run = recorder.run_of(*job);
+  if (point == MomentKind::delivered) consumer.last_job = job;
+  if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
+  supervisor_.trace_output(run);
+  if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
+    ++job->seen_of_copy[point];
+    trace(run, {point, job->number, 1}, detail, true);
+    co_return true;
+  }
+  const Moment moment{point, job->number, ++job->seen[point]};
+  if (run.is_baseline() && job->seen.size() > 1)
+    traits.longest_step = std::max(traits.longest_step, loop.since(job->last_seen_at));
+  job->last_seen_at = loop.now();
+  if (run.is_baseline() && point_of(point, kind_).faults == PointFaults::kill_child &&
+      source_->is_from_child(*connection))
+    traits.further.works_in_child = true;
+  run.moments.push_back(moment);
+  job->sights.push_back(request != nullptr ? *request : Sight{point});
+  const bool hits =
+      &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
+  trace(run, moment, detail,
+        !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action));
+  loop.notify();
+  if (!hits) co_return true;
+  run.moments_at_hit = run.moments.size();
+  bool may_pass = true;
+  while (may_pass && run.hits_at(moment))  // a copy that was paused here can meet a second fault here
+    may_pass = co_await apply_next_fault(*job, connection);
+  co_return may_pass;
+}
+
+Task<bool> Injector::at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection) {
+  for (Job* const job : jobs) {
+    const bool may_pass = co_await at(point, job, connection);
+    if (!may_pass) co_return false;
+  }
+  co_return true;
+}
+
+Task<bool> Injector::at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection) {
+  Run& run = recorder.run_of(job);
+  ++job.seen[point];
+  const bool is_overtaken = run.pace == Pace::overtaken;
+  std::uint32_t events = 0;
+  for (const Job& each : run.jobs)
+    events += !is_overtaken || each.number == 1 ? count_of(each.seen, point) : 0;
+  if ((is_overtaken && job.number != 1) || !run.hits_at({point, events, 1})) co_return true;
+  if (is_overtaken) {  // a slow job reveals what jobs share: a transaction, or an acknowledgment
+    source_->deliver_others(job, connection->consumer);
+    const Condition are_done = [&] {
+      return std::ranges::all_of(run.jobs, [&](const Job& each) { return &each == &job || each.is_settled; });
+    };
+    co_await waiter_.until_idle(connection->consumer, waiter_.blocked_window(), Timeouts::kIdleLimit,
+                                are_done);
+  }
+  co_return co_await apply_next_fault(job, connection);
+}
+
+Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
+  Run& run = recorder.run_of(job);
+  const TrialFault fault = run.faults[run.hits++];
+  const auto announce = [&](std::string_view text) {
+    recorder.trace(run, std::string(text), StoryLine::Kind::fault);
+  };
+  last_hit_ = connection->consumer;
+  switch (fault.action) {
+    case FaultAction::kill:
+      announce("Ackboard kills your consumer and restarts it.");
+      supervisor_.kill(*connection->consumer);
+      co_return false;
+    case FaultAction::kill_child:
+      announce("Ackboard kills the child process that is doing this work. The other processes keep running.");
+      if (const pid_t child = connection->process(); child > 0) ::kill(child, SIGKILL);
+      connection->close();
+      co_return false;
+    case FaultAction::cut:
+      announce("Ackboard resets this connection.");
+      connection->reset();
+      co_return false;
+    case FaultAction::fail:
+    case FaultAction::busy:
+      announce(fault.action == FaultAction::fail
+                   ? point_of(fault.moment.kind, kind_).error
+                   : "The provider responds that the first request is still in progress (409).");
+      connection->error = fault.action;
+      break;
+    case FaultAction::stall:
+      announce("The provider delays its response.");
+      co_await stall(run, connection);
+      break;
+    case FaultAction::twin:
+    case FaultAction::replica:
+      announce(std::string("Ackboard pauses the first copy here") +
+               (kind_.has_queue ? ", resets the broker connection" : "") + " and delivers the same payment " +
+               (kind_.has_queue || fault.action == FaultAction::replica ? "to a second process." : "again."));
+      co_await duplicate(fault, job, connection->consumer);
+      co_return true;
+  }
+  co_return !connection->consumer->is_dead;
+}
+
+Task<> Injector::stall(Run& run, ConnectionPointer connection) {
+  run.is_stalled = true;
+  const Elapsed end = loop.now() + options.wait;
+  while (loop.now() < end && !connection->has_hung_up()) co_await loop.sleep(Timeouts::kFastPoll);
+  run.is_stalled = false;
+  recorder.trace(run, connection->has_hung_up() ? "Your consumer stops waiting for the response."
+                                                : "The provider finally responds.");
+  loop.notify();
+}
+
+Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer) {
+  Run& run = recorder.run_of(job);
+  run.is_duplicating = true;
+  co_await source_->deliver_duplicate(job, consumer, fault.action);
+  const Millis relay_poll = std::min(Timeouts::kHold, 2 * traits.work_after_ack);
+  co_await loop.sleep(relay_poll);  // a relay may produce the duplicate
+  run.is_duplicating = false;
+  if (run.hits_at(fault.moment)) co_return;
+  recorder.trace(run, fault.moment.kind == MomentKind::published
+                          ? "The message that the first copy published is lost with its connection."
+                      : consumer->is_dead ? "The first process has exited, but its request still arrives."
+                                          : "The first copy continues.");
+}
+
+}  // namespace ackboard::trial

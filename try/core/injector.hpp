@@ -1,0 +1,38 @@
+// Records each event at an injection point, and applies the fault that is scheduled there.
+#pragma once
+
+#include "try/core/kind.hpp"
+#include "try/core/waiter.hpp"
+
+namespace ackboard::trial {
+
+class Injector : private TrialContext {
+ public:
+  Injector(const TrialContext& context, Supervisor& supervisor, Waiter& waiter)
+      : TrialContext(context), supervisor_(supervisor), waiter_(waiter) {}
+  void set_source(Source& source) { source_ = &source; }
+
+  // Returns false if the caller must forward nothing more on this connection. An event without a job passes.
+  // `request` describes a provider request, and `detail` extends the line in the trace.
+  Task<bool> at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request = nullptr,
+                std::string_view detail = "");
+  // One event that covers several jobs, such as a cumulative acknowledgment.
+  Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
+
+  [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
+
+ private:
+  void trace(Run& run, const Moment& moment, std::string_view detail, bool arrives);
+  Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
+  Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
+  Task<> stall(Run& run, ConnectionPointer connection);
+  Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
+
+  const SourceKind& kind_ = source_of(options);
+  Supervisor& supervisor_;
+  Waiter& waiter_;
+  Source* source_ = nullptr;
+  std::weak_ptr<Consumer> last_hit_;
+};
+
+}  // namespace ackboard::trial

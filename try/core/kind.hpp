@@ -1,0 +1,67 @@
+// What a source or a service declares about itself: options, injection points and words. This is plain data.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <span>
+#include <string_view>
+
+#include "try/core/moment.hpp"
+
+namespace ackboard::trial {
+
+class Source;
+class Service;
+struct ServiceContext;
+struct SourceContext;
+
+// A text option. It becomes the flag --NAME, a member of the scenario's "try" and a part of the schema.
+struct OptionSpec {
+  // Only a portable option is saved in a scenario. A secret is also left out of replay commands.
+  enum class Scope : std::uint8_t { portable, local, secret };
+  std::string_view name, value_name, help, schema_description;
+  Scope scope = Scope::portable;
+};
+
+// The faults of an injection point, besides an error. Each level includes the ones before it.
+enum class PointFaults : std::uint8_t { none, kill, cut, duplicate, kill_child };
+
+// In the texts, `{}` stands for the payment.
+struct InjectionPoint {
+  MomentKind kind;
+  PointFaults faults;
+  std::string_view name;              // part of a fault's name, so it must not change: "after the charge"
+  std::string_view when;              // follows "your consumer was killed"
+  std::string_view event{}, arrow{};  // a line of a trace, and the label in a diagram
+  bool is_inbound = false;            // the arrow points to the consumer
+  std::string_view error{};           // the trace line of the fault "fail"; empty if the point cannot fail
+  std::string_view when_answered{};   // replaces `when` for an error or a delay
+};
+
+struct Participant {
+  std::string_view title, peer;  // its name in a diagram, and in a sentence
+  std::span<const InjectionPoint> points;
+};
+
+struct SourceKind {
+  Participant sender;
+  OptionSpec selector;  // setting this option selects the source
+  // The consumer pulls jobs from a queue. It sets its own pace, and a duplicate goes to a second process.
+  bool has_queue;
+  std::string_view board_part, board_protocol;  // the simulated broker that matches it
+  std::string_view accepted;                    // completes "payment 1 done, but never ..."
+  std::string_view not_tested, advice_on_loss;
+  std::string_view payload;  // the default of --payload
+  std::unique_ptr<Source> (*make)(const SourceContext&);
+};
+
+struct ServiceKind : Participant {
+  std::unique_ptr<Service> (*make)(const ServiceContext&);  // returns nullptr if no option enables it
+};
+
+Party party_at(MomentKind point);  // the service that declares the point, or else the source
+const Participant& participant_of(Party party, const SourceKind& source);
+// Throws if neither the source nor a service declares the point.
+const InjectionPoint& point_of(MomentKind kind, const SourceKind& source);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,120 @@
+#include "try/core/late_work.hpp"
+
+#include <algorithm>
+
+#include "try/core/checker.hpp"
+
+namespace ackboard::trial {
+
+// How long to wait for the next missing effect.
+Millis LateWork::patience(const Run& run) const {
+  constexpr int kMostFailedWaits = 3;
+  if (traits.has_relay && !traits.relay_has_failed) return Timeouts::kLease;
+  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits) return Millis(0);
+  const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
+    std::set<std::string> missing = missing_effects(history, job);
+    for (const std::string& destination : history.baseline.destinations) missing.erase(destination);
+    return missing.empty();
+  });
+  const bool expects_outbox = lacks_only_messages && longest_failed_wait_ < Timeouts::kMessageRelay;
+  return (expects_outbox ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay) +
+         std::max(2 * traits.work_after_ack, longest_delay_);
+}
+
+// A process that survived an error may have set a timer that charges again, which no connection shows. It
+// gets
+// --wait or the delay of its earlier retries, and a fixed time at the point where a retry would hurt most.
+Millis LateWork::time_for_timers(const Run& run) const {
+  if (!run.is_serial() || !run.has_hit()) return Millis(0);
+  const auto [action, moment] = run.faults.back();
+  if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
+  const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
+  const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 && !has_failure(history);
+  const Millis observed = is_done && !works_after_ack(history) ? longest_delay_ * 3 / 2 : Millis(0);
+  return std::max({options.wait, observed, is_worst ? Timeouts::kRetryTimer : Millis(0)});
+}
+
+Task<std::size_t> LateWork::count_missing(const Run& run) {
+  if (has_late_rows(history)) co_await supervisor.count_effects(true);
+  std::size_t count = 0;
+  for (const Job& job : run.jobs) count += missing_effects(history, job).size();
+  co_return count;
+}
+
+Task<bool> LateWork::tick(Run& run, Elapsed since) {
+  const bool goes_on = co_await waiter.tick(run);
+  traits.has_relay = traits.has_relay || traits.last_query_at > since + Timeouts::kRelaySign;
+  co_return goes_on;
+}
+
+Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
+  for (Elapsed since = loop.now(); missing > 0;) {
+    if (const Millis limit = patience(run); loop.since(since) >= limit) {
+      ++failed_waits_;
+      traits.relay_has_failed = traits.has_relay;
+      longest_failed_wait_ = std::max(longest_failed_wait_, limit);
+      traits.gave_up_waiting = longest_failed_wait_ > Millis(0);
+      co_return false;
+    }
+    const bool goes_on = co_await tick(run, since);
+    if (!goes_on) co_return false;
+    const std::size_t left = co_await count_missing(run);
+    if (left >= std::exchange(missing, left)) continue;
+    longest_delay_ = std::max(longest_delay_, loop.since(since));
+    failed_waits_ = 0;
+    since = loop.now();
+  }
+  co_return true;
+}
+
+// Until its last commit, a relay may not know that the work is done, and may repeat it.
+Task<> LateWork::until_committed(Run& run) {
+  const auto commits = [](const auto& seen) { return count_of(seen, MomentKind::committed); };
+  const auto lacks_commit = [&](const Job& job) {
+    return commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
+  };
+  for (const Elapsed since = loop.now(); !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
+    const bool goes_on = co_await tick(run, since);
+    if (!goes_on) co_return;
+    const Millis limit =
+        traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
+    omits_commits_ = loop.since(since) > limit;
+  }
+}
+
+Task<bool> LateWork::wait(Run& run) {
+  if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
+  while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
+  const ConsumerPointer hit = injector.last_hit();
+  const Elapsed end = loop.now() + time_for_timers(run);
+  while (hit && !hit->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
+  const std::size_t missing = co_await count_missing(run);
+  const bool counts_rows = history.baseline.counts_rows,
+             is_awaited = missing > 0 && patience(run) > Millis(0);
+  if ((counts_rows || is_awaited) && supervisor.current() && supervisor.current()->is_dead) {
+    // The wait begins when the new process is up, because a busy machine starts it slowly.
+    const ConsumerPointer consumer = co_await supervisor.running(run);
+    const Condition is_up = [&] { return !counts_rows && consumer->is_subscribed; };
+    if (consumer) co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kIdleLimit, is_up);
+  }
+  const bool is_done = co_await until_none_missing(run, missing);
+  if (!run.is_serial()) co_return true;
+  if (is_done && works_after_ack(history)) co_await until_committed(run);
+  run.gave_up_early = !is_done && !traits.has_relay;
+  co_return is_done;
+}
+
+Task<> LateWork::record_missed(Run& run) {
+  co_await count_missing(run);
+  for (Job& job : run.jobs) job.missed = missing_effects(history, job);
+}
+
+void LateWork::look_for_relay() {
+  for (const Run& run : finished_runs(history)) {
+    for (const Job& job : run.jobs)
+      traits.has_relay =
+          traits.has_relay || !std::ranges::includes(missing_effects(history, job), job.missed);
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,124 @@
+// The notes beside a verdict, and the list "Not tested".
+#include <algorithm>
+
+#include "io/text/unit_text.hpp"
+#include "try/core/checker.hpp"
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::string whole_seconds(Millis time) { return std::to_string(time / std::chrono::seconds(1)) + " s"; }
+
+bool repeats_message(const History& history, const Run& run) {
+  const Job& usual = history.fault_free().jobs.back();
+  return std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return std::ranges::any_of(history.baseline.destinations, [&](const std::string& destination) {
+      return count_of(job.messages, destination) > count_of(usual.messages, destination);
+    });
+  });
+}
+
+bool stopped_duplicate(const Run& run) {
+  return run.is_serial() && makes_copy(run.faults.front().action) &&
+         !run.jobs[run.faults.front().moment.job - 1].seen_of_copy.contains(MomentKind::charged);
+}
+
+void add_observations(const History& history, std::vector<std::string>& notes) {
+  const Traits& traits = history.traits;
+  std::size_t repeats = 0, timeouts = 0;
+  for (const Run& run : finished_runs(history)) {
+    if (repeats_message(history, run)) ++repeats;
+    if (run.had_ack_timeout) ++timeouts;
+  }
+  if (repeats > 0)
+    notes.push_back("Under " + counted(repeats, "fault") +
+                    ", your consumer published a message more than once. The consumers of that message must "
+                    "deduplicate it.");
+  if (!history.baseline.destinations.empty() && !traits.shared_queue.empty())
+    notes.push_back("The messages that your consumer published to " + history.baseline.destinations.front() +
+                    " remain on your broker. Ackboard purges only the queue " + traits.shared_queue + ".");
+  if (timeouts > 0)
+    notes.push_back("After " + counted(timeouts, "fault") +
+                    ", a payment stayed unacknowledged until the broker closed the channel, which takes "
+                    "RabbitMQ 30 minutes by default. When a handler fails, nack the message or exit.");
+  if (traits.longest_lease > Timeouts::kWorthANote)
+    notes.push_back(
+        "After a fault, your consumer rejected a payment for " + whole_seconds(traits.longest_lease) +
+        " and then processed it, which suggests a lease. A shorter lease makes the trial faster.");
+  if (traits.relay_has_failed) {
+    notes.push_back(
+        "Your consumer has a relay (a background task that finishes work later), so \"never\" means not "
+        "within " +
+        whole_seconds(Timeouts::kLease) +
+        " and without a restart. The relay must survive errors and resume the work of a crashed process. "
+        "If it does so only after a longer delay, shorten that delay for the trial.");
+  } else if (!traits.has_relay && traits.gave_up_waiting) {
+    notes.emplace_back(
+        "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
+        "finish the work later.");
+  }
+  const auto has_message_id = [](const Sight& sight) { return sight.key.find(kMessageId) != sight.key.npos; };
+  if (std::ranges::any_of(history.baseline.sights, has_message_id))
+    notes.emplace_back(
+        "Your idempotency key is derived from message_id, so it will not match if a producer publishes the "
+        "payment again with a new message_id.");
+  if (traits.unattributed_requests > 0)
+    notes.push_back("Ackboard did not count " + counted(traits.unattributed_requests, "provider request") +
+                    " that named no payment.");
+  if (traits.longest_retry > Timeouts::kWorthANote)
+    notes.push_back("A payment returned from a retry queue after " +
+                    whole_seconds(traits.longest_retry + Millis(500)) +
+                    ". A shorter delay makes the trial faster.");
+  if (!traits.filled_retry_queue.empty() && !traits.shared_queue.empty())
+    notes.push_back("Messages from this trial remain in " + traits.filled_retry_queue +
+                    " and will return to " + traits.shared_queue +
+                    ". Purge both queues before the next trial.");
+  if (traits.replica_fails)
+    notes.emplace_back(
+        "A second process of your consumer could not run alongside the first. If you never run two, add "
+        "--replicas 1.");
+}
+
+}  // namespace
+
+void add_notes(const TrialOptions& options, const History& history, TrialAnswer& answer) {
+  const Traits& traits = history.traits;
+  const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
+  const bool passes = std::ranges::none_of(answer.rows, is_break, &TrialRow::outcome);
+  add_observations(history, answer.notes);
+  if (traits.sees_commits && !commits)
+    answer.notes.emplace_back("Your consumer committed nothing to the database for a payment.");
+  if (ends_with_concurrent_run(history) && traits.charges_name_jobs && !answer.crowd && passes)
+    answer.notes.emplace_back(
+        "Runs with many payments at once found no failure. They hit races only by chance, so a race may "
+        "remain.");
+
+  const auto gap = [&](bool applies, std::string_view text) {
+    if (applies) answer.not_tested.emplace_back(text);
+  };
+  // If the provider receives both copies and nothing else is counted, a second process changes nothing.
+  const bool replica_matters =
+      answer.counts_rows || std::ranges::any_of(finished_runs(history), stopped_duplicate);
+  gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold,
+      "a handler that outlives its lease (shorten the lease to 5 s)");
+  gap(replica_matters && !answer.source->has_queue && !traits.further.has_replica && !traits.replica_fails,
+      "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");
+  gap(!traits.sees_commits, "crashes around database commits (for PostgreSQL, add --database)");
+  gap(!traits.sees_commits, "crashes around file writes or calls to other services");
+  gap(traits.sees_commits, "crashes around file writes or calls to other databases and services");
+  gap(true, answer.is_one_fault       ? "all other faults (remove --fault)"
+            : options.most_faults > 1 ? "more than two faults in one run"
+            : answer.pairs.empty()    ? "two faults in one run (add --faults 2)"
+                                      : "most pairs of faults (add --faults 2)");
+  gap(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
+  gap(true, "date-based keys, expiring records, retry limits and long outages");
+  gap(true, answer.source->not_tested);
+  gap(commits, "refused database connections of a background task or a prefilled pool");
+  gap(options.jobs == 1 && passes && !answer.is_one_fault,
+      "faults on later payments, which expose counter-based keys (use --jobs 2 or more)");
+  gap(!traits.charges_name_jobs && passes,
+      "different payments at once (include the payment ID in each provider request)");
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,175 @@
+#include "try/core/planner.hpp"
+
+#include <algorithm>
+
+#include "io/text/nearest.hpp"
+#include "try/core/checker.hpp"
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::uint32_t kEventsBeforeFault = 8;  // in a concurrent run
+constexpr std::uint32_t kMostConcurrentJobs = 25, kOvertakenJobs = 3;
+
+// After a fault at a charge: the job's next request for the same operation, if it has the same key.
+std::optional<Moment> retry_with_same_key(const Run& run) {
+  const Moment& first = run.faults.front().moment;
+  std::vector<Sight> requests = run.jobs[first.job - 1].sights;
+  std::erase_if(requests, [](const Sight& sight) { return sight.kind != MomentKind::requested; });
+  for (std::uint32_t next = first.count; next < requests.size(); ++next) {
+    const Sight& original = requests[first.count - 1];
+    if (requests[next].operation != original.operation) continue;
+    if (original.key.empty() || requests[next].key != original.key) break;
+    return Moment{MomentKind::requested, first.job, next + 1};
+  }
+  return std::nullopt;
+}
+
+// The duplicate was acknowledged without the work that the paused first copy was about to do.
+bool relies_on_first_copy(const Run& run) {
+  const Moment& paused = run.faults.front().moment;
+  const auto& copy = run.jobs[paused.job - 1].seen_of_copy;
+  const MomentKind work = paused.kind == MomentKind::committing ? MomentKind::committed : paused.kind;
+  const bool is_before_work = paused.kind == MomentKind::requested || paused.kind == MomentKind::committing ||
+                              paused.kind == MomentKind::published;
+  return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
+}
+
+struct Planner {
+  const TrialOptions& options;
+  const History& history;
+  const SourceKind& source = source_of(options);
+  std::vector<FaultSchedule> planned{};
+
+  void add(std::vector<TrialFault> faults) { planned.push_back({std::move(faults), options.jobs}); }
+
+  void add_concurrent(std::vector<TrialFault> faults) {
+    const auto jobs = Timeouts::kConcurrentRun / std::max(history.traits.longest_step, Millis(1));
+    const auto count =
+        std::clamp(static_cast<std::uint32_t>(jobs), kEventsBeforeFault + 2, kMostConcurrentJobs);
+    planned.push_back({std::move(faults), count, Pace::concurrent});
+  }
+
+  [[nodiscard]] FurtherFaults further() const {
+    FurtherFaults faults = history.traits.further;
+    faults.provider_stalls = options.wait > Millis(0);
+    faults.charges_fail_late = !options.fault.empty();
+    return faults;
+  }
+
+  // An error can follow a successful charge. That is a new case unless the consumer retries with its key.
+  void add_late_errors() {
+    for (const Run& run : finished_runs(history)) {
+      const auto [action, moment] = run.faults.front();
+      if (action != FaultAction::fail || moment.kind != MomentKind::requested) continue;
+      if (!options.provider.knows_keys || !retry_with_same_key(run))
+        add({{FaultAction::fail, {MomentKind::charged, moment.job, moment.count}}});
+    }
+  }
+
+  // The consumer missed the provider's response, so its retry may find the first request still in progress.
+  void add_busy_after(const Run& run) {
+    const TrialFault& fault = run.faults.front();
+    if (!options.provider.knows_keys || fault.moment.kind != MomentKind::charged || makes_copy(fault.action))
+      return;
+    if (const auto retry = retry_with_same_key(run)) add({fault, {FaultAction::busy, *retry}});
+  }
+
+  // Follows each harmless fault with each fault at a later event. Pairs within one job come first.
+  void add_all_pairs() {
+    FurtherFaults second_faults = further();
+    second_faults.has_replica = false;  // a replica must start before the first fault
+    for (const Run& run : finished_runs(history)) {
+      if (!run.has_hit() || (has_wrong_effects(history, run) && options.fault.empty())) continue;
+      const TrialFault& fault = run.faults.front();
+      auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
+      if (makes_copy(fault.action)) --later;  // the first copy is still paused there
+      for (const TrialFault& second : single_faults({later, run.moments.end()}, source, second_faults)) {
+        if (second != fault) add({fault, second});
+      }
+      add_busy_after(run);
+    }
+    std::stable_partition(planned.begin(), planned.end(), [](const FaultSchedule& pair) {
+      return pair.faults.front().moment.job == pair.faults.back().moment.job;
+    });
+  }
+
+  // Pairs with one cause in production: a process hangs and is killed, or dies while the provider works.
+  void add_likely_pairs() {
+    for (const Run& run : finished_runs(history)) {
+      const TrialFault& fault = run.faults.front();
+      if (relies_on_first_copy(run)) add({fault, {FaultAction::kill, fault.moment}});
+      if (fault.action == FaultAction::kill && fault.moment.job == 1) add_busy_after(run);
+    }
+  }
+
+  void add_concurrent_faults() {
+    const auto& seen = history.fault_free().jobs.back().seen;
+    const MomentKind slow =
+        seen.contains(MomentKind::requested) ? MomentKind::requested : MomentKind::committing;
+    if (seen.contains(slow) && !works_after_ack(history))
+      planned.push_back({{{FaultAction::kill, {slow, 1, 1}}}, kOvertakenJobs, Pace::overtaken});
+    for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
+      if (!source.has_queue || !seen.contains(kind)) continue;
+      for (const FaultAction action : {FaultAction::kill, FaultAction::cut})
+        add_concurrent({{action, {kind, kEventsBeforeFault, 1}}});
+    }
+  }
+
+  // Keeps the schedule with this name, or all of them if the name is empty.
+  [[nodiscard]] Plan select(const std::string& wanted) const {
+    Plan plan;
+    std::vector<std::string> names;
+    std::string known;
+    for (const FaultSchedule& schedule : planned) {
+      const std::string& name = names.emplace_back(fault_name(schedule.faults, source));
+      if (wanted.empty() || name == wanted) plan.schedules.push_back(schedule);
+      if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
+        known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
+    }
+    if (!plan.schedules.empty()) return plan;
+    plan.nearest = nearest_name(wanted, std::vector<std::string_view>(names.begin(), names.end()));
+    plan.error = "there is no fault \"" + wanted + "\".";
+    if (!known.empty())
+      plan.error += " Each job has these faults, which `ackboard try --help` explains: " + known;
+    return plan;
+  }
+};
+
+}  // namespace
+
+Plan plan_stage(Stage stage, const TrialOptions& options, const History& history) {
+  Planner planner{options, history};
+  const std::string first = options.fault.substr(0, options.fault.find(", then "));
+  // A single fault is the easiest to understand, so the trial looks further only while none has failed.
+  const bool looks_further = options.fault.empty() && !has_failure(history);
+  const bool can_attribute = history.traits.charges_name_jobs;
+  switch (stage) {
+    case Stage::singles:
+      for (const TrialFault& fault :
+           single_faults(history.fault_free().moments, planner.source, planner.further()))
+        planner.add({fault});
+      return planner.select(first);
+    case Stage::late_errors:
+      if (looks_further) planner.add_late_errors();
+      break;
+    case Stage::pairs:
+      if (first != options.fault || options.most_faults > 1) {
+        planner.add_all_pairs();
+      } else if (looks_further) {
+        planner.add_likely_pairs();
+      }
+      if (first != options.fault) return planner.select(options.fault);
+      break;
+    case Stage::concurrent:
+      if (looks_further && options.tries_many_at_once && (can_attribute || !planner.source.has_queue))
+        planner.add_concurrent({});
+      break;
+    case Stage::concurrent_faults:
+      if (can_attribute && ends_with_concurrent_run(history)) planner.add_concurrent_faults();
+  }
+  return {planner.planned};
+}
+
+}  // namespace ackboard::trial

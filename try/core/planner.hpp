@@ -1,0 +1,22 @@
+// Decides which fault schedules to run next. It is a pure function of the options and the history.
+#pragma once
+
+#include <array>
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// Each stage is planned from the results of the stages before it.
+enum class Stage : std::uint8_t { singles, late_errors, pairs, concurrent, concurrent_faults };
+inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::pairs, Stage::concurrent,
+                                    Stage::concurrent_faults};
+
+struct Plan {
+  std::vector<FaultSchedule> schedules;
+  std::string error{}, nearest{};  // --fault names no fault that this consumer has
+};
+
+Plan plan_stage(Stage stage, const TrialOptions& options, const History& history);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,58 @@
+// Owns the history while a trial runs, and finds the job that a request, a query or a message names.
+#pragma once
+
+#include "try/core/history.hpp"
+#include "try/core/loop.hpp"
+
+namespace ackboard::trial {
+
+class Recorder {
+ public:
+  explicit Recorder(const Loop& loop) : loop_(loop) {}
+
+  Run& start_run(const FaultSchedule& schedule) {
+    Run& run = history.runs.emplace_back();
+    static_cast<FaultSchedule&>(run) = schedule;
+    run.index = history.runs.size() - 1;
+    run.start = loop_.now();
+    run.jobs.resize(run.job_count);
+    for (std::uint32_t number = 0; Job & job : run.jobs) {
+      job.run = run.index;
+      job.number = ++number;
+      job.id = ids_.take();
+      jobs_[job.id] = &job;
+    }
+    return run;
+  }
+
+  Run& run_of(const Job& job) { return history.runs[job.run]; }
+
+  Job* job_named_in(std::string_view text) {
+    const auto id = find_id(text, [this](JobId each) { return jobs_.contains(each); });
+    return id ? jobs_.at(*id) : nullptr;
+  }
+
+  void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
+             Crossing crossing = {}) const {
+    const auto at = std::chrono::duration_cast<std::chrono::microseconds>(loop_.now() - run.start);
+    run.story.push_back({at, std::move(text), kind, std::move(crossing)});
+  }
+
+  History history;
+
+ private:
+  const Loop& loop_;
+  JobIds ids_;
+  std::map<JobId, Job*> jobs_;
+};
+
+// What every live part of a trial shares.
+struct TrialContext {
+  const TrialOptions& options;
+  Loop& loop;
+  Recorder& recorder;
+  History& history = recorder.history;
+  Traits& traits = history.traits;
+};
+
+}  // namespace ackboard::trial

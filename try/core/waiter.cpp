@@ -1,0 +1,174 @@
+#include "try/core/waiter.hpp"
+
+#include <algorithm>
+
+#include "try/core/checker.hpp"
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+
+Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit, const Condition& is_done) {
+  if (consumer->is_dead) co_return;
+  const Millis blind = std::max(window, Timeouts::kBlindIdle);
+  const Elapsed end = loop.now() + (is_never_idle_ ? blind : limit);
+  Elapsed since = loop.now();
+  // Idle servers still run their timers, so 0.2 ms and 0.5 % of the window do not count as work.
+  const auto noise = static_cast<std::uint64_t>(200'000 + Elapsed(window).count() / 200);
+  Activity before = activity_of(consumer->group);
+  if (!before.is_known) co_return co_await loop.sleep(blind);
+  for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
+       step = Timeouts::kCpuSample) {
+    const auto left = std::chrono::ceil<Millis>(since + window - loop.now());
+    const Elapsed due = loop.now() + std::clamp(left, Timeouts::kFirstCpuSample, step);
+    while (loop.now() < due) {
+      if (is_done()) co_return;
+      co_await loop.changed(due - loop.now());
+    }
+    const Activity now = activity_of(consumer->group);
+    if (now.is_running || std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
+      since = loop.now();
+      before = now;
+    }
+    if (loop.now() - since >= window) co_return;
+  }
+  is_never_idle_ = is_never_idle_ || (consumer->run->is_baseline() && !consumer->is_dead);
+}
+
+Millis Waiter::blocked_window() const {
+  if (history.runs.size() == 1) return Timeouts::kBlockedInBaseline;
+  return std::max(Timeouts::kBlocked, 2 * traits.longest_step);
+}
+
+// The events of a duplicate count only after the first process has ended.
+bool Waiter::has_usual_events(const Job& job) const {
+  const Job& usual = history.fault_free().jobs[job.number - 1];
+  // A consumer that works after its acknowledgment may do so again for each copy.
+  if ((job.attempts > usual.attempts || !job.seen_of_copy.empty()) && works_after_ack(history)) return false;
+  const auto is_complete = [&](const std::map<MomentKind, std::uint32_t>& seen) {
+    return std::ranges::all_of(usual.seen,
+                               [&](const auto& each) { return count_of(seen, each.first) >= each.second; });
+  };
+  return is_complete(job.seen) || (is_complete(job.seen_of_copy) && !supervisor_.runs_two());
+}
+
+// The effects may come long after the acknowledgment. Returns false if there is nothing to count.
+Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consumer) {
+  Run& run = history.runs.front();
+  const Job& first = run.jobs.front();
+  const bool is_first = &job == &first, counts_rows = !options.setting("effects").empty();
+  const Elapsed end = loop.now() + Timeouts::kLateEffect;
+  if (!counts_rows) {
+    if (!is_first && first.charges.empty()) co_return true;
+    while (job.charges.empty() && !consumer->is_dead && loop.now() < end) co_await loop.changed();
+    co_return !is_first || !job.charges.empty() || consumer->is_dead;
+  }
+  if (!is_first && first.rows == 0) co_return true;
+  const auto lacks_row = [](const Job& each) { return each.is_settled && each.rows == 0; };
+  while (loop.is_ok() && loop.now() < end) {
+    const bool is_counted = co_await supervisor_.count_effects(true);  // the final count reports a failure
+    if (!is_counted || std::ranges::none_of(run.jobs, lacks_row)) break;
+    traits.rows_come_late = true;
+    run.current()->last_seen_at = loop.now();
+    const ConsumerPointer running = co_await supervisor_.running(run);
+    if (!running) break;
+    co_await loop.sleep(Timeouts::kRelayPoll);
+  }
+  co_return true;
+}
+
+Task<bool> Waiter::until_processed(const Job& job) {
+  const ConsumerPointer consumer = supervisor_.current();
+  if (!consumer) co_return true;
+  const Run& run = history.runs[job.run];
+  Millis& after_ack = traits.work_after_ack;
+  Millis window = Timeouts::kAfterJob;
+  if (run.is_baseline()) {
+    const bool has_effects = co_await until_baseline_effects(job, consumer);
+    if (!has_effects) {
+      loop.fail(TrialEnd::guest_failed, kNothingToCount, supervisor_.last_output());
+      co_return true;
+    }
+    if (job.number > 1) after_ack = std::max(after_ack, run.jobs.front().work_after_ack());
+    window = job.number == 1 ? Timeouts::kAfterFirstJob : Timeouts::kAfterBaselineJob;
+  }
+  window = std::max(window, 2 * after_ack);
+  const Condition is_complete = [&] { return !run.is_baseline() && has_usual_events(job); };
+  const Elapsed end = loop.now() + Timeouts::kLongIdleLimit + window;
+  while (!is_complete() && loop.now() < end) {
+    const std::size_t before = run.moments.size();
+    co_await until_idle(consumer, window, Timeouts::kIdleLimit + window, is_complete);
+    if (run.moments.size() == before) co_return true;
+  }
+  co_return false;
+}
+
+Task<> Waiter::between_jobs(const Job& job, const Job& next) {
+  const Run& run = history.runs[next.run];
+  const bool meets_fault = run.hits < run.faults.size() && run.faults[run.hits].moment.job <= next.number;
+  const Millis window = meets_fault ? Timeouts::kBetweenJobs : Millis(0);
+  const ConsumerPointer consumer = supervisor_.current();
+  const bool is_idle = co_await until_processed(job);
+  if (!is_idle && consumer) co_await until_idle(consumer, window, Timeouts::kIdleLimit);
+}
+
+Task<> Waiter::until_turn_of(const Job& job, ConsumerPointer consumer) {
+  Run& run = history.runs[job.run];
+  const auto is_ahead = [&](const Job& each) { return &each != &job && each.is_out && !each.is_settled; };
+  for (;;) {
+    while (run.is_duplicating && run.current() != &job) co_await loop.changed(Timeouts::kSlowPoll);
+    const auto ahead = std::ranges::find_if(run.jobs, is_ahead);
+    if (ahead == run.jobs.end()) break;
+    const std::size_t before = run.moments.size();
+    const Condition is_done = [&] { return !is_ahead(*ahead); };
+    co_await until_idle(consumer, blocked_window(), Timeouts::kLongIdleLimit, is_done);
+    if (consumer->is_dead || (!is_done() && run.moments.size() == before)) co_return;
+  }
+  if (run.current() != nullptr && run.current() != &job) co_await between_jobs(*run.current(), job);
+}
+
+Task<> Waiter::retire(ConsumerPointer consumer) {
+  const Run& run = *consumer->run;
+  Millis window = run.is_serial() ? Timeouts::kBetweenJobs : Timeouts::kAfterConcurrentRun;
+  // One copy of a job may be polling for the other, unless it is the last worker and acknowledges at the end.
+  if (std::ranges::any_of(run.faults, makes_copy, &TrialFault::action) &&
+      (!source_of(options).has_queue || supervisor_.runs_two() || works_after_ack(history)))
+    window = blocked_window();
+  co_await until_idle(consumer, window, Timeouts::kIdleLimit);
+  supervisor_.kill(*consumer);
+  co_await supervisor_.until_gone(consumer);
+}
+
+Task<bool> Waiter::tick(Run& run) {
+  if (is_over_budget()) loop.fail(TrialEnd::budget_ended);
+  const ConsumerPointer consumer = co_await supervisor_.running(run);
+  co_await loop.sleep(Timeouts::kRelayPoll);
+  co_return consumer != nullptr&& loop.is_ok();
+}
+
+bool Waiter::may_wait_for_lease(const Job& job) const {
+  return job.first_rejected_at && loop.since(*job.first_rejected_at) < lease_patience_ && !is_over_budget() &&
+         !options.interrupted() && job.run > 0;
+}
+
+// Whether to keep a first copy paused until its lease expires. The earlier kill at the same point has shown
+// whether there is a lease. With --fault there was no such run, so a rejected duplicate is enough.
+bool Waiter::holds_for_lease(Elapsed paused_at, bool is_rejected) const {
+  return (traits.longest_lease > Timeouts::kShortestLease || (is_rejected && !options.fault.empty())) &&
+         loop.since(paused_at) < Timeouts::kHold;
+}
+
+void Waiter::learn_lease(const Job& job) {
+  if (!job.first_rejected_at || job.run == 0) return;
+  const Millis waited = loop.since(*job.first_rejected_at);
+  if (job.is_settled) {
+    // A single rejection at the fault, or one while the first copy was paused, is no sign of a lease.
+    if (job.attempts > 2 && job.seen_of_copy.empty())
+      traits.longest_lease = std::max(traits.longest_lease, waited);
+  } else if (waited >= lease_patience_) {
+    lease_patience_ = Millis(0);  // later runs do not wait for it again
+  } else if (is_over_budget()) {
+    loop.fail(TrialEnd::budget_ended);  // the lease might still have expired
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,50 @@
+// Decides when the consumer has finished. It watches CPU usage instead of sleeping, so that a loaded machine
+// makes a trial slower but not wrong.
+#pragma once
+
+#include "try/process/supervisor.hpp"
+
+namespace ackboard::trial {
+
+using Condition = std::function<bool()>;
+inline const Condition kNever = [] { return false; };
+
+class Waiter : private TrialContext {
+ public:
+  Waiter(const TrialContext& context, Supervisor& supervisor)
+      : TrialContext(context), supervisor_(supervisor) {}
+
+  // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
+  Task<> until_idle(ConsumerPointer consumer, Millis window, Millis limit, const Condition& is_done = kNever);
+  // A consumer that is idle for this long waits for another party, not for its own next step.
+  [[nodiscard]] Millis blocked_window() const;
+  // Waits for the events that the job had without faults. Returns true if the consumer went idle instead.
+  Task<bool> until_processed(const Job& job);
+  // Waits for work that Ackboard cannot see, such as a file write, so that the next fault does not hit it.
+  Task<> between_jobs(const Job& job, const Job& next);
+  // For queues: holds a job back until the others are done, so that events have one order for any prefetch.
+  Task<> until_turn_of(const Job& job, ConsumerPointer consumer);
+  // Lets the consumer finish what it is doing, then kills it.
+  Task<> retire(ConsumerPointer consumer);
+  // One step of a long wait, with a running consumer. Returns false if the wait must end.
+  Task<bool> tick(Run& run);
+
+  [[nodiscard]] bool is_over_budget(Millis grace = Millis(0)) const {
+    return options.budget > Millis(0) && loop.now() > options.budget + grace;
+  }
+
+  // A crashed copy may leave a lease behind. A careful consumer rejects that job until the lease expires.
+  [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
+  [[nodiscard]] bool holds_for_lease(Elapsed paused_at, bool is_rejected) const;
+  void learn_lease(const Job& job);
+
+ private:
+  [[nodiscard]] bool has_usual_events(const Job& job) const;
+  Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
+
+  Supervisor& supervisor_;
+  bool is_never_idle_ = false;  // for example, because it polls its queue
+  Millis lease_patience_ = Timeouts::kLease;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,46 @@
+#include "try/kinds.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+const SourceKind& source_of(const TrialOptions& options) {
+  const SourceKind* selected = Sources::all().front();
+  for (const SourceKind* const source : Sources::all()) {
+    if (!options.setting(source->selector.name).empty()) selected = source;
+  }
+  return *selected;
+}
+
+std::string payload_of(const TrialOptions& options, JobId id) {
+  const std::string given = options.setting("payload");
+  return fill_template(given.empty() ? source_of(options).payload : std::string_view(given), id);
+}
+
+Party party_at(MomentKind point) {
+  for (int party = static_cast<int>(Party::first_service);
+       const ServiceKind* const service : Services::all()) {
+    if (std::ranges::count(service->points, point, &InjectionPoint::kind) > 0)
+      return static_cast<Party>(party);
+    ++party;
+  }
+  return Party::source;
+}
+
+const Participant& participant_of(Party party, const SourceKind& source) {
+  if (party == Party::source) return source.sender;
+  return *Services::all().at(static_cast<std::size_t>(party) -
+                             static_cast<std::size_t>(Party::first_service));
+}
+
+const InjectionPoint& point_of(MomentKind kind, const SourceKind& source) {
+  for (const InjectionPoint& point : participant_of(party_at(kind), source).points) {
+    if (point.kind == kind) return point;
+  }
+  throw std::logic_error("no source or service declares this injection point");
+}
+
+}  // namespace ackboard::trial

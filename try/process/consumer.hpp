@@ -1,0 +1,50 @@
+// One process group of the user's command. It gets ports of its own, so every connection has a known owner.
+#pragma once
+
+#include <list>
+
+#include "try/core/history.hpp"
+#include "try/core/loop.hpp"
+
+namespace ackboard::trial {
+
+struct Consumer;
+struct Connection;
+using ConsumerPointer = std::shared_ptr<Consumer>;
+using ConnectionPointer = std::shared_ptr<Connection>;
+
+struct Consumer {
+  Run* run = nullptr;
+  Job* last_job = nullptr;  // the last one delivered to this process
+  pid_t group = -1;
+  std::uint16_t port = 0;                   // $PORT
+  bool is_dead = false, is_reaped = false;  // nothing more is read from a dead consumer
+  bool is_subscribed = false;               // it has asked its queue for jobs
+  bool is_retired = false;                  // it may keep working, but is not restarted or served by a queue
+  std::map<std::string, std::string> variables;
+  std::map<std::string, std::string> placeholders{{"{queue_port}", "0"}};  // for --env
+  std::list<tcp::acceptor> acceptors;
+  std::vector<std::weak_ptr<Connection>> connections;
+};
+
+struct Connection {
+  Connection(Loop& loop, ConsumerPointer owner) : consumer(std::move(owner)), socket(loop.io()) {}
+
+  void close();
+  void reset();  // the consumer's next read fails, as after a network failure
+  [[nodiscard]] bool has_hung_up();
+  [[nodiscard]] pid_t process() const;  // the one that holds the consumer's end; -1 if unknown
+
+  ConsumerPointer consumer;
+  tcp::socket socket;
+  std::optional<FaultAction> error;  // set by the injector: the service must fail the current request
+};
+
+// Call this once the socket is connected, so that it closes when its consumer dies.
+void register_connection(const ConnectionPointer& connection);
+
+// Opens a loopback port for this consumer, and spawns `serve` for each connection to it.
+using Serve = std::function<Task<>(const ConnectionPointer&)>;
+std::uint16_t listen_for(const ConsumerPointer& consumer, Loop& loop, Serve serve);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,199 @@
+#include "try/process/supervisor.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cstring>
+#include <sstream>
+
+#include "try/process/own_broker.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::uint32_t kMostExits = 5;  // in one run, not counting kills
+constexpr off_t kOutputBytes = 2000;
+
+FilePointer temporary_file() {
+  FilePointer file(std::tmpfile(), std::fclose);
+  if (!file) throw std::runtime_error("cannot create a temporary file");
+  return file;
+}
+
+off_t size_of(const FilePointer& file) { return lseek(fileno(file.get()), 0, SEEK_END); }
+
+std::string read_at(const FilePointer& file, off_t offset, off_t size) {
+  std::string text(static_cast<std::size_t>(size), '\0');
+  text.resize(static_cast<std::size_t>(
+      std::max<ssize_t>(0, pread(fileno(file.get()), text.data(), text.size(), offset))));
+  return text;
+}
+
+// Reads "try-123456789 2" or "try-123456789|2". An ID alone counts once.
+std::optional<std::uint32_t> count_in(std::string_view line) {
+  line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
+  const std::size_t separator = line.find_last_of(" \t|,;");
+  if (separator == line.npos) return 1;
+  std::uint32_t count = 0;
+  for (const char digit : line.substr(separator + 1)) {
+    if (digit < '0' || digit > '9') return std::nullopt;
+    count = count * 10 + static_cast<std::uint32_t>(digit - '0');
+  }
+  return count;
+}
+
+}  // namespace
+
+Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach)
+    : TrialContext(context), guard_(guard), attach_(std::move(attach)), output_(temporary_file()) {}
+
+Supervisor::~Supervisor() {
+  for (const ConsumerPointer& consumer : all_) {
+    if (consumer->is_reaped || consumer->group <= 0) continue;
+    kill_group(consumer->group);
+    waitpid(consumer->group, nullptr, 0);
+  }
+}
+
+ConsumerPointer Supervisor::start(Run& run) {
+  auto consumer = std::make_shared<Consumer>();
+  consumer->run = &run;
+  consumer->port = free_port();
+  attach_(consumer);
+  auto& variables = consumer->variables;
+  variables["PORT"] = consumer->placeholders["{port}"] = std::to_string(consumer->port);
+  variables["WEBHOOK_SECRET"] = options.setting("secret");
+  variables["PYTHONUNBUFFERED"] = "1";  // otherwise its output dies with it
+  for (const auto& [name, given] : options.environment) {
+    std::string& value = variables[name] = given;
+    for (const auto& [placeholder, address] : consumer->placeholders) {
+      if (const auto at = value.find(placeholder); at != value.npos)
+        value.replace(at, placeholder.size(), address);
+    }
+  }
+  Launch command = program_;
+  std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
+  command.environment.insert(command.environment.end(), variables.begin(), variables.end());
+  const Launched launched = launch(command, guard_);
+  if (launched.fault != 0) {
+    loop.refuse("cannot start " + options.command.front() + ": " + std::strerror(launched.fault));
+    return nullptr;
+  }
+  consumer->group = launched.group;
+  return all_.emplace_back(consumer);
+}
+
+Task<ConsumerPointer> Supervisor::running(Run& run) {
+  if (current_ && !current_->is_dead) co_return current_;
+  if (current_) co_await until_gone(current_);
+  if (!loop.is_ok() || run.exits > kMostExits) co_return nullptr;
+  co_return current_ = start(run);
+}
+
+void Supervisor::kill(Consumer& consumer) {
+  if (!std::exchange(consumer.is_dead, true)) {
+    kill_group(consumer.group);
+    ErrorCode ignored;
+    for (tcp::acceptor& acceptor : consumer.acceptors) acceptor.close(ignored);
+    for (const auto& each : consumer.connections) {
+      if (const ConnectionPointer connection = each.lock()) connection->close();
+    }
+  }
+  loop.notify();
+}
+
+Task<> Supervisor::until_gone(ConsumerPointer consumer) {
+  const Elapsed end = loop.now() + Timeouts::kExit;
+  while (loop.now() < end && (!consumer->is_reaped || activity_of(consumer->group).is_alive))
+    co_await loop.changed(Timeouts::kExitPoll);
+  if (consumer->is_reaped) guard_.forget(consumer->group);
+  std::erase(all_, consumer);
+}
+
+Task<> Supervisor::watch_exits() {
+  for (;;) {
+    co_await exits_.async_wait(kAwait);
+    for (const ConsumerPointer& consumer : all_) {
+      if (consumer->is_reaped || waitpid(consumer->group, nullptr, WNOHANG) != consumer->group) continue;
+      consumer->is_reaped = true;
+      if (!consumer->is_dead && !consumer->is_retired) {
+        ++consumer->run->exits;
+        consumer->run->trouble = "the process exited";
+        recorder.trace(*consumer->run, "Your consumer exits, and Ackboard restarts it.");
+      }
+      kill(*consumer);
+    }
+    loop.notify();
+  }
+}
+
+bool Supervisor::runs_two() const { return std::ranges::count(all_, false, &Consumer::is_dead) > 1; }
+
+void Supervisor::skip_shim(const Consumer& consumer) {
+  if (const auto direct = behind_shim(program_.command, consumer.group))
+    program_ = {direct->command, direct->environment, program_.output};
+}
+
+void Supervisor::skip_output() { traced_output_ = size_of(output_); }
+
+void Supervisor::trace_output(Run& run) {
+  while (!options.fault.empty()) {
+    const std::string text = read_at(output_, traced_output_, kOutputBytes),
+                      line = text.substr(0, text.find('\n'));
+    if (line.size() == text.size() && text.size() < kOutputBytes) return;  // the line is not complete yet
+    traced_output_ += static_cast<off_t>(std::min(text.size(), line.size() + 1));
+    recorder.trace(run, "Your consumer prints: " + line, StoryLine::Kind::output);
+  }
+}
+
+std::string Supervisor::last_output() const {
+  constexpr std::size_t kMostLines = 12;
+  const off_t size = size_of(output_), wanted = std::min(size, kOutputBytes);
+  const std::string text = read_at(output_, size - wanted, wanted);
+  std::size_t start = text.size(), lines = 0;
+  while (start > 0 && lines <= kMostLines) {
+    if (text[--start] == '\n') ++lines;
+  }
+  return text.substr(lines > kMostLines ? start + 1 : 0);
+}
+
+Task<bool> Supervisor::count_effects(bool may_fail) {
+  const std::string script = options.setting("effects");
+  if (script.empty()) co_return true;
+  const FilePointer output = temporary_file(), errors = temporary_file();
+  const Launch command{{"/bin/sh", "-c", script}, {}, fileno(output.get()), fileno(errors.get())};
+  const Launched launched = launch(command, guard_);
+  const Elapsed end = loop.now() + Timeouts::kEffectsCommand;
+  int status = -1;
+  while (launched.fault == 0 && waitpid(launched.group, &status, WNOHANG) == 0) {
+    if (loop.now() > end) kill_group(launched.group);
+    co_await loop.changed(Timeouts::kFastPoll);
+  }
+  kill_group(launched.group);
+  guard_.forget(launched.group);
+  if (status != 0 && !may_fail)
+    loop.fail(TrialEnd::guest_failed, "the --effects command failed: " + script,
+              read_at(errors, 0, size_of(errors)));
+  co_return status == 0 && record_counts(read_at(output, 0, size_of(output)));
+}
+
+bool Supervisor::record_counts(const std::string& output) {
+  for (Run& run : history.runs) {
+    for (Job& job : run.jobs) job.rows = 0;
+  }
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);) {
+    Job* const job = recorder.job_named_in(line);
+    if (job == nullptr) continue;
+    const std::optional<std::uint32_t> count = count_in(line);
+    if (!count) {
+      loop.fail(TrialEnd::guest_failed,
+                "the --effects command must print an ID and a count on each line, but it printed: " + line);
+      return false;
+    }
+    job->rows += *count;
+  }
+  return true;
+}
+
+}  // namespace ackboard::trial

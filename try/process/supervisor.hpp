@@ -1,0 +1,55 @@
+// Starts, kills and restarts the consumer, and reads its output. Also runs the --effects command.
+#pragma once
+
+#include "try/core/recorder.hpp"
+#include "try/process/consumer.hpp"
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+
+using FilePointer = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+
+class Supervisor : private TrialContext {
+ public:
+  // `attach` gives each new consumer its ports and variables.
+  using Attach = std::function<void(const ConsumerPointer&)>;
+  Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach);
+  ~Supervisor();  // kills and reaps every consumer
+
+  // Both return nullptr if they cannot. running() restarts the current consumer if it has died.
+  ConsumerPointer start(Run& run);
+  Task<ConsumerPointer> running(Run& run);
+  void kill(Consumer& consumer);
+  Task<> until_gone(ConsumerPointer consumer);
+  Task<> watch_exits();
+
+  // The consumer that receives the jobs of this run, and all whose processes may still exist.
+  [[nodiscard]] ConsumerPointer current() const { return current_; }
+  void set_current(ConsumerPointer consumer) { current_ = std::move(consumer); }
+  [[nodiscard]] std::vector<ConsumerPointer> all() const { return all_; }
+  [[nodiscard]] bool runs_two() const;
+  // If the command is a shim of pyenv or the like, starts the program behind it from now on.
+  void skip_shim(const Consumer& consumer);
+
+  // With --fault, the trace includes the lines that the consumer has printed since the last call of either.
+  void skip_output();
+  void trace_output(Run& run);
+  [[nodiscard]] std::string last_output() const;
+
+  // Updates Job::rows. A failure ends the trial unless `may_fail`: a running consumer can hold a lock.
+  Task<bool> count_effects(bool may_fail = false);
+
+ private:
+  bool record_counts(const std::string& output);
+
+  const ProcessGuard& guard_;
+  Attach attach_;
+  asio::signal_set exits_{loop.io(), SIGCHLD};
+  FilePointer output_;
+  off_t traced_output_ = 0;
+  Launch program_{options.command, {}, fileno(output_.get())};
+  std::vector<ConsumerPointer> all_;
+  ConsumerPointer current_;
+};
+
+}  // namespace ackboard::trial

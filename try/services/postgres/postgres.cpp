@@ -1,0 +1,340 @@
+#include "try/services/postgres/postgres.hpp"
+
+#include <boost/algorithm/string/erase.hpp>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/address.hpp"
+#include "try/services/postgres/database_session.hpp"
+#include "try/services/service.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kPostgresPoints{
+    InjectionPoint{MomentKind::connecting, PointFaults::none, "at the connection",
+                   "when it connected to the database for {}",
+                   "Your consumer connects to the database for {}", "connect for {}", false,
+                   "The database refuses the connection: too many clients (53300)."},
+    InjectionPoint{MomentKind::queried, PointFaults::none, "at the query",
+                   "when it sent a database query for {}", "Your consumer sends a database query for {}",
+                   "query for {}", false, "The database returns an error: statement timeout (57014)."},
+    InjectionPoint{MomentKind::committing, PointFaults::kill_child, "before the commit",
+                   "while its commit for {} was in flight", "Your consumer asks the database to commit {}",
+                   "commit {}", false, "The database rolls back: serialization failure (40001)."},
+    InjectionPoint{MomentKind::committed, PointFaults::kill_child, "after the commit",
+                   "after the database committed {} but before the confirmation arrived",
+                   "The database commits {}", "committed {}", true}};
+
+constexpr std::uint32_t kWantsTls = 80877103, kWantsEncryption = 80877104;
+
+std::uint32_t read_int32(std::string_view bytes) {
+  std::uint32_t value = 0;
+  for (const char byte : bytes.substr(0, 4)) value = value << 8U | static_cast<unsigned char>(byte);
+  return value;
+}
+
+struct PostgresMessage {
+  char type = 0;  // the startup message has none
+  std::string bytes;
+
+  [[nodiscard]] std::string_view body() const { return std::string_view(bytes).substr(type == 0 ? 4 : 5); }
+};
+
+Task<std::optional<PostgresMessage>> read_message(tcp::socket& socket, bool has_type) {
+  constexpr std::uint32_t kLargest = 64U << 20U;
+  const std::size_t head = has_type ? 5 : 4;
+  PostgresMessage message;
+  message.bytes.resize(head);
+  ErrorCode error;
+  co_await asio::async_read(socket, asio::buffer(message.bytes), asio::redirect_error(kAwait, error));
+  if (has_type) message.type = message.bytes.front();
+  const std::uint32_t size = read_int32(std::string_view(message.bytes).substr(head - 4));
+  if (error || size < 4 || size > kLargest) co_return std::nullopt;
+  message.bytes.resize(head + size - 4);
+  const asio::mutable_buffer rest = asio::buffer(message.bytes) + head;
+  co_await asio::async_read(socket, rest, asio::redirect_error(kAwait, error));
+  if (error) co_return std::nullopt;
+  co_return message;
+}
+
+// The body consists of zero-terminated strings.
+PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts) {
+  std::string bytes(5, type);
+  for (const std::string_view text : texts) bytes.append(text) += '\0';
+  for (std::size_t i = 1; i <= 4; ++i) bytes[i] = static_cast<char>((bytes.size() - 1) >> (32 - 8 * i));
+  return {type, bytes};
+}
+
+// A transaction fails only if the server sees an error. So the proxy sends an invalid query, and replaces the
+// resulting error with one that any query can meet. After a failed Parse, the server skips all until Sync.
+class ErrorRewriter {
+ public:
+  static PostgresMessage failing_query(const PostgresMessage& query) {
+    return query.type == 'Q' ? message_with('Q', {kInvalid})
+                             : message_with('P', {kInvalid, kInvalid, "", ""});
+  }
+
+  // Aborts an open transaction unnoticed, so that its COMMIT becomes a rollback.
+  std::string failing_commit(const PostgresMessage& commit, bool was_idle) {
+    const PostgresMessage sync = message_with('S', {});
+    awaited_ = was_idle ? Awaited::last_error : Awaited::error;
+    if (was_idle) return failing_query(commit).bytes + (commit.type == 'Q' ? "" : commit.bytes);
+    return failing_query(sync).bytes + sync.bytes + commit.bytes;
+  }
+
+  std::string rewrite(const PostgresMessage& response) {
+    const auto error = [](std::string_view code, std::string_view text) {
+      return message_with('E', {"SERROR", "VERROR", code, text, ""}).bytes;
+    };
+    const auto advances = [this](Awaited from, bool matches, Awaited to) {
+      if (awaited_ != from || !matches) return false;
+      awaited_ = to;
+      return true;
+    };
+    const bool is_ours = response.type == 'E' && response.bytes.find(kInvalid) != std::string::npos;
+    if (advances(Awaited::error, is_ours, Awaited::readiness)) return "";
+    if (advances(Awaited::readiness, response.type == 'Z', Awaited::rollback)) return "";
+    if (advances(Awaited::last_error, is_ours, Awaited::nothing) ||
+        advances(Awaited::rollback, response.type == 'C' || response.type == 'E', Awaited::nothing))
+      return error("C40001", "Mcould not serialize access due to read/write dependencies among transactions");
+    return is_ours ? error("C57014", "Mcanceling statement due to statement timeout") : response.bytes;
+  }
+
+ private:
+  static constexpr std::string_view kInvalid = "ackboard_lets_this_query_fail";
+  enum class Awaited : std::uint8_t { nothing, last_error, error, readiness, rollback };
+  Awaited awaited_ = Awaited::nothing;  // the server's next message about a commit that must fail
+};
+
+// The server, the database, the user or the URL can set this silently. Ask before the client sees its
+// session.
+Task<bool> is_serializable_by_default(tcp::socket& server) {
+  const std::string query = message_with('Q', {"show default_transaction_isolation"}).bytes;
+  co_await write_bytes(server, query);
+  for (bool is_serializable = false;;) {
+    const std::optional<PostgresMessage> row = co_await read_message(server, true);
+    if (!row || row->type == 'Z') co_return is_serializable;
+    is_serializable = is_serializable || (row->type == 'D' && row->bytes.ends_with("serializable"));
+  }
+}
+
+std::string database_error(const Url& url) {
+  for (const std::string key : {"host=", "hostaddr=", "port=", "dbname=", "service="}) {
+    if (boost::contains(url.rest, "?" + key) || boost::contains(url.rest, "&" + key))
+      return "put the database's host, port and name before the question mark, as in "
+             "postgres://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" +
+             key + "\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
+  }
+  for (const char* const mode : {"sslmode=require", "sslmode=verify", "ssl=true"}) {
+    if (boost::contains(url.rest, mode))
+      return "Ackboard cannot proxy TLS: use sslmode=disable in the database URL for the trial";
+  }
+  const std::string name = url.rest.substr(0, url.rest.find('?')).erase(0, 1);
+  std::string words = name;
+  for (const char* const other : {"latest", "contest", "protest", "attest", "greatest", "fastest", "hottest"})
+    boost::ierase_all(words, other);
+  if (boost::icontains(words, "test")) return "";
+  return "the database " + name + " does not look like a test database: use one with \"test\" in its name";
+}
+
+struct PostgresLink {
+  PostgresLink(ConnectionPointer accepted, Loop& loop) : client(std::move(accepted)), server(loop.io()) {}
+
+  ConnectionPointer client;
+  Run& run = *client->consumer->run;
+  tcp::socket server;
+  DatabaseSession session;
+  ErrorRewriter errors;
+  bool has_ended = false;
+  Job* job = nullptr;                            // whose ID this transaction named last
+  Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
+};
+using PostgresLinkPointer = std::shared_ptr<PostgresLink>;
+
+class PostgresProxy : public Service, private ServiceContext {
+ public:
+  explicit PostgresProxy(const ServiceContext& context)
+      : ServiceContext(context), url_(options.setting("database")) {
+    traits.sees_commits = true;
+    if (!url_.scheme.starts_with("postgres")) {
+      loop.refuse("the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME");
+      return;
+    }
+    url_.host = resolve_allowed("the database", url_.host.empty() ? "localhost" : url_.host, options, loop);
+    if (const std::string error = database_error(url_); !error.empty()) loop.refuse(error);
+  }
+
+  void attach(const ConsumerPointer& consumer) override {
+    const std::string port =
+        std::to_string(listen_for(consumer, loop, [this](const auto& each) { return serve(each); }));
+    consumer->variables["DATABASE_URL"] =
+        url_.scheme + "://" + url_.credentials + "127.0.0.1:" + port + url_.rest;
+    consumer->variables["PGHOST"] = "127.0.0.1";
+    consumer->variables["PGPORT"] = port;
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    if (!insists_on_tls_) return "";
+    return " It requested TLS from the database, and Ackboard cannot proxy TLS. Turn TLS off for the trial, "
+           "in "
+           "the URL (sslmode=disable) or in the driver's options.";
+  }
+
+  [[nodiscard]] std::string baseline_error() const override {
+    if (is_used_) return "";
+    return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
+           "its "
+           "commits. Make it read DATABASE_URL (or PGHOST and PGPORT), or remove --database.";
+  }
+
+ private:
+  Task<> serve(ConnectionPointer client) {
+    const auto link = std::make_shared<PostgresLink>(client, loop);
+    while (ending_sessions_ > 0) co_await loop.changed();  // a dead consumer's transaction rolls back first
+    const auto port = static_cast<std::uint16_t>(url_.port.value_or(5432));
+    ErrorCode error = co_await connect_to(link->server, url_.host, port);
+    if (error && link->run.is_baseline())
+      loop.refuse("cannot connect to the database at " + url_.host + ":" + std::to_string(port) + ": " +
+                  error.message());
+    if (!error) {
+      loop.spawn(read_server(link));
+      co_await read_client(link);
+    }
+    client->close();
+    if (link->has_ended) co_return;
+    ++ending_sessions_;
+    const std::string terminate = message_with('X', {}).bytes;
+    co_await write_bytes(link->server, terminate);
+    const Elapsed end = loop.now() + Timeouts::kClose;
+    while (!link->has_ended && loop.now() < end) co_await loop.changed(end - loop.now());
+    link->server.close(error);
+    --ending_sessions_;
+    loop.notify();
+  }
+
+  // A commit that names no job belongs to the current one. A relay's routine poll belongs to none, because it
+  // would create injection points that never recur.
+  Job* job_of_commit(const PostgresLink& link) {
+    if (link.job != nullptr) return link.job;
+    Job* const current = link.run.current();
+    if (link.session.has_changed_rows()) return current;
+    const bool is_in_progress =
+        current != nullptr && current->seen.contains(MomentKind::delivered) && !current->is_settled;
+    if (!is_in_progress && link.run.is_baseline()) routine_queries_.insert(link.session.last_write());
+    return is_in_progress && !routine_queries_.contains(link.session.last_write()) ? current : nullptr;
+  }
+
+  // Declines encryption, then forwards the startup message. Returns false if the client hangs up or is
+  // refused.
+  Task<bool> start_session(PostgresLinkPointer link) {
+    for (bool was_declined = false;; was_declined = true) {
+      const std::optional<PostgresMessage> start = co_await read_message(link->client->socket, false);
+      insists_on_tls_ = insists_on_tls_ || (was_declined && !start);
+      if (!start) co_return false;
+      is_used_ = true;
+      if (const std::uint32_t code = read_int32(start->body());
+          code == kWantsTls || code == kWantsEncryption) {
+        co_await write_bytes(link->client->socket, "N");
+        continue;
+      }
+      // Pools and relays connect at any time, so a connection becomes an event only with its first query for
+      // the job. A fault at that event, however, must hit now.
+      Job* const job = link->opened_for;
+      if (job == nullptr || recorder.run_of(*job).is_duplicating ||
+          !recorder.run_of(*job).hits_at(
+              {MomentKind::connecting, job->number, count_of(job->seen, MomentKind::connecting) + 1})) {
+        co_await write_bytes(link->server, start->bytes);
+        co_return true;
+      }
+      co_await injector.at(MomentKind::connecting, job, link->client);
+      const std::string refusal =
+          message_with('E', {"SFATAL", "VFATAL", "C53300", "Msorry, too many clients already", ""}).bytes;
+      co_await write_bytes(link->client->socket, refusal);
+      co_return false;
+    }
+  }
+
+  Task<> read_client(PostgresLinkPointer link) {
+    bool is_open = co_await start_session(link);
+    while (is_open) {
+      std::optional<PostgresMessage> message = co_await read_message(link->client->socket, true);
+      if (!message || link->client->consumer->is_dead) co_return;
+      const std::string sql = link->session.sql_of(message->type, message->body());
+      Job* const named = recorder.job_named_in(message->bytes + sql);
+      if (named != nullptr) link->job = named;
+      const Query query = read_query(sql);
+      if (query.reads || query.writes || query.writes_unseen) traits.last_query_at = loop.now();
+      traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
+      // A read that names no job may come from a relay, at any time.
+      if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
+        const bool is_opened_for_job = std::exchange(link->opened_for, nullptr) == link->job;
+        if (is_opened_for_job) co_await injector.at(MomentKind::connecting, link->job, link->client);
+        const bool may_pass = co_await injector.at(MomentKind::queried, link->job, link->client);
+        if (!may_pass) co_return;
+        if (std::exchange(link->client->error, {})) message = ErrorRewriter::failing_query(*message);
+      }
+      const bool was_idle = link->session.is_idle();
+      if (link->session.asks_for_commit(message->type, message->body())) {
+        const bool may_pass =
+            co_await injector.at(MomentKind::committing, job_of_commit(*link), link->client);
+        if (!may_pass) co_return;
+        if (std::exchange(link->client->error, {}))
+          message->bytes = link->errors.failing_commit(*message, was_idle);
+      }
+      is_open = co_await write_bytes(link->server, message->bytes);
+    }
+  }
+
+  // The server warns of a BEGIN inside a transaction. Unless the library always sends two, two handlers share
+  // the connection, and each one commits or rolls back the other's work.
+  void record_second_begin(const Run& run) {
+    always_begins_twice_ = always_begins_twice_ || run.is_baseline();
+    if (!always_begins_twice_ && (run.is_duplicating || (!run.is_serial() && run.hits == 0)))
+      traits.shares_transactions = true;
+  }
+
+  // Holds back each completion until the injector has seen the commit that it may confirm.
+  Task<> read_server(PostgresLinkPointer link) {
+    std::string held;
+    for (bool checks_isolation = link->run.is_baseline();;) {
+      const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
+      if (!message) break;
+      if (message->type == 'Z' && std::exchange(checks_isolation, false)) {
+        const bool is_serializable = co_await is_serializable_by_default(link->server);
+        traits.further.commits_fail = traits.further.commits_fail || is_serializable;
+      }
+      held += link->errors.rewrite(*message);
+      if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run);
+      Job* const found =
+          link->job == nullptr && message->type == 'D' ? recorder.job_named_in(message->bytes) : nullptr;
+      if (found != nullptr && (found == link->run.current() || !found->missed.empty()))
+        link->job = found;  // by a relay
+      if (link->session.tells_of_commit(message->type, message->body())) {
+        const bool may_pass = co_await injector.at(MomentKind::committed, job_of_commit(*link), link->client);
+        if (!may_pass) held.clear();
+      }
+      if (message->type == 'C') continue;
+      if (message->type == 'Z' && link->session.is_idle()) link->job = nullptr;
+      if (!link->client->consumer->is_dead && !held.empty()) co_await write_bytes(link->client->socket, held);
+      held.clear();
+    }
+    link->has_ended = true;
+    link->client->close();
+    loop.notify();
+  }
+
+  Url url_;
+  std::set<std::string> routine_queries_;  // sent while the consumer had no job
+  int ending_sessions_ = 0;
+  bool is_used_ = false, insists_on_tls_ = false, always_begins_twice_ = false;
+};
+
+std::unique_ptr<Service> make_postgres(const ServiceContext& context) {
+  return context.options.setting("database").empty() ? nullptr : std::make_unique<PostgresProxy>(context);
+}
+
+}  // namespace
+
+const ServiceKind Postgres::kKind{{"database", "the database", kPostgresPoints}, make_postgres};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,24 @@
+// A service is something that the consumer calls: a mock, or a proxy in front of a real server. It reports
+// events to the injector and records effects in their jobs. Its constructor fails the trial on a bad option.
+#pragma once
+
+#include "try/core/injector.hpp"
+
+namespace ackboard::trial {
+
+struct ServiceContext : TrialContext {
+  Injector& injector;
+};
+
+class Service {
+ public:
+  virtual ~Service() = default;
+  // Opens a port for a consumer that is about to start, and sets the variables that point to it.
+  virtual void attach(const ConsumerPointer& consumer) = 0;
+  // Sentences that may explain why the consumer failed without a fault.
+  [[nodiscard]] virtual std::string hint() const { return ""; }
+  // Why a successful fault-free run is of no use, such as a consumer that bypassed the proxy.
+  [[nodiscard]] virtual std::string baseline_error() const { return ""; }
+};
+
+}  // namespace ackboard::trial

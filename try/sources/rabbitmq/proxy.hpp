@@ -1,0 +1,52 @@
+// The proxy between a consumer and its broker. It reports deliveries, acknowledgments and published messages.
+#pragma once
+
+#include "try/sources/rabbitmq/test_queue.hpp"
+
+namespace ackboard::trial {
+
+struct AmqpLink;
+struct AmqpMessage;
+using AmqpLinkPointer = std::shared_ptr<AmqpLink>;
+
+class AmqpProxy : private SourceContext {
+ public:
+  AmqpProxy(const SourceContext& context, TestQueue& queue) : SourceContext(context), queue_(queue) {}
+
+  Task<> serve(ConnectionPointer connection);
+  // No job of a run is delivered until all of them are in the queue.
+  void release(const Run& run) { released_ = &run; }
+  // Closes the broker's side of its connections, so that its unacknowledged jobs are redelivered.
+  void disconnect(const Consumer& consumer, bool resets_consumer_side);
+  // Closes a connection that holds jobs although the consumer has opened a newer one. False if there is none.
+  bool close_abandoned(const Consumer& consumer);
+  // Purges the queue once the broker has requeued all jobs. New connections wait until that is done.
+  void start_purge();
+  Task<> until_quiet();
+
+  [[nodiscard]] bool has_subscription(const Consumer& consumer, pid_t process) const;
+  [[nodiscard]] const std::string& other_queue() const { return other_queue_; }
+
+ private:
+  [[nodiscard]] std::vector<AmqpLinkPointer> links_of(const Consumer& consumer) const;
+  void close(const AmqpLinkPointer& link);
+  Task<> close_politely(AmqpLinkPointer link);
+  Task<> purge();
+  void drop(const AmqpLink& link, const AmqpMessage& message);
+  Task<> read_broker(AmqpLinkPointer link);
+  void take_frame(const AmqpLinkPointer& link, const Frame& frame);
+  Task<> deliver(AmqpLinkPointer link);
+  Task<> read_consumer(AmqpLinkPointer link);
+  Task<bool> publish(AmqpLinkPointer link, const Frame& frame);
+  Task<bool> subscribe(AmqpLinkPointer link, const Frame& frame);
+  Task<bool> settle(AmqpLinkPointer link, const Frame& frame);
+
+  TestQueue& queue_;
+  std::vector<std::weak_ptr<AmqpLink>> links_;
+  const Run* released_ = nullptr;
+  int closing_ = 0;  // connections whose end the broker has not confirmed yet
+  bool is_purging_ = false;
+  std::string other_queue_;  // one that the consumer reads, but that --queue does not name
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,257 @@
+// Publishes the jobs of a run, and keeps the worker running until all are settled and no retry is pending.
+#include "try/sources/rabbitmq/rabbitmq.hpp"
+
+#include <algorithm>
+
+#include "try/sources/rabbitmq/proxy.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kRabbitMqPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
+                   "The broker delivers {}", "{}", true},
+    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
+                   "after it published a message for {} but before the broker received it",
+                   "Your consumer publishes a message for {}", "message for {}"},
+    InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
+                   "after it acknowledged {} but before the broker received the acknowledgment",
+                   "Your consumer acknowledges {}", "acknowledge {}"},
+    InjectionPoint{MomentKind::settled, PointFaults::kill, "after the acknowledgment",
+                   "right after it acknowledged {}"}};
+
+constexpr std::uint32_t kMostDeliveries = 20, kMostRetries = 6;  // for each job
+
+bool are_all_settled(const Run& run) { return std::ranges::all_of(run.jobs, &Job::is_settled); }
+
+// Grows with each event and with each settled job.
+std::size_t progress_of(const Run& run) {
+  return run.story.size() + static_cast<std::size_t>(std::ranges::count_if(run.jobs, &Job::is_settled));
+}
+
+std::uint32_t deliveries_in(const Run& run) {
+  std::uint32_t deliveries = 0;
+  for (const Job& job : run.jobs) deliveries += job.attempts;
+  return deliveries;
+}
+
+void give_up(Run& run) {
+  run.is_stuck = true;
+  const Job& job = *std::ranges::find(run.jobs, false, &Job::is_settled);
+  if (run.trouble.empty())
+    run.trouble = job.attempts == 0 ? job.name() + " was never delivered"
+                                    : "the worker neither acknowledged nor requeued " + job.name();
+}
+
+class RabbitMqSource : public Source, private SourceContext {
+ public:
+  explicit RabbitMqSource(const SourceContext& context)
+      : SourceContext(context), queue_(context), proxy_(context, queue_) {}
+
+  Task<> start() override { return queue_.open(); }
+  Task<> finish() override { return proxy_.until_quiet(); }
+  void reset() override { proxy_.start_purge(); }
+
+  void attach(const ConsumerPointer& consumer) override {
+    const std::uint16_t port =
+        listen_for(consumer, loop, [this](const auto& each) { return proxy_.serve(each); });
+    consumer->variables["AMQP_URL"] = consumer->variables["RABBITMQ_URL"] = url_through(queue_.broker, port);
+    consumer->placeholders["{queue_port}"] = std::to_string(port);
+  }
+
+  Task<bool> deliver(Run& run) override {
+    co_await until_subscribed(run);
+    if (!loop.is_ok() || run.is_stuck) co_return false;
+    if (traits.sees_commits && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
+    std::vector<Message> messages;
+    messages.reserve(run.jobs.size());
+    for (const Job& job : run.jobs)
+      messages.push_back({fill_template(kMessageId, job.id), payload_of(options, job.id)});
+    const bool is_published = co_await queue_.client.publish(queue_.name, messages);
+    if (!is_published) {
+      loop.fail(TrialEnd::harness_fault,
+                "cannot publish to the queue " + queue_.name + ": " + queue_.client.trouble());
+      co_return false;
+    }
+    proxy_.release(run);
+    loop.notify();
+    co_await until_no_retry_is_left(run);
+    co_return true;
+  }
+
+  // The first process loses its broker connection and keeps working, as in a network partition.
+  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
+    Run& run = recorder.run_of(job);
+    paused->is_retired = true;
+    proxy_.disconnect(*paused, true);
+    job.is_out = false;
+    const ConsumerPointer second = supervisor.start(run);
+    supervisor.set_current(second);
+    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
+    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
+    while (is_pending() && !job.is_out) co_await loop.changed(end - loop.now());
+    const Condition is_settled = [&job] { return job.is_settled; };
+    for (const Elapsed since = loop.now(); is_pending();) {
+      const std::size_t before = run.story.size();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
+      if (run.story.size() == before && !waiter.holds_for_lease(since, job.first_rejected_at.has_value()))
+        break;
+    }
+    loop.spawn(waiter.retire(paused));
+  }
+
+  Task<> stop_deliveries() override {
+    for (const ConsumerPointer& consumer : supervisor.all()) {
+      consumer->is_retired = true;
+      proxy_.disconnect(*consumer, false);
+    }
+    return proxy_.until_quiet();
+  }
+
+  // In Celery's pool, for example, the parent reads the queue and a child does the work.
+  [[nodiscard]] bool is_from_child(const Connection& connection) const override {
+    const pid_t process = connection.process();
+    return process > 0 && connection.consumer->is_subscribed &&
+           !proxy_.has_subscription(*connection.consumer, process);
+  }
+
+ private:
+  Task<> until_subscribed(Run& run) {
+    const Elapsed end = loop.now() + Timeouts::kSubscribe;
+    ConsumerPointer consumer = co_await supervisor.running(run);
+    while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
+      co_await loop.changed();
+      if (consumer->is_dead) consumer = co_await supervisor.running(run);
+    }
+    run.is_stuck = loop.is_ok() && (!consumer || !consumer->is_subscribed);
+    const std::string& other = proxy_.other_queue();
+    if (run.is_stuck && run.trouble.empty())
+      run.trouble = other.empty() ? "the worker never read from a queue at AMQP_URL"
+                                  : "the worker reads from the queue " + other + ", not from " + queue_.name +
+                                        " (try --queue " + other + ")";
+  }
+
+  // RabbitMQ waits 30 minutes for an acknowledgment. Ackboard waits only until the worker is blocked.
+  Task<> expire_acknowledgments(Run& run, ConsumerPointer consumer) {
+    const std::size_t before = progress_of(run);
+    const Condition has_progress = [&] { return progress_of(run) != before; };
+    co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kLongIdleLimit, has_progress);
+    if (consumer->is_dead || has_progress()) co_return;
+    recorder.trace(run, "The broker's acknowledgment timeout expires, and the broker closes the connection.");
+    run.had_ack_timeout = true;
+    proxy_.disconnect(*consumer, true);
+  }
+
+  // Later runs do not wait for such a slow retry again.
+  void give_up_on_retry(Run& run) {
+    run.awaits_retry = true;
+    retry_patience_ = 2 * Timeouts::kQueueHop;
+  }
+
+  Task<> until_settled(Run& run) {
+    const Millis patience = run.is_baseline() ? Timeouts::kBaselineProgress : Timeouts::kProgress;
+    const bool kills_child = std::ranges::count(run.faults, FaultAction::kill_child, &TrialFault::action) > 0;
+    const Millis ack_timeout = kills_child ? Timeouts::kAcknowledgmentOfChild : Timeouts::kAcknowledgment;
+    const auto is_endless = [this](const Job& job) {
+      return job.attempts > kMostDeliveries && !waiter.may_wait_for_lease(job);
+    };
+    // Celery, for one, keeps a retry unacknowledged until it is due.
+    const auto is_held_retry = [](const Job& job) { return job.is_retry && job.is_out && !job.is_settled; };
+    std::size_t progress = 0;
+    ConsumerPointer expired;
+    for (Elapsed since = loop.now(); loop.is_ok() && !are_all_settled(run) && !run.is_stuck;) {
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      if (std::exchange(progress, progress_of(run)) != progress_of(run) || run.is_stalled) since = loop.now();
+      const Millis idle = loop.since(since);
+      if (consumer && idle > std::max(Timeouts::kHeartbeat, 2 * waiter.blocked_window()) &&
+          proxy_.close_abandoned(*consumer))
+        continue;
+      if (are_all_settled(run)) break;
+      // A worker that has not subscribed yet gets longer, because a busy machine starts it slowly.
+      const bool is_subscribed = consumer && consumer->is_subscribed,
+                 is_overdue = idle > (is_subscribed ? 1 : 4) * patience;
+      const bool is_hopeless = !consumer || std::ranges::any_of(run.jobs, is_endless);
+      if (!is_hopeless && std::ranges::any_of(run.jobs, is_held_retry)) {
+        if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+        run.is_stuck = idle > retry_patience_;
+        if (run.is_stuck) give_up_on_retry(run);
+      } else if (!is_hopeless && is_subscribed && idle > ack_timeout && expired != consumer) {
+        expired = consumer;
+        co_await expire_acknowledgments(run, consumer);
+        continue;
+      } else if (is_hopeless || is_overdue) {
+        give_up(run);
+      }
+      if (!run.is_stuck) co_await loop.changed();
+    }
+    for (const Job& job : run.jobs) waiter.learn_lease(job);
+  }
+
+  // Returns true if a job that the worker rejected or republished is delivered again. The broker can tell
+  // whether a declared retry queue holds a message. Any other destination is waited for once.
+  Task<bool> until_one_returns(Run& run) {
+    std::set<std::string> places;
+    for (const Job& job : run.jobs) places.insert(job.put_aside.begin(), job.put_aside.end());
+    if (places.empty() || (queue_.retry_queues.empty() && std::ranges::includes(queue_.dead_ends, places)))
+      co_return false;
+    const std::uint32_t before = deliveries_in(run);
+    const Elapsed since = loop.now();
+    for (Elapsed filled_at = since;;) {
+      const bool goes_on = co_await waiter.tick(run);
+      if (!goes_on) co_return false;
+      const std::string filled = co_await queue_.filled_retry_queue();
+      if (!filled.empty()) filled_at = loop.now();
+      if (deliveries_in(run) != before) break;
+      if (!queue_.retry_queues.empty() && loop.since(filled_at) > Timeouts::kQueueHop) co_return false;
+      if (loop.since(since) < retry_patience_) continue;
+      if (filled.empty()) {
+        queue_.dead_ends.insert(places.begin(), places.end());
+      } else {
+        traits.filled_retry_queue = filled;
+        give_up_on_retry(run);
+      }
+      co_return false;
+    }
+    traits.longest_retry = std::max(traits.longest_retry, loop.since(since));
+    co_return true;
+  }
+
+  Task<> until_no_retry_is_left(Run& run) {
+    for (std::size_t round = 0; round < kMostRetries * run.jobs.size(); ++round) {
+      co_await until_settled(run);
+      if (run.is_stuck) co_return;
+      if (run.is_serial() && run.current() != nullptr) co_await waiter.until_processed(*run.current());
+      if (run.is_baseline() || !loop.is_ok()) co_return;
+      bool has_returned = !are_all_settled(run);
+      if (!has_returned) has_returned = co_await until_one_returns(run);
+      if (!has_returned) co_return;
+    }
+    run.is_stuck = true;
+    run.trouble = "the worker keeps moving a payment to a retry queue";
+    if (!queue_.retry_queues.empty()) traits.filled_retry_queue = *queue_.retry_queues.begin();
+  }
+
+  TestQueue queue_;
+  AmqpProxy proxy_;
+  Millis retry_patience_ = Timeouts::kLease;
+};
+
+}  // namespace
+
+const SourceKind RabbitMq::kKind{
+    .sender = {"broker", "the broker", kRabbitMqPoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "queue",
+    .board_protocol = "amqp",
+    .accepted = "acknowledged",
+    .not_tested = "a producer that publishes a payment twice, and messages that arrive out of order",
+    .advice_on_loss =
+        "Acknowledge only after all the work has succeeded, and requeue a message that fails. Mark a "
+        "payment as done in the same transaction as its effect, never earlier. Do not skip a "
+        "redelivered message: it may never have been processed.",
+    .payload =
+        R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
+    .make = make_source<RabbitMqSource>};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,18 @@
+// Publishes jobs to a RabbitMQ queue, which the consumer reads through a proxy.
+#pragma once
+
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+
+struct RabbitMq {
+  static constexpr std::array kOptions{
+      OptionSpec{"queue", "NAME", "Publish payments to this RabbitMQ queue",
+                 "The RabbitMQ queue that your worker reads. Set either this or webhook."},
+      OptionSpec{"broker", "amqp://...", "Use this RabbitMQ (default: start a temporary one)",
+                 "The URL of a test RabbitMQ. By default, Ackboard starts a temporary one.",
+                 OptionSpec::Scope::local}};
+  static const SourceKind kKind;
+};
+
+}  // namespace ackboard::trial

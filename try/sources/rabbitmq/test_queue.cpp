@@ -1,0 +1,90 @@
+#include "try/sources/rabbitmq/test_queue.hpp"
+
+#include "io/text/unit_text.hpp"
+#include "try/core/address.hpp"
+
+namespace ackboard::trial {
+
+TestQueue::TestQueue(const TrialContext& context)
+    : TrialContext(context), name(options.setting("queue")), client(loop.io()) {
+  const std::string url = options.setting("broker");
+  const std::optional<BrokerAddress> address = read_broker_address(url);
+  if (options.replicas == 1) {
+    loop.refuse(
+        "--replicas 1 applies only to webhooks: a broker can redeliver a message to a new process while "
+        "the old one is still working on it");
+  } else if (address) {
+    broker = *address;
+    broker.host = resolve_allowed("the broker", address->host, options, loop);
+    traits.shared_queue = name;
+  } else if (!url.empty()) {
+    loop.refuse(url.starts_with("amqps://")
+                    ? "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672"
+                    : "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
+  }
+}
+
+Task<> TestQueue::open() {
+  if (options.setting("broker").empty()) {
+    const OwnBroker& own = own_broker_.emplace(options.interrupted);
+    broker = own.address();
+    if (!own.trouble().empty()) {
+      if (options.interrupted()) loop.fail(TrialEnd::interrupted);
+      co_return loop.fail(own.is_installed() ? TrialEnd::harness_fault : TrialEnd::bad_input, own.trouble());
+    }
+  }
+  const bool is_connected = co_await client.connect(broker);
+  if (!is_connected)
+    co_return loop.refuse("cannot connect to the broker at " + broker.host + ":" +
+                          std::to_string(broker.port) + ": " + client.trouble());
+  const bool is_claimed = co_await client.claim("ackboard-try." + name);
+  if (!is_claimed)
+    loop.refuse("another trial is using the queue " + name +
+                " on this broker. Wait for it to finish, or give each trial its own virtual host");
+}
+
+Task<bool> TestQueue::verify(ConsumerPointer consumer) {
+  // A second subscriber waits for the result of the first.
+  while (is_checked_ && !is_ours_ && loop.is_ok() && !consumer->is_dead) co_await loop.changed();
+  if (std::exchange(is_checked_, true)) co_return is_ours_;
+  const std::optional<QueueState> state = co_await client.look_at(name);
+  if (state && state->messages > 0)
+    loop.refuse("the queue " + name + " is not empty: it has " + counted(state->messages, "message") +
+                ". Ackboard never touches messages that it did not send, so use a test queue. To remove "
+                "messages left by an earlier trial, run: rabbitmqctl purge_queue -p " +
+                broker.virtual_host + " " + name);
+  if (state && state->consumers > 0)
+    loop.refuse("another consumer is reading from the queue " + name + "; stop it first");
+  if (!state && !own_broker_)
+    loop.refuse("the broker has no queue " + name +
+                ", and your consumer reads from it without declaring it. Declare the "
+                "queue first, or remove --broker");
+  if (!loop.is_ok()) co_return false;
+  if (!state) {
+    co_await client.declare(name);
+    learn_declaration(name, "", false);
+  }
+  if (!own_broker_) client.purge_if_killed(name);
+  co_return is_ours_ = true;
+}
+
+Task<> TestQueue::purge() {
+  if (is_ours_) co_await client.purge(name);
+}
+
+void TestQueue::learn_declaration(const std::string& queue, const std::string& destination,
+                                  bool has_dead_letters) {
+  if (queue == name) traits.has_dead_letters = has_dead_letters;
+  if (!has_dead_letters) dead_ends.insert(queue == name ? kRejected : destination);
+  if (has_dead_letters && queue != name) retry_queues.insert(queue);
+}
+
+Task<std::string> TestQueue::filled_retry_queue() {
+  for (const std::string& queue : retry_queues) {
+    const std::optional<QueueState> state = co_await client.look_at(queue);
+    if (state && state->messages > 0) co_return queue;
+  }
+  co_return std::string();
+}
+
+}  // namespace ackboard::trial

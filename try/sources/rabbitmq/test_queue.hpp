@@ -1,0 +1,34 @@
+// The queue of a trial on its broker. Ackboard uses it only if nobody else does, and leaves it empty.
+#pragma once
+
+#include "try/process/own_broker.hpp"
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+
+class TestQueue : private TrialContext {
+ public:
+  explicit TestQueue(const TrialContext& context);
+
+  // Starts a broker if the user named none, connects to it, and locks out other trials.
+  Task<> open();
+  // Runs when a consumer subscribes. Returns false if the queue has foreign messages or another consumer.
+  Task<bool> verify(ConsumerPointer consumer);
+  Task<> purge();
+  // A broker policy can also add a dead-letter exchange, but the proxy cannot see that.
+  void learn_declaration(const std::string& queue, const std::string& destination, bool has_dead_letters);
+  // A retry queue that holds a message, or an empty string.
+  Task<std::string> filled_retry_queue();
+
+  const std::string name;
+  BrokerAddress broker;
+  AmqpClient client;
+  std::set<std::string> retry_queues;  // other queues that were declared with a dead-letter exchange
+  std::set<std::string> dead_ends;     // destinations from which no message returns
+
+ private:
+  std::optional<OwnBroker> own_broker_;
+  bool is_checked_ = false, is_ours_ = false;
+};
+
+}  // namespace ackboard::trial

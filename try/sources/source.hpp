@@ -1,0 +1,42 @@
+// A source delivers jobs to the consumer, and redelivers them until they are acknowledged. Its constructor
+// fails the trial on a bad option.
+#pragma once
+
+#include "try/services/service.hpp"
+
+namespace ackboard::trial {
+
+struct SourceContext : ServiceContext {
+  Supervisor& supervisor;
+  Waiter& waiter;
+};
+
+class Source {
+ public:
+  virtual ~Source() = default;
+  // Runs once before the first run, and once after the last.
+  virtual Task<> start() { co_return; }
+  virtual Task<> finish() { co_return; }
+  // Sets the ports and variables of a consumer that is about to start.
+  virtual void attach(const ConsumerPointer& consumer) = 0;
+  // Returns when all jobs are settled or the run is stuck. True means that late work is worth waiting for.
+  virtual Task<bool> deliver(Run& run) = 0;
+  // Delivers the job again while `paused` holds its first copy. Returns when the duplicate is done or
+  // blocked.
+  virtual Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction action) = 0;
+  // Starts the jobs that are to overtake this one. A consumer of a queue has them already.
+  virtual void deliver_others(Job& /*job*/, const ConsumerPointer& /*consumer*/) {}
+  // Ends the redeliveries of a stuck run, so that the consumer can go idle.
+  virtual Task<> stop_deliveries() { co_return; }
+  // Removes what a run has left behind.
+  virtual void reset() {}
+  // Whether the connection belongs to a child process whose death the source would not notice.
+  [[nodiscard]] virtual bool is_from_child(const Connection& /*connection*/) const { return false; }
+};
+
+template <class Implementation>
+std::unique_ptr<Source> make_source(const SourceContext& context) {
+  return std::make_unique<Implementation>(context);
+}
+
+}  // namespace ackboard::trial

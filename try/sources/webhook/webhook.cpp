@@ -1,0 +1,297 @@
+// A real provider waits for minutes or hours before a redelivery. This one waits until the consumer is idle.
+#include "try/sources/webhook/webhook.hpp"
+
+#include <algorithm>
+#include <csignal>
+
+#include "try/core/address.hpp"
+#include "try/core/http.hpp"
+#include "try/sources/source.hpp"
+#include "try/sources/webhook/signature.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kWebhookPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
+                   "The sender delivers {}", "event for {}", true},
+    InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the answer",
+                   "after it responded to {} but before the sender received the response",
+                   "Your consumer responds to {}", "response for {}"},
+    InjectionPoint{MomentKind::settled, PointFaults::kill, "after the answer",
+                   "right after it responded to {}"}};
+
+constexpr std::uint32_t kQuickAttempts = 6;
+constexpr std::array kRetryLaterStatuses{409, 423, 425, 429, 503};
+
+std::string webhook_error(const Url& url) {
+  if (url.scheme == "https") return "Ackboard sends events without TLS: use http:// instead of https://";
+  if (url.scheme != "http")
+    return "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT";
+  if (!url.credentials.empty() || !is_loopback(url.host))
+    return "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1";
+  return url.has_bad_port() ? "the webhook's port must be a number from 1 to 65535" : "";
+}
+
+bool is_in_use(asio::io_context& io, std::uint16_t port) {
+  tcp::acceptor acceptor(io, tcp::v4());
+  ErrorCode error;
+  acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+  acceptor.bind({asio::ip::address_v4::loopback(), port}, error);
+  return error.failed();
+}
+
+class WebhookSender : public Source, private SourceContext {
+ public:
+  explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
+    const std::string given = options.setting("webhook");
+    const Url url(given.starts_with('/') ? "http://127.0.0.1" + given : given);
+    if (const std::string error = webhook_error(url); !error.empty()) {
+      loop.refuse(error);
+      return;
+    }
+    path_ = url.rest.empty() ? "/" : url.rest;
+    fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
+    // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
+    const bool may_run_twice = !options.setting("database").empty() && !url.port;
+    traits.further.has_replica = options.replicas == 0 ? may_run_twice : options.replicas > 1;
+    if (url.port && traits.further.has_replica)
+      loop.refuse("two replicas cannot share a port: use --webhook " + path_ +
+                  " and make your consumer listen on $PORT");
+    if (url.port && is_in_use(loop.io(), fixed_port_))
+      loop.refuse("port " + std::to_string(fixed_port_) +
+                  " is already in use. Stop the process that uses it; Ackboard starts your consumer itself");
+  }
+
+  void attach(const ConsumerPointer& consumer) override {
+    if (fixed_port_ != 0) consumer->port = fixed_port_;
+  }
+
+  Task<bool> deliver(Run& run) override {
+    replica_ = nullptr;
+    if (run.pace == Pace::concurrent) {
+      co_await send_bursts(run);
+      co_return false;
+    }
+    if (traits.sees_commits && run.is_baseline()) {
+      const bool is_up = co_await start_first(run);
+      if (is_up) co_await loop.sleep(Timeouts::kWarmUp);
+    }
+    if (run.needs_replica()) co_await start_replica(run);
+    if (run.needs_replica() && !replica_) co_return false;
+    for (Job& job : run.jobs) {
+      if (run.current() != nullptr && run.is_serial()) co_await waiter.between_jobs(*run.current(), job);
+      co_await send_until_accepted(run, job);
+      // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
+      if (!job.is_answered || (run.is_stuck && run.is_baseline())) co_return false;
+      job.settled_at = loop.now();
+    }
+    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
+    co_return true;
+  }
+
+  // Once the duplicate is accepted, the event is never sent again, whatever happens to the first copy.
+  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction action) override {
+    ConsumerPointer receiver = paused;  // which can be the replica, if its relay took the job
+    if (action == FaultAction::replica) receiver = paused == replica_ ? supervisor.current() : replica_;
+    for (const Elapsed since = loop.now(); receiver;) {
+      const auto pending = std::make_shared<int>(1);
+      loop.spawn(send_once(job, receiver, pending));
+      const Condition is_answered = [&] { return *pending == 0; };
+      co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kIdleLimit, is_answered);
+      if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
+      co_await loop.sleep(Timeouts::kSlowAttempt);
+    }
+    if (action == FaultAction::replica && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
+      recorder.run_of(job).has_lost_replica = traits.replica_fails = true;
+  }
+
+  void deliver_others(Job& job, const ConsumerPointer& consumer) override {
+    for (Job& other : recorder.run_of(job).jobs) {
+      if (&other != &job) loop.spawn(send_once(other, consumer, std::make_shared<int>(1)));
+    }
+  }
+
+ private:
+  Task<ConnectionPointer> connect(ConsumerPointer consumer) {
+    // An endpoint that listens on "localhost" may use either address.
+    const std::array endpoints{tcp::endpoint(asio::ip::address_v4::loopback(), consumer->port),
+                               tcp::endpoint(asio::ip::address_v6::loopback(), consumer->port)};
+    const Elapsed end = loop.now() + Timeouts::kListen;
+    while (!consumer->is_dead && loop.now() < end) {
+      for (const tcp::endpoint& endpoint : endpoints) {
+        auto connection = std::make_shared<Connection>(loop, consumer);
+        ErrorCode error;
+        co_await connection->socket.async_connect(endpoint, asio::redirect_error(kAwait, error));
+        if (error) continue;
+        register_connection(connection);
+        co_return connection;
+      }
+      co_await loop.changed(Timeouts::kConnectPoll);
+    }
+    if (!consumer->is_dead)
+      consumer->run->trouble = "nothing is listening on port " + std::to_string(consumer->port);
+    co_return nullptr;
+  }
+
+  Task<bool> start_first(Run& run) {
+    const ConsumerPointer first = co_await supervisor.running(run);
+    ConnectionPointer connection;
+    if (first) connection = co_await connect(first);
+    co_return connection != nullptr;
+  }
+
+  // The processes start one after the other and before the first event, so that startup work disturbs
+  // nothing.
+  Task<> start_replica(Run& run) {
+    const bool is_up = co_await start_first(run);
+    if (!is_up || traits.replica_fails) co_return;
+    ConnectionPointer connection;
+    if (const ConsumerPointer second = supervisor.start(run)) {
+      second->is_retired = true;
+      connection = co_await connect(second);
+    }
+    traits.replica_fails = !connection;
+    if (connection) replica_ = connection->consumer;
+  }
+
+  // Each attempt is signed again, because endpoints reject old signatures.
+  [[nodiscard]] HttpRequest event_of(const Job& job) const {
+    HttpRequest request{"POST", path_, payload_of(options, job.id), {}, false};
+    request.fields = {
+        {"Host", "127.0.0.1"},
+        {"User-Agent", "Ackboard"},
+        {"Content-Type", "application/json; charset=utf-8"},
+        {"Stripe-Signature", stripe_signature(options.setting("secret"), std::time(nullptr), request.body)}};
+    return request;
+  }
+
+  Task<std::optional<HttpAnswer>> post(const Job& job, ConnectionPointer connection) {
+    const HttpRequest request = event_of(job);
+    asio::steady_timer timeout(loop.io(), Timeouts::kResponse);
+    timeout.async_wait([connection](const ErrorCode& cancelled) {
+      if (!cancelled) connection->close();
+    });
+    const bool is_sent = co_await write_request(connection->socket, request);
+    std::optional<HttpAnswer> response;
+    if (is_sent) response = co_await read_answer(connection->socket);
+    co_return response;
+  }
+
+  void record_rejection(Run& run, Job& job, int status) {
+    run.trouble = "the endpoint responded to " + job.name() + " with status " + std::to_string(status);
+    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
+                            (job.is_settled ? "." : ", so the sender will redeliver the event."));
+    job.is_wanted_later = job.is_wanted_later || std::ranges::count(kRetryLaterStatuses, status) > 0;
+    // Any status can hide a lease, but a key that the provider has rejected stays rejected.
+    if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
+  }
+
+  Task<> attempt(Run& run, Job& job, ConnectionPointer connection) {
+    const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
+    if (!may_arrive) co_return;
+    const std::optional<HttpAnswer> response = co_await post(job, connection);
+    if (connection->consumer->is_dead) co_return;
+    job.is_answered = job.is_answered || response;
+    if (!response) {
+      run.trouble = "the endpoint did not respond to " + job.name();
+      recorder.trace(run, "Your consumer does not respond.");
+    } else if (response->status / 100 != 2) {
+      record_rejection(run, job, response->status);
+    } else {
+      const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
+      job.is_settled = job.is_settled || is_received;
+      if (is_received) co_await injector.at(MomentKind::settled, &job, connection);
+    }
+    connection->close();
+  }
+
+  Task<> send_until_accepted(Run& run, Job& job) {
+    run.last_delivered = job.number;
+    Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
+    const auto has_attempts = [&] { return job.attempts < kQuickAttempts && loop.now() < end; };
+    while (!job.is_settled && loop.is_ok() && (has_attempts() || waiter.may_wait_for_lease(job))) {
+      if (!has_attempts()) co_await loop.sleep(Timeouts::kSlowAttempt);
+      const ConsumerPointer previous = supervisor.current();
+      const Millis window = std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
+      if (job.attempts++ > 0 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
+      const Elapsed before = loop.now();
+      while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      if (!consumer) break;
+      const ConnectionPointer connection = co_await connect(consumer);
+      if (!connection) continue;
+      end += loop.now() - before;  // a slow start on a busy machine is not the consumer's fault
+      co_await attempt(run, job, connection);
+    }
+    if (!job.is_settled) run.is_stuck = true;
+    waiter.learn_lease(job);
+  }
+
+  // Sends a concurrent copy, without redelivery, and then decrements `pending`.
+  Task<> send_once(Job& job, ConsumerPointer consumer, std::shared_ptr<int> pending) {
+    const Run& run = recorder.run_of(job);
+    const ConnectionPointer connection = co_await connect(consumer);
+    if (connection) {
+      if (run.is_duplicating) co_await injector.at(MomentKind::delivered, &job, connection);
+      const std::optional<HttpAnswer> response = co_await post(job, connection);
+      const bool is_accepted = response && response->status / 100 == 2;
+      // The duplicate may have waited for the first copy, and respond only after that has continued.
+      if (is_accepted && run.is_duplicating) co_await injector.at(MomentKind::acknowledged, &job, connection);
+      if (is_accepted) job.is_settled = job.is_answered = true;
+      connection->close();
+    }
+    --*pending;
+    loop.notify();
+  }
+
+  // Sends each event several times at once. The longer the copies contend for a lock, the fewer jobs are
+  // sent.
+  Task<> send_bursts(Run& run) {
+    constexpr int kCopies = 5;  // fits the smallest common listen backlog
+    if (traits.further.has_replica) co_await start_replica(run);
+    const Elapsed end = loop.now() + Timeouts::kAllBursts;
+    const ConsumerPointer first = co_await supervisor.running(run);
+    const ConsumerPointer second = replica_ ? replica_ : first;
+    for (Job& job : run.jobs) {
+      if (!first || loop.now() > end) co_return;
+      const auto pending = std::make_shared<int>(kCopies);
+      // The processes are stopped until all copies have arrived, so that none finishes before the next
+      // begins.
+      const std::array groups{first->group, second->group};
+      for (const pid_t group : groups) ::kill(-group, SIGSTOP);
+      for (int copy = 0; copy < kCopies; ++copy)
+        loop.spawn(send_once(job, copy % 2 == 0 ? first : second, pending));
+      co_await loop.sleep(Timeouts::kBurstArrival);
+      for (const pid_t group : groups) ::kill(-group, SIGCONT);
+      while (*pending > 0) co_await loop.changed(Timeouts::kSlowPoll);
+      if (first->is_dead) co_return;
+      if (!job.is_settled) co_await send_until_accepted(run, job);
+    }
+  }
+
+  std::string path_;
+  std::uint16_t fixed_port_ = 0;
+  ConsumerPointer replica_;  // a second process, if this run needs one
+};
+
+}  // namespace
+
+const SourceKind Webhook::kKind{
+    .sender = {"webhook sender", "the sender", kWebhookPoints},
+    .selector = kOptions.front(),
+    .has_queue = false,
+    .board_part = "events",
+    .board_protocol = "http1",
+    .accepted = "accepted",
+    .not_tested = "two different events for one payment, and events that arrive out of order",
+    .advice_on_loss =
+        "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
+        "transaction as its effect, never earlier.",
+    .payload =
+        R"({"id": "evt_{id}", "object": "event", "type": "payment_intent.succeeded", "livemode": false, )"
+        R"("data": {"object": {"id": "pi_{id}", "object": "payment_intent", "amount": 999, )"
+        R"("currency": "usd", "status": "succeeded", "metadata": {"order_id": "{id}"}}}})",
+    .make = make_source<WebhookSender>};
+
+}  // namespace ackboard::trial
