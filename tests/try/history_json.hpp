@@ -1,0 +1,71 @@
+// Converts a history to and from JSON. Traces and timestamps are left out, because no verdict depends on
+// them.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "try/core/history.hpp"
+
+template <>
+struct nlohmann::adl_serializer<ackboard::trial::Millis> {
+  static void to_json(json& out, ackboard::trial::Millis time) { out = time.count(); }
+  static void from_json(const json& in, ackboard::trial::Millis& time) {
+    time = ackboard::trial::Millis(in.get<int>());
+  }
+};
+
+namespace ackboard::trial {
+
+// Enumerators are saved as numbers, so a new one goes at the end of its enum.
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
+                                                is_wanted_later, seen, seen_of_copy, sights, charges,
+                                                messages, rows, missed, put_aside)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
+                                                hits, moments_at_hit, is_stuck, trouble, reused_key,
+                                                awaits_retry, had_ack_timeout, has_lost_replica,
+                                                gave_up_early)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, counts_rows, sights)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, shares_transactions, auto_ack,
+                                                rows_come_late, replica_fails, charges_name_jobs, has_relay,
+                                                relay_has_failed, gave_up_waiting, has_dead_letters,
+                                                unattributed_requests, longest_step, work_after_ack,
+                                                longest_lease, longest_retry, shared_queue,
+                                                filled_retry_queue)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted)
+
+// Removes the members that are equal to their defaults.
+inline void remove_defaults(nlohmann::json& value) {
+  for (auto member = value.begin(); value.is_structured() && member != value.end();) {
+    remove_defaults(*member);
+    bool is_default = false;
+    if (value.is_object()) {
+      const std::string& key = member.key();
+      if (key == "job" || key == "count" || key == "number") {
+        is_default = *member == 1;
+      } else if (member->is_boolean()) {
+        is_default = member->get<bool>() == (key == "charges_name_jobs");
+      } else {
+        is_default =
+            *member == 0 || member->empty() || (member->is_string() && member->get<std::string>().empty());
+      }
+    }
+    member = is_default ? value.erase(member) : std::next(member);
+  }
+}
+
+// Writes one run on each line.
+inline std::string history_text(const History& history) {
+  nlohmann::json json = history;
+  remove_defaults(json);
+  std::string runs;
+  for (const nlohmann::json& run : json.at("runs")) runs += (runs.empty() ? "\n" : ",\n") + run.dump();
+  json.erase("runs");
+  return "{\"runs\":[" + runs + "],\n" + json.dump().substr(1) + "\n";
+}
+
+}  // namespace ackboard::trial

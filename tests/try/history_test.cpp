@@ -1,0 +1,267 @@
+// Tests the planner and the checker with the saved histories of real trials, without any process.
+// To record them again: ACKBOARD_APPROVE=1 build/release/ackboard_try_tests "[histories]"
+#include <cstdlib>
+#include <fstream>
+#include <map>
+#include <optional>
+
+#include "tests/temporary_folder.hpp"
+#include "tests/try/history_json.hpp"
+#include "tests/try/postgres.hpp"
+#include "tests/try/programs.hpp"
+#include "try/core/checker.hpp"
+#include "try/core/planner.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::history_test {
+
+// How a history is recorded. `consumer` holds the arguments of endpoint.js or worker.py in tests/try/guests.
+struct Recipe {
+  std::vector<std::string> consumer;
+  std::string fault{};
+  std::string effects{};  // "cat" counts the lines of a file, "psql" the rows of a proxied database
+  std::uint32_t jobs = 1, replicas = 0;
+};
+
+const std::map<std::string, Recipe>& recipes() {
+  static const std::map<std::string, Recipe> all{
+      {"webhook-naive", {{"naive"}}},
+      {"webhook-third-job", {{"careless_at_third"}, "", "", 3}},
+      {"webhook-new-key", {{"new_key_after_error"}}},
+      {"webhook-trusts-first-copy", {{"running_is_done"}}},
+      {"webhook-shared-state", {{"one_transaction_for_all"}}},
+      {"webhook-other-body", {{"other_body"}, "kill after the charge of job 1"}},
+      {"webhook-refund", {{"second_call", "/v1/refunds"}, "cut after the charge of job 1"}},
+      {"webhook-other-call", {{"second_call", "/v2/payments"}, "cut after the charge of job 1"}},
+      {"webhook-lease", {{"lease", "409"}, "kill after the charge of job 1"}},
+      {"webhook-memory-lock", {{"locks_in_memory"}, "", "cat", 1, 2}},
+      {"queue-keyed", {{"keyed"}}},
+      {"queue-publishes-once", {{"tell_once"}, "kill at the publish of job 1"}},
+      {"queue-auto-ack", {{"auto_ack"}, "kill at the delivery of job 1", "", 3}},
+      {"postgres-two-commits", {{"commit_twice"}, "kill after the commit of job 1", "psql"}}};
+  return all;
+}
+
+std::string path_of(const std::string& name) {
+  return ACKBOARD_SOURCE_DIR "/tests/try/histories/" + name + ".json";
+}
+
+// The options that the planner and the checker read.
+TrialOptions options_of(const std::string& name) {
+  const Recipe& recipe = recipes().at(name);
+  TrialOptions options;
+  if (name.starts_with("webhook")) options.settings["webhook"] = "/webhook";
+  if (!name.starts_with("webhook")) options.settings["queue"] = "payments";
+  options.settings["effects"] = recipe.effects;
+  options.fault = recipe.fault;
+  options.jobs = recipe.jobs;
+  options.replicas = recipe.replicas;
+  return options;
+}
+
+struct SavedTrial {
+  explicit SavedTrial(const std::string& name)
+      : options(options_of(name)),
+        history(nlohmann::json::parse(std::ifstream(path_of(name))).get<History>()) {}
+
+  [[nodiscard]] TrialAnswer answer() const { return check_history(options, history); }
+  [[nodiscard]] TrialRow only_row() const { return answer().rows.at(0); }
+  Run& only_run() { return history.runs.at(history.finished.at(0)); }
+
+  // Plans a stage as if only the first `finished` runs had happened.
+  [[nodiscard]] Plan plan(Stage stage, std::size_t finished) const {
+    History earlier = history;
+    earlier.finished.resize(finished);
+    return plan_stage(stage, options, earlier);
+  }
+
+  [[nodiscard]] Names planned(Stage stage, std::size_t finished) const {
+    Names names;
+    for (const FaultSchedule& each : plan(stage, finished).schedules)
+      names.push_back(fault_name(each.faults, source_of(options)));
+    return names;
+  }
+
+  TrialOptions options;
+  History history;
+};
+
+// Everything in a result that does not depend on timing.
+Names results_of(const TrialAnswer& answer) {
+  Names results = answer.not_tested;
+  for (const TrialRow* const row : runs_of(answer)) results.push_back(row->name + ": " + row->found);
+  return results;
+}
+
+TEST_CASE("real trials give the results of the saved histories", "[histories][long][real]") {
+  NEEDS_RABBITMQ();
+  NEEDS("node --version");
+  NEEDS(python_with_pika() + " -c 'import psycopg2'");
+  const OwnBroker broker([] { return false; });
+  const OwnPostgres postgres;
+  NEEDS(postgres.is_there() ? "true" : "false");
+  for (const auto& entry : recipes()) {
+    const std::string& name = entry.first;
+    const TemporaryFolder folder;
+    TrialOptions options = options_of(name);
+    options.command = {python_with_pika(), guest_program("worker.py")};
+    if (name.starts_with("webhook")) options.command = {"node", guest_program("endpoint.js")};
+    options.command.insert(options.command.end(), entry.second.consumer.begin(), entry.second.consumer.end());
+    options.settings["broker"] = url_through(broker.address(), broker.address().port);
+    options.environment = {
+        {"LEASES", folder.file("")}, {"NOTES", folder.file("")}, {"BOOKS", folder.file("")}};
+    if (entry.second.effects == "cat") {
+      std::ofstream(folder.file("books")).flush();
+      options.environment.emplace_back("BOOKS", folder.file("books"));
+      options.settings["effects"] = "cat " + folder.file("books");
+    } else if (entry.second.effects == "psql") {
+      options.settings["database"] = postgres.url();
+      options.settings["effects"] =
+          "psql -At " + postgres.url() + " -c 'select id, count(*) from payments group by id'";
+    }
+    History history;
+    const TrialAnswer answer = run_trial(options, &history);
+    INFO(name << ": " << answer.trouble << answer.output);
+    REQUIRE(answer.end == TrialEnd::tried);
+    if (std::getenv("ACKBOARD_APPROVE") != nullptr) std::ofstream(path_of(name)) << history_text(history);
+    CHECK(results_of(SavedTrial(name).answer()) == results_of(answer));
+    CHECK(check_history(options, nlohmann::json::parse(history_text(history)).get<History>()).notes ==
+          answer.notes);
+  }
+}
+
+TEST_CASE("the planner asks for exactly the runs of each saved history, in their order") {
+  for (const auto& entry : recipes()) {
+    INFO(entry.first);
+    const SavedTrial trial(entry.first);
+    CHECK(baseline_error(trial.history).empty());
+    std::size_t finished = 0;
+    for (const Stage stage : kStages) {
+      for (const FaultSchedule& schedule : trial.plan(stage, finished).schedules) {
+        const Run& run = trial.history.runs.at(trial.history.finished.at(finished++));
+        CHECK((schedule.faults == run.faults && schedule.pace == run.pace &&
+               schedule.job_count == run.job_count));
+      }
+    }
+    CHECK(finished == trial.history.finished.size());
+  }
+}
+
+TEST_CASE("history: an endpoint without keys charges twice, and nothing further is planned") {
+  const SavedTrial trial("webhook-naive");
+  CHECK(names_of(trial.answer(), Outcome::holds) == Names{"kill at the delivery", "cut at the delivery",
+                                                          "kill before the charge", "cut before the charge",
+                                                          "fail before the charge", "kill after the answer"});
+  CHECK(names_of(trial.answer(), Outcome::twice) == Names{"twin before the charge", "kill after the charge",
+                                                          "cut after the charge", "twin after the charge",
+                                                          "kill before the answer", "cut before the answer"});
+  for (const Stage stage : {Stage::late_errors, Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
+    CHECK(trial.planned(stage, 12).empty());
+}
+
+TEST_CASE("history: options add faults, select one, or name one that does not exist") {
+  SavedTrial trial("webhook-naive");
+  trial.options.wait = std::chrono::seconds(1);
+  CHECK(trial.planned(Stage::singles, 0).at(8) == "stall after the charge of job 1");
+  trial.options.most_faults = 2;
+  CHECK(trial.planned(Stage::pairs, 12).at(0) ==
+        "kill at the delivery of job 1, then kill at the 2nd delivery of job 1");
+  trial.options.fault = "fail after the charge of job 1";
+  CHECK(trial.planned(Stage::singles, 0) == Names{trial.options.fault});
+  trial.options.fault = "kill after the chrage of job 1";
+  CHECK(trial.plan(Stage::singles, 0).nearest == "kill after the charge of job 1");
+  CHECK(trial.plan(Stage::singles, 0)
+            .error.starts_with("there is no fault \"kill after the chrage of job 1\". Each job"));
+}
+
+TEST_CASE("history: a bug that affects only the third payment is found there") {
+  const TrialAnswer answer = SavedTrial("webhook-third-job").answer();
+  CHECK(names_of(answer, Outcome::twice).size() == 6);
+  for (const TrialRow& row : answer.rows) {
+    if (is_break(row.outcome)) CHECK((row.name.ends_with("job 3") && row.found == "payment 3 charged twice"));
+  }
+}
+
+TEST_CASE("history: an error after the charge is planned only for a consumer that changes its key") {
+  const SavedTrial trial("webhook-new-key");
+  CHECK(trial.planned(Stage::late_errors, 12) == Names{"fail after the charge of job 1"});
+  CHECK(names_of(trial.answer(), Outcome::twice) == Names{"fail after the charge"});
+  CHECK(SavedTrial("queue-keyed").planned(Stage::late_errors, 12).empty());
+}
+
+TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill of that copy") {
+  const TrialAnswer answer = SavedTrial("webhook-trusts-first-copy").answer();
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(answer.pairs.at(0).name == "twin before the charge of job 1, then kill before the charge of job 1");
+  CHECK(answer.pairs.at(0).found == "payment 1 never charged");
+}
+
+TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
+  SavedTrial trial("queue-keyed");
+  CHECK(trial.planned(Stage::pairs, 12) ==
+        Names{"kill after the charge of job 1, then busy before the 2nd charge of job 1"});
+  CHECK(trial.planned(Stage::concurrent_faults, 14) ==
+        Names{"kill before the charge of job 1", "kill after the charge of job 8",
+              "cut after the charge of job 8", "kill before the acknowledgment of job 8",
+              "cut before the acknowledgment of job 8"});
+  CHECK(verdict_line(trial.answer()) ==
+        "PASS: each payment was processed exactly once under all 12 single faults and 1 pair.");
+  SECTION("unless a fault was never injected") {
+    trial.only_run().hits = 0;
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 13 faults could not be injected.");
+  }
+  SECTION("unless a retry is still pending") {
+    trial.only_run().awaits_retry = true;
+    trial.only_run().jobs.at(0).put_aside = {"payments.retry"};
+    CHECK(trial.only_row().found == "payment 1 still waits for its retry");
+    CHECK(trial.only_row().outcome == Outcome::inconclusive);
+  }
+  SECTION("unless a charge came only after the wait for it was given up") {
+    trial.only_run().jobs.at(0).missed = {trial.history.baseline.operations.at(0)};
+    CHECK(trial.only_row().found == "payment 1 never charged");
+  }
+  SECTION("unless the fault-free run charges twice") {
+    trial.history.runs.front().jobs.at(0).charges.begin()->second = 2;
+    CHECK(baseline_error(trial.history) ==
+          "even without a fault, payment 1 was charged twice (expected once)");
+  }
+}
+
+TEST_CASE("history: state that payments share fails only when one is overtaken") {
+  const TrialAnswer answer = SavedTrial("webhook-shared-state").answer();
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(answer.crowd.value().was_overtaken);
+  CHECK(answer.crowd.value().found == "payments are never charged");
+}
+
+TEST_CASE("history: an in-memory lock fails only with a second process") {
+  const TrialAnswer answer = SavedTrial("webhook-memory-lock").answer();
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
+}
+
+TEST_CASE("history: a payment that is never accepted is lost, unless the endpoint asks for a later retry") {
+  SavedTrial trial("webhook-other-body");
+  CHECK(trial.only_row().found.starts_with("payment 1 done, but never accepted"));
+  CHECK(trial.only_row().harms == std::set{Harm::never_accepted});
+  CHECK(trial.only_row().outcome == Outcome::lost);
+  trial.only_run().jobs.at(0).is_wanted_later = true;
+  CHECK(trial.only_row().outcome == Outcome::inconclusive);
+  CHECK(trial.only_row().doubt == Doubt::put_off);
+}
+
+TEST_CASE("history: each kind of effect has its finding") {
+  const auto row_of = [](const char* name) { return SavedTrial(name).only_row(); };
+  CHECK(row_of("webhook-refund").found == "payment 1 taken back at /v1/refunds");
+  CHECK(row_of("webhook-refund").outcome == Outcome::lost);
+  CHECK(row_of("webhook-other-call").found == "payment 1 also sent to /v2/payments");
+  CHECK(row_of("webhook-other-call").outcome == Outcome::inconclusive);
+  CHECK(row_of("queue-publishes-once").found == "payment 1 never published to shipments");
+  CHECK(row_of("queue-publishes-once").lacks_only_messages);
+  CHECK(row_of("queue-auto-ack").found == "payments 1 to 3 never charged");
+  CHECK(row_of("postgres-two-commits").harms == std::set{Harm::duplicate_effect});
+  CHECK(row_of("webhook-lease").outcome == Outcome::holds);
+  CHECK(SavedTrial("webhook-lease").answer().notes.at(0).find("which suggests a lease") != std::string::npos);
+}
+
+}  // namespace ackboard::trial::history_test
