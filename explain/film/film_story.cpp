@@ -4,7 +4,9 @@
 #include <map>
 #include <utility>
 
+#include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
@@ -15,14 +17,8 @@ namespace {
 
 constexpr std::size_t kMostSteps = 8;
 
-std::string with_blanks(std::string_view name) {
-  std::string text(name);
-  std::replace(text.begin(), text.end(), '_', ' ');
-  return text;
-}
-
 std::string kind_words(const Part& part) {
-  return part.role == Role::broker ? "message broker" : with_blanks(part.kind->name);
+  return part.role == Role::broker ? "message broker" : name_as_words(part.kind->name);
 }
 
 // "the worker"; of several of a kind its own name.
@@ -126,12 +122,27 @@ class FilmTeller {
         return {"The broker has forgotten " + job(), "It had not confirmed it yet.", Words::Weight::bad};
       case What::settled:
         return {"The broker hears that it is done", "It forgets " + job() + "."};
-      default:
+      // The step that comes next, a redelivery or a recognized duplicate, covers these.
+      case What::rolled_back:
+      case What::waiting_for_key:
+      case What::lease_ended:
+      case What::returned:
+      case What::rejected:
+      case What::commit_refused:
         return {};
+      default:
+        return is_highlight(entry.what) ? tell_from_row(entry) : Words{};
     }
   }
 
  private:
+  [[nodiscard]] Words tell_from_row(const Entry& entry) const {
+    const EventKind& kind = event_kind(entry.what);
+    return {capitalized(the_part(board_, entry.part)) + ": " + std::string(kind.sentence),
+            "This affects " + job() + ".",
+            kind.category == EventCategory::damage ? Words::Weight::bad : Words::Weight::usual};
+  }
+
   [[nodiscard]] std::string job() const { return std::string(job_noun(board_)) + " " + number_; }
 
   [[nodiscard]] bool awaits_answer(const Entry& entry) const {
@@ -179,9 +190,8 @@ class FilmTeller {
     const bool again = entry.what == What::applied_again;
     const std::string once_more = again ? " again" : "";
     const std::string title =
-        effect.is_charge()
-            ? "Card " + number_ + " is charged" + once_more
-            : capitalized(job()) + ": " + std::string(with_blanks(effect.name)) + " done" + once_more;
+        effect.is_charge() ? "Card " + number_ + " is charged" + once_more
+                           : capitalized(job()) + ": " + name_as_words(effect.name) + " done" + once_more;
     if (again) return {title, "Nothing stopped the repeat.", Words::Weight::bad};
     const bool is_elsewhere = board_.parts[index(entry.part)].role == Role::called;
     return {title, is_elsewhere ? "That was done at somebody else’s: no rollback takes it back."
@@ -263,7 +273,7 @@ void tell_missing(BoardFilm& film, const Board& board) {
       return stay.job == film.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == at;
     });
     if (is_there) continue;
-    const std::string what(with_blanks(effects[at].name));
+    const std::string what(name_as_words(effects[at].name));
     film.story.push_back({{film.end, film.story.back().at.entry},
                           What::attempt_stopped,
                           capitalized(what) + " is never done",
@@ -325,8 +335,10 @@ EndWords end_words(const Board& board, const Entry& entry) {
       return {2, DeliveryEnd::Kind::nothing, "Lost on its way"};
     case What::sent:
       return {1, DeliveryEnd::Kind::nothing, "On its way"};
-    default:
-      return {};
+    default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.
+      const EventKind& kind = event_kind(entry.what);
+      if (!kind.ends_step || !is_highlight(entry.what)) return {};
+      return {3, DeliveryEnd::Kind::nothing, capitalized(std::string(kind.sentence))};
   }
 }
 
@@ -346,11 +358,6 @@ void tell_deliveries(BoardFilm& film, const Board& board, std::span<const Entry>
     film.deliveries[place].kind = end.kind;
     film.deliveries[place].words = end.words;
   }
-}
-
-std::string how_often(std::size_t times) {
-  if (times == 0) return "never";
-  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
 }
 
 void tell_sum(BoardFilm& film, const Board& board) {
@@ -386,6 +393,11 @@ void tell_film(BoardFilm& film, const Board& board, std::span<const Entry> trace
   tell_sum(film, board);
 }
 
+std::string how_often(std::size_t times) {
+  if (times == 0) return "never";
+  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
+}
+
 std::string_view job_noun(const Board& board) {
   for (const Part& part : board.parts) {
     for (const Effect& effect : part.effects) {
@@ -413,7 +425,7 @@ PartTitle title_of(const Board& board, PartId id) {
   if (stem.size() > 1 && stem.back() == 's') stem.remove_suffix(1);
   const std::string size = part.role == Role::publisher ? "" : size_of_machine(part);
   if (kind.find(stem) != std::string::npos) return {capitalized(kind), {}, size};
-  return {capitalized(with_blanks(part.drafted)), kind, size};
+  return {capitalized(name_as_words(part.drafted)), kind, size};
 }
 
 }  // namespace ackboard
