@@ -1,0 +1,110 @@
+// What a trial sees of a guest, and what it does to it there.
+//
+// The guest is the user's own consumer. A moment is something that was seen on a wire between it and the
+// world; nobody lists them, one run without faults shows which there are. A fault hits at exactly one of
+// them.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ackboard::trial {
+
+enum class MomentKind : std::uint8_t {
+  delivered,     // the job is on its way to the guest
+  looked_up,     // the guest asks the provider what it has of the job
+  requested,     // the guest asks the provider, who has done nothing yet
+  charged,       // the provider has done it, and its answer is on its way
+  connecting,    // the guest opens a connection to its database, over which it will ask for the job
+  queried,       // the guest asks its database to read or write, which has not happened yet
+  committing,    // the guest asks its database to commit, which has not happened yet
+  committed,     // it has, and the guest has not heard of it
+  published,     // a message that the guest publishes is on its way to the broker
+  acknowledged,  // the guest has settled the job, and nobody has heard of that yet
+  settled,       // it is heard: what the guest still does for the job nobody will repeat
+};
+
+struct Moment {
+  MomentKind kind = MomentKind::delivered;
+  std::uint32_t job = 1;    // from 1
+  std::uint32_t count = 1;  // it is the n-th of its kind for this job
+
+  friend auto operator<=>(const Moment&, const Moment&) = default;
+};
+
+enum class FaultAction : std::uint8_t {
+  kill,        // the guest's processes end, and it is started again
+  kill_child,  // only the process ends that does the work, as for want of memory; the one that reads the
+               // queue lives
+  cut,         // that connection is reset, and the guest lives on
+  fail,   // the provider or the database answers with an error; it has done nothing, unless that is after a
+          // charge
+  busy,   // the provider still works on the first request with this key, and answers its repeat with 409
+  stall,  // the provider has charged, and answers only when the guest has given up, or long after
+  twin,   // the guest is held there while the same job comes a second time
+  // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
+  // a queue a twin always does.
+  replica,
+};
+
+inline bool is_error(FaultAction action) {
+  return action == FaultAction::fail || action == FaultAction::busy;
+}
+inline bool makes_copy(FaultAction action) {
+  return action == FaultAction::twin || action == FaultAction::replica;
+}
+
+struct TrialFault {
+  FaultAction action = FaultAction::kill;
+  Moment moment;
+
+  friend auto operator<=>(const TrialFault&, const TrialFault&) = default;
+};
+
+struct SourceKind;
+
+// The participants of a trace. `second` is another process of the consumer. The services follow in list
+// order.
+enum class Party : std::uint8_t { source, consumer, second, first_service };
+
+// What is on a wire at a moment: an arrow of a diagram.
+struct Crossing {
+  Party from = Party::consumer, to = Party::consumer;
+  std::string what;  // "charge payment 2"
+};
+Crossing crossing_of(const Moment& moment, const SourceKind& source);
+
+struct ActionWords {
+  std::string_view name;           // starts a fault's name, so it must not change: "cut"
+  std::string_view meaning;        // for legends: "connection reset"
+  std::string_view before, after;  // surround the time in a sentence that starts with "Your consumer"
+};
+ActionWords action_words(FaultAction action);
+
+// "kill after the charge of job 2, then cut before the 2nd charge of job 2". --fault accepts it.
+std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& source);
+
+// "Your consumer was killed after the provider charged payment 2 but before the response arrived".
+std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKind& source);
+
+// What had happened, for a story: "The provider has charged payment 2."
+std::string moment_sentence(const Moment& moment, const SourceKind& source);
+
+// What cannot happen to every guest.
+struct FurtherFaults {
+  bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
+  bool has_replica = false;
+  bool provider_stalls = false;
+  bool works_in_child = false;
+  bool charges_fail_late = false;  // a gateway returns an error although the charge was made
+};
+
+// The faults that make sense at those moments, job by job, the earliest first.
+std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const SourceKind& source,
+                                      FurtherFaults further = {});
+
+}  // namespace ackboard::trial

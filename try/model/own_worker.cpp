@@ -1,0 +1,124 @@
+#include "try/model/own_worker.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fstream>
+#include <set>
+#include <span>
+
+#include "io/files/embedded.hpp"
+#include "sim/handler.hpp"
+#include "sim/parts/consumer.hpp"
+#include "try/model/simulated.hpp"
+
+namespace ackboard {
+
+std::span<const EmbeddedFile> own_worker_files();  // try/model/steps_worker.py alone
+
+namespace trial {
+namespace {
+
+const Part& broker_of(const Board& board, const Part& worker) {
+  return board.parts[index(board.links[index(worker.links.front())].server)];
+}
+
+Json step_json(const BoardStep& step, const Part& broker) {
+  Json json = {{"step", step.kind->name}};
+  if (has_key(step.role)) json["key"] = key_names()[static_cast<std::size_t>(step.key)];
+  if (step.role == StepRole::calls) json["requests"] = step.requests;
+  if (step.sets) json["sets"] = true;
+  if (has_effect(step.role)) json["name"] = broker.effects[step.effect].name;
+  return json;
+}
+
+// Records that no other worker sees, and that no lock keeps another copy from: no database is like that.
+bool has_notes_in_transactions(const Part& part) {
+  const bool has_own = std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+    return step.role == StepRole::records && step.link == kNoLink && step.is_inside;
+  });
+  return has_own && std::any_of(part.steps.begin(), part.steps.end(),
+                                [](const BoardStep& step) { return step.role == StepRole::calls; });
+}
+
+// What neither RabbitMQ nor the worker can do.
+std::string why_not(const Board& board, const Part& part) {
+  const ackboard::Link& link = board.links[index(part.links.front())];
+  const auto& consumer = std::any_cast<const ConsumerParams&>(part.params);
+  if (link.loses_one_alone) return "the broker redelivers when a lease expires";
+  if (link.has_positions) return "the broker tracks offsets instead of acknowledgments";
+  if (consumer.auto_ack) return "the worker uses auto-ack";
+  if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
+  if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";
+  if (consumer.on_connection_loss != OnConnectionLoss::stop)
+    return "the worker continues after it loses its connection";
+  if (has_notes_in_transactions(part)) return "the worker keeps its deduplication records outside a database";
+  if (std::none_of(part.steps.begin(), part.steps.end(),
+                   [](const BoardStep& step) { return has_effect(step.role); }))
+    return "the handler has no effect";
+  return "";
+}
+
+// Prints each id with 1 if it has each of so many effects once, with more if it has one more often.
+std::string counting_query(std::size_t effects) {
+  return "select id, case when max(times) > 1 then max(times) when count(*) < " + std::to_string(effects) +
+         " then 0 else 1 end from (select id, name, count(*) as times from effects group by id, name) as "
+         "each "
+         "group by id";
+}
+
+std::string counting_command(const std::string& rows, const std::string& database, std::size_t effects) {
+  if (!database.empty())
+    return "PGOPTIONS='-c search_path=ackboard_try' psql -At '" + database + "' -c '" +
+           counting_query(effects) + "'";
+  return "python3 -c \"import sqlite3; [print(*row) for row in sqlite3.connect('" + rows + "').execute('" +
+         counting_query(effects) + "')]\"";
+}
+
+}  // namespace
+
+std::string python_with_pika() {
+  static const std::string found = [] {
+    for (const std::string python : {"python3", "/usr/bin/python3"}) {
+      if (std::system((python + " -c 'import pika' >/dev/null 2>&1").c_str()) == 0) return python;
+    }
+    return std::string();
+  }();
+  return found;
+}
+
+void forget_rows(const std::string& database) {
+  const std::string command =
+      "psql -q '" + database + "' -c 'drop schema if exists ackboard_try cascade' 2>/dev/null";
+  [[maybe_unused]] const int status = std::system(command.c_str());
+}
+
+OwnWorker own_worker_of(const Board& board, const std::string& folder, const TrialOptions& options) {
+  OwnWorker own{.options = options,
+                .part = options.part.empty() ? only_consumer(board) : options.part,
+                .steps = {},
+                .why_not = {}};
+  const auto part = std::find_if(board.parts.begin(), board.parts.end(), [&](const Part& each) {
+    return !own.part.empty() && each.drafted == own.part;
+  });
+  own.why_not = part == board.parts.end() ? "several components run a handler" : why_not(board, *part);
+  if (!own.why_not.empty()) return own;
+  const std::string program = folder + "/worker.py", rows = folder + "/rows.db";
+  std::ofstream(program) << own_worker_files().front().text;
+  Json steps = Json::array();
+  std::set<std::uint8_t> effects;  // that are rows
+  for (const BoardStep& step : part->steps) {
+    steps.push_back(step_json(step, broker_of(board, *part)));
+    if (step.role == StepRole::applies) effects.insert(step.effect);
+  }
+  own.steps = steps.dump();
+  own.options.command = {python_with_pika(), program};
+  own.options.settings["queue"] = "ackboard";
+  own.options.tries_many_at_once = false;  // chance decides there, so no board could be compared
+  own.options.environment = {{"STEPS", own.steps}, {"ROWS", rows}};
+  if (!effects.empty())
+    own.options.settings["effects"] = counting_command(rows, options.setting("database"), effects.size());
+  return own;
+}
+
+}  // namespace trial
+}  // namespace ackboard

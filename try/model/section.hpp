@@ -1,0 +1,21 @@
+// The member "try" of a scenario: how the user's own consumer is tried that takes the place of a part of its
+// board.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "io/document/document.hpp"
+#include "try/model/simulated.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Fills what the options do not say yet. `file` is the whole scenario. Returns all that is wrong, with its
+// place.
+std::vector<Problem> read_section(const Node& file, TrialOptions& options);
+
+// What makes the same trial again, without addresses, variables and secrets of this machine.
+Json section_of(const TrialOptions& options, const std::string& part);
+
+}  // namespace ackboard::trial

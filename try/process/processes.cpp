@@ -1,0 +1,364 @@
+#include "try/process/processes.hpp"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <stdexcept>
+#include <string_view>
+
+extern char** environ;
+
+namespace ackboard::trial {
+namespace {
+
+// Every process of a trial has it, with the trial's own folder as its value.
+constexpr std::string_view kMark = "ACKBOARD_TRIAL=";
+
+bool has_mark(const std::filesystem::path& process, const std::string& mark) {
+  std::ifstream file(process / "environ", std::ios::binary);
+  const std::string environment(std::istreambuf_iterator<char>(file), {});
+  return environment.find(mark) != std::string::npos;
+}
+
+// Where the system shows environments, which is Linux. Whoever was born during a look is met by the next.
+void kill_marked(const std::string& folder) {
+  constexpr int kMostLooks = 50;
+  const std::string mark = std::string(kMark) + folder;
+  bool is_any = true;
+  for (int look = 0; look < kMostLooks && is_any; ++look) {
+    is_any = false;
+    std::error_code failed;
+    for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
+      const pid_t process = std::atoi(entry.path().filename().c_str());
+      if (process <= 0 || process == getpid() || !has_mark(entry.path(), mark)) continue;
+      is_any = ::kill(process, SIGKILL) == 0 || is_any;
+    }
+    constexpr useconds_t kBetween = 2'000;
+    if (is_any) usleep(kBetween);
+  }
+}
+
+// Of the guard: reads groups that begin (positive) and end (negative) until nobody is left who could write.
+[[noreturn]] void guard_until_closed(int pipe, const char* folder) {
+  constexpr std::size_t kMostGroups = 4096;
+  static std::array<pid_t, kMostGroups> groups{};
+  std::size_t count = 0;
+  for (pid_t message = 0;;) {
+    const ssize_t got = read(pipe, &message, sizeof message);
+    if (got < 0 && errno == EINTR) continue;
+    if (got != sizeof message) break;
+    if (message > 0 && count < kMostGroups) groups.at(count++) = message;
+    if (message < 0) {
+      auto* const end = std::remove(groups.begin(), groups.begin() + count, -message);
+      count = static_cast<std::size_t>(end - groups.begin());
+    }
+  }
+  for (std::size_t i = 0; i < count; ++i) ::kill(-groups.at(i), SIGKILL);
+  kill_marked(folder);
+  constexpr useconds_t kDeath = 50'000;  // until the dead write no more
+  if (count > 0) usleep(kDeath);
+  execl("/bin/rm", "rm", "-rf", folder, static_cast<char*>(nullptr));
+  _exit(0);
+}
+
+void tell(int pipe, pid_t message) {
+  while (write(pipe, &message, sizeof message) < 0 && errno == EINTR) {
+  }
+}
+
+long most_descriptors() { return std::min(sysconf(_SC_OPEN_MAX), 4096L); }
+
+// A process that outlives Ackboard, and keeps no descriptor but `kept`. `then` is given a pipe that closes
+// when Ackboard is gone, and does not return. The pipe's other end goes to `pipe`.
+template <class Then>
+pid_t start_heir(int& pipe, int kept, Then then) {
+  std::array<int, 2> ends{};
+  if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot create a pipe");
+  const pid_t process = fork();
+  if (process < 0) throw std::runtime_error("cannot start a process");
+  if (process == 0) {
+    setsid();
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE}) ::signal(signal, SIG_IGN);
+    for (int descriptor = 0; descriptor < most_descriptors(); ++descriptor) {
+      if (descriptor != ends[0] && descriptor != kept) close(descriptor);
+    }
+    then(ends[0]);
+  }
+  close(ends[0]);
+  pipe = ends[1];
+  fcntl(pipe, F_SETFD, FD_CLOEXEC);
+  return process;
+}
+
+void reap(pid_t process) {
+  while (waitpid(process, nullptr, 0) < 0 && errno == EINTR) {
+  }
+}
+
+// A connection that another guest holds a copy of does not end when it is closed or cut here.
+void keep_connections_to_ourselves() {
+#ifdef CLOSE_RANGE_CLOEXEC  // one call instead of thousands, which take 5 ms
+  if (close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC) == 0) return;
+#endif
+  for (int descriptor = STDERR_FILENO + 1; descriptor < most_descriptors(); ++descriptor)
+    fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+}
+
+}  // namespace
+
+ProcessGuard::ProcessGuard() {
+  folder_ = (std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
+  if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot create the folder " + folder_);
+  process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
+}
+
+ProcessGuard::~ProcessGuard() {
+  close(pipe_);
+  reap(process_);
+}
+
+LastWords::LastWords(int socket, const std::string& bytes) {
+  process_ = start_heir(pipe_, socket, [&](int pipe) {
+    constexpr useconds_t kMoment = 400'000;
+    for (char nothing = 0; read(pipe, &nothing, 1) < 0 && errno == EINTR;) {
+    }
+    usleep(kMoment);
+    if (write(socket, bytes.data(), bytes.size()) > 0) usleep(kMoment);  // to hang up at once would undo them
+    _exit(0);
+  });
+}
+
+LastWords::~LastWords() {
+  ::kill(process_, SIGKILL);
+  reap(process_);
+  close(pipe_);
+}
+
+void ProcessGuard::forget(pid_t group) const { tell(pipe_, -group); }
+
+void kill_group(pid_t group) {
+  if (group > 0) ::kill(-group, SIGKILL);
+}
+
+namespace {
+
+std::vector<std::string> merged_environment(const Launch& what) {
+  std::vector<std::string> merged;
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view text = *entry;
+    const std::string_view name = text.substr(0, text.find('='));
+    const bool is_replaced = std::any_of(what.environment.begin(), what.environment.end(),
+                                         [&](const auto& pair) { return pair.first == name; });
+    if (!is_replaced) merged.emplace_back(text);
+  }
+  for (const auto& [name, value] : what.environment) merged.push_back(name + "=" + value);
+  return merged;
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  pointers.reserve(texts.size() + 1);
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+// Between fork and exec only what is safe beside other threads.
+[[noreturn]] void become(const Launch& what, char** words, char** environment, int guard, int report,
+                         pid_t parent) {
+  setsid();
+  tell(guard, getpid());
+#ifdef __linux__
+  prctl(PR_SET_PDEATHSIG, SIGKILL);  // a second rope, should the guard be gone too
+#endif
+  if (getppid() != parent) _exit(127);
+  for (const int signal : {SIGINT, SIGTERM, SIGPIPE, SIGCHLD}) ::signal(signal, SIG_DFL);
+  const int nothing = open("/dev/null", O_RDWR);
+  dup2(nothing, STDIN_FILENO);
+  dup2(what.output < 0 ? nothing : what.output, STDOUT_FILENO);
+  dup2(what.errors >= 0 ? what.errors : what.output < 0 ? nothing : what.output, STDERR_FILENO);
+  keep_connections_to_ourselves();
+  environ = environment;
+  execvp(words[0], words);
+  const int fault = errno;
+  if (write(report, &fault, sizeof fault) < 0) _exit(126);
+  _exit(127);
+}
+
+}  // namespace
+
+Launched launch(const Launch& what, const ProcessGuard& guard) {
+  std::vector<std::string> command = what.command, environment = merged_environment(what);
+  environment.push_back(std::string(kMark) + guard.folder());
+  const std::vector<char*> words = pointers_to(command), variables = pointers_to(environment);
+  std::array<int, 2> report{};
+  if (::pipe(report.data()) != 0) return {-1, errno};
+  for (const int end : report) fcntl(end, F_SETFD, FD_CLOEXEC);
+  const pid_t parent = getpid(), child = fork();
+  if (child == 0)
+    become(what, const_cast<char**>(words.data()), const_cast<char**>(variables.data()), guard.pipe(),
+           report[1], parent);
+  close(report[1]);
+  Launched launched{child, child < 0 ? errno : 0};
+  int fault = 0;
+  if (child > 0 && read(report[0], &fault, sizeof fault) == sizeof fault) {
+    launched.fault = fault;
+    waitpid(child, nullptr, 0);
+    guard.forget(child);
+  }
+  close(report[0]);
+  return launched;
+}
+
+std::vector<std::string> program_folders() {
+  const char* const path = std::getenv("PATH");
+  std::istringstream list(path == nullptr ? "" : path);
+  std::vector<std::string> folders;
+  for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
+  return folders;
+}
+
+namespace {
+
+bool is_shim(const std::string& program) {
+  if (program.find('/') != std::string::npos)
+    return std::filesystem::path(program).parent_path().filename() == "shims";
+  for (const std::string& folder : program_folders()) {
+    if (access((folder + "/" + program).c_str(), X_OK) == 0)
+      return std::filesystem::path(folder).filename() == "shims";
+  }
+  return false;
+}
+
+// Of /proc: texts that end with a zero each.
+std::vector<std::string> texts_of(pid_t process, const char* file) {
+  std::ifstream list("/proc/" + std::to_string(process) + "/" + file, std::ios::binary);
+  std::vector<std::string> texts;
+  for (std::string text; std::getline(list, text, '\0');) texts.push_back(text);
+  return texts;
+}
+
+}  // namespace
+
+std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t process) {
+  if (!is_shim(command.front())) return std::nullopt;
+  Launch found{.command = texts_of(process, "cmdline"), .environment = {}};
+  const bool is_same = found.command.size() == command.size() && found.command.front().starts_with('/') &&
+                       std::equal(command.begin() + 1, command.end(), found.command.begin() + 1);
+  if (!is_same || is_shim(found.command.front())) return std::nullopt;
+  for (const std::string& entry : texts_of(process, "environ")) {
+    const std::size_t sign = entry.find('=');
+    if (sign != std::string::npos && !entry.starts_with(kMark))
+      found.environment.emplace_back(entry.substr(0, sign), entry.substr(sign + 1));
+  }
+  return found;
+}
+
+namespace {
+
+struct ProcessLine {
+  char state = 0;
+  pid_t parent = 0, group = 0;
+};
+
+// /proc/PID/stat: "PID (NAME) STATE PARENT GROUP ..."; the name may hold anything.
+ProcessLine process_line(const std::string& folder) {
+  std::ifstream file(folder + "/stat");
+  std::string line;
+  std::getline(file, line);
+  const std::size_t end = line.rfind(')');
+  if (end == std::string::npos) return {};
+  std::istringstream rest(line.substr(end + 1));
+  ProcessLine found;
+  rest >> found.state >> found.parent >> found.group;
+  return found;
+}
+
+std::vector<pid_t> members_of(pid_t group) {
+  std::vector<pid_t> members;
+  std::error_code failed;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
+    const pid_t id = std::atoi(entry.path().filename().c_str());
+    if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
+  }
+  return members;
+}
+
+// As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
+// hexadecimal, and the inode in its tenth column.
+std::string socket_between(std::uint16_t port, std::uint16_t peer_port) {
+  const auto port_of = [](const std::string& place) {
+    return std::strtol(place.c_str() + place.find(':') + 1, nullptr, 16);
+  };
+  for (const char* const table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream file(table);
+    for (std::string line; std::getline(file, line);) {
+      std::istringstream words(line);
+      std::array<std::string, 10> columns;
+      for (std::string& column : columns) words >> column;
+      if (port_of(columns[1]) == port && port_of(columns[2]) == peer_port && columns[9] != "0")
+        return "socket:[" + columns[9] + "]";
+    }
+  }
+  return "";
+}
+
+bool has_open(pid_t process, const std::string& name) {
+  std::error_code failed;
+  for (const auto& entry :
+       std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/fd", failed)) {
+    if (std::filesystem::read_symlink(entry.path(), failed) == name && !failed) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
+  std::vector<pid_t> holders = members_of(group);
+  if (holders.size() == 1) return holders.front();
+  const std::string socket = socket_between(port, peer_port);
+  std::erase_if(holders, [&](pid_t each) { return !has_open(each, socket); });
+  for (const pid_t holder : holders) {
+    const pid_t parent = process_line("/proc/" + std::to_string(holder)).parent;
+    if (std::find(holders.begin(), holders.end(), parent) == holders.end()) return holder;
+  }
+  return -1;
+}
+
+Activity activity_of(pid_t group) {
+  Activity activity;
+  if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;
+  std::error_code failed;
+  for (const pid_t id : members_of(group)) {
+    const std::string folder = "/proc/" + std::to_string(id);
+    const ProcessLine process = process_line(folder);
+    if (process.group != group || process.state == 'Z' || process.state == 'X') continue;
+    activity.is_alive = true;
+    for (const auto& thread : std::filesystem::directory_iterator(folder + "/task", failed)) {
+      const char state = process_line(thread.path().string()).state;
+      activity.is_running = activity.is_running || state == 'R' || state == 'D';
+      std::ifstream statistics(thread.path().string() + "/schedstat");
+      std::uint64_t ran = 0;
+      if (statistics >> ran) {
+        activity.is_known = true;
+        activity.work += ran;
+      }
+    }
+  }
+  return activity;
+}
+
+}  // namespace ackboard::trial

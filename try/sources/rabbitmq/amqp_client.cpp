@@ -1,0 +1,254 @@
+#include "try/sources/rabbitmq/amqp_client.hpp"
+
+#include <cstdlib>
+#include <set>
+
+#include "try/core/address.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::uint16_t kMostChannels = 2047;
+constexpr std::uint8_t kOnlyAsks = 1, kDurable = 2, kExclusive = 4;  // of a queue that is declared
+
+Frame method_frame(std::uint16_t channel, FieldWriter& fields) {
+  return {Frame::method, channel, fields.take()};
+}
+
+std::string unescaped(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '%' && i + 2 < text.size()) {
+      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      plain += text[i];
+    }
+  }
+  return plain;
+}
+
+std::string escaped(std::string_view text) {
+  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
+  std::string url;
+  for (const char character : text) {
+    const auto code = static_cast<unsigned char>(character);
+    const bool is_plain = std::isalnum(code) != 0 || character == '-' || character == '_' || character == '.';
+    if (is_plain) {
+      url += character;
+    } else {
+      url += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
+    }
+  }
+  return url;
+}
+
+}  // namespace
+
+std::optional<BrokerAddress> read_broker_address(std::string_view text) {
+  const Url url(text);
+  if (url.scheme != "amqp" || url.has_bad_port()) return std::nullopt;
+  BrokerAddress broker;
+  if (url.rest.size() > 1) broker.virtual_host = unescaped(url.rest.substr(1, url.rest.find('?') - 1));
+  if (!url.credentials.empty()) {
+    const std::string who = url.credentials.substr(0, url.credentials.size() - 1);
+    broker.user = unescaped(who.substr(0, who.find(':')));
+    if (who.find(':') != who.npos) broker.password = unescaped(who.substr(who.find(':') + 1));
+  }
+  if (url.port) broker.port = static_cast<std::uint16_t>(*url.port);
+  if (!url.host.empty()) broker.host = url.host;
+  return broker;
+}
+
+std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
+  return "amqp://" + escaped(broker.user) + ":" + escaped(broker.password) +
+         "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host);
+}
+
+Task<bool> AmqpClient::send(Frame frame) {
+  const std::string bytes = bytes_of(frame);
+  co_return co_await write_bytes(socket_, bytes);
+}
+
+// Nothing, too, if none comes: what listens there may be no broker.
+Task<std::optional<Frame>> AmqpClient::answer(Method expected) {
+  asio::steady_timer patience(socket_.get_executor(), std::chrono::seconds(30));
+  patience.async_wait([this](const boost::system::error_code& answered) {
+    boost::system::error_code ignored;
+    if (!answered) socket_.close(ignored);
+  });
+  for (;;) {
+    std::optional<Frame> frame = co_await read_frame(socket_);
+    if (!frame) co_return std::nullopt;
+    const Method method = method_of(*frame);
+    if (method == expected) co_return frame;
+    if (method != methods::kClose && method != methods::kChannelClose) continue;
+    trouble_ = fields_of(*frame, 2).short_text();
+    if (method == methods::kChannelClose) {
+      FieldWriter agreed(methods::kChannelCloseOk);
+      const Frame last = method_frame(frame->channel, agreed);
+      co_await send(last);
+    }
+    co_return std::nullopt;
+  }
+}
+
+Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
+  socket_ = tcp::socket(socket_.get_executor());  // the last try may have left one behind
+  ErrorCode fault = co_await connect_to(socket_, broker.host, broker.port);
+  if (!fault)
+    co_await asio::async_write(socket_, asio::buffer(kProtocolHeader), asio::redirect_error(kAwait, fault));
+  if (fault) {
+    trouble_ = fault.message();
+    co_return false;
+  }
+  trouble_ = "the broker rejected the login of the user " + broker.user;
+  const auto start = co_await answer(methods::kStart);
+  if (!start) co_return false;
+  FieldWriter credentials(methods::kStartOk);
+  credentials.long_text("").short_text("PLAIN");
+  credentials.long_text(std::string(1, '\0') + broker.user + std::string(1, '\0') + broker.password)
+      .short_text("en_US");
+  const Frame start_ok = method_frame(0, credentials);
+  co_await send(start_ok);
+  const auto tune = co_await answer(methods::kTune);
+  if (!tune) co_return false;
+  FieldWriter tuned(methods::kTuneOk);
+  tuned.number(kMostChannels, 2).number(131072, 4).number(0, 2);  // no heartbeats
+  const Frame tune_ok = method_frame(0, tuned);
+  co_await send(tune_ok);
+  FieldWriter opened(methods::kOpen);
+  opened.short_text(broker.virtual_host).short_text("").number(0, 1);
+  const Frame open = method_frame(0, opened);
+  co_await send(open);
+  const auto open_ok = co_await answer(methods::kOpenOk);
+  if (open_ok) trouble_.clear();
+  co_return open_ok.has_value();
+}
+
+namespace {
+
+Frame opening_frame(std::uint16_t channel) {
+  FieldWriter fields(methods::kChannelOpen);
+  fields.short_text("");
+  return method_frame(channel, fields);
+}
+
+Frame purging_frame(std::uint16_t channel, const std::string& queue) {
+  FieldWriter fields(methods::kPurge);
+  fields.number(0, 2).short_text(queue).number(0, 1);
+  return method_frame(channel, fields);
+}
+
+}  // namespace
+
+Task<bool> AmqpClient::open_channel() {
+  channel_ = static_cast<std::uint16_t>(channel_ % (kMostChannels - 1) + 1);  // the last is for last words
+  const Frame frame = opening_frame(channel_);
+  co_await send(frame);
+  const auto opened = co_await answer(methods::kChannelOpenOk);
+  co_return opened.has_value();
+}
+
+Task<> AmqpClient::close_channel() {
+  FieldWriter fields(methods::kChannelClose);
+  fields.number(200, 2).short_text("").number(0, 4);
+  const Frame frame = method_frame(channel_, fields);
+  co_await send(frame);
+  co_await answer(methods::kChannelCloseOk);
+}
+
+// Nothing: the broker would not have it so, and closed the channel.
+Task<std::optional<Frame>> AmqpClient::declare_as(std::string queue, std::uint8_t bits) {
+  const bool is_open = co_await open_channel();
+  if (!is_open) co_return std::nullopt;
+  FieldWriter fields(methods::kDeclare);
+  fields.number(0, 2).short_text(queue).number(bits, 1).number(0, 4);
+  const Frame frame = method_frame(channel_, fields);
+  co_await send(frame);
+  std::optional<Frame> declared = co_await answer(methods::kDeclareOk);
+  if (declared) co_await close_channel();
+  co_return declared;
+}
+
+Task<std::optional<QueueState>> AmqpClient::look_at(std::string queue) {
+  const auto declared = co_await declare_as(queue, kOnlyAsks);
+  if (!declared) co_return std::nullopt;
+  FieldReader counts(std::string_view(declared->payload).substr(4));
+  counts.short_text();
+  QueueState state;
+  state.messages = counts.number(4);
+  state.consumers = counts.number(4);
+  co_return state;
+}
+
+Task<bool> AmqpClient::declare(std::string queue) {
+  const auto declared = co_await declare_as(queue, kDurable);
+  co_return declared.has_value();
+}
+
+// An exclusive queue ends with its connection, which takes the broker a moment.
+Task<bool> AmqpClient::claim(std::string name) {
+  asio::steady_timer timer(socket_.get_executor());
+  for (int left = 20; left > 0; --left) {
+    const auto declared = co_await declare_as(name, kExclusive);
+    // A user who may not declare it goes without.
+    if (declared || !trouble_.starts_with("RESOURCE_LOCKED")) co_return true;
+    timer.expires_after(std::chrono::milliseconds(100));
+    co_await timer.async_wait(kAwait);
+  }
+  co_return false;
+}
+
+// All at once, and then their confirmations, several of which may come as one.
+Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages) {
+  const bool is_open = co_await open_channel();
+  if (!is_open) co_return false;
+  FieldWriter select(methods::kSelect);
+  select.number(0, 1);
+  const Frame confirms = method_frame(channel_, select);
+  co_await send(confirms);
+  std::set<std::uint64_t> unconfirmed;
+  for (const Message& message : messages) {
+    unconfirmed.insert(unconfirmed.size() + 1);
+    FieldWriter fields(methods::kPublish);
+    fields.number(0, 2).short_text("").short_text(queue).number(0, 1);
+    const Frame publish = method_frame(channel_, fields);
+    // Class, weight, size, flags: a content type, a delivery mode, which is persistent, and a message id.
+    FieldWriter properties(Method{60, 0});
+    properties.number(message.body.size(), 8).number(0x9080, 2);
+    properties.short_text("application/json").number(2, 1).short_text(message.id);
+    const Frame header{Frame::header, channel_, properties.take()};
+    const Frame content{Frame::body, channel_, message.body};
+    co_await send(publish);
+    co_await send(header);
+    co_await send(content);
+  }
+  while (!unconfirmed.empty()) {
+    const auto confirmed = co_await answer(methods::kAck);
+    if (!confirmed) co_return false;
+    FieldReader fields(std::string_view(confirmed->payload).substr(4));
+    const std::uint64_t tag = fields.number(8);
+    const bool is_multiple = fields.number(1) != 0;
+    unconfirmed.erase(is_multiple ? unconfirmed.begin() : unconfirmed.lower_bound(tag),
+                      unconfirmed.upper_bound(tag));
+  }
+  co_await close_channel();
+  co_return true;
+}
+
+Task<> AmqpClient::purge(std::string queue) {
+  const bool is_open = co_await open_channel();
+  if (!is_open) co_return;
+  const Frame frame = purging_frame(channel_, queue);
+  co_await send(frame);
+  const auto purged = co_await answer(methods::kPurgeOk);
+  if (purged) co_await close_channel();
+}
+
+void AmqpClient::purge_if_killed(const std::string& queue) {
+  last_words_.emplace(socket_.native_handle(),
+                      bytes_of(opening_frame(kMostChannels)) + bytes_of(purging_frame(kMostChannels, queue)));
+}
+
+}  // namespace ackboard::trial
