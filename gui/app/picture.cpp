@@ -6,7 +6,6 @@
 #include <imgui.h>
 #include <stb_image_write.h>
 
-#include <cstring>
 #include <vector>
 
 #include "gui/logic/texts.hpp"
@@ -69,16 +68,11 @@ class Surface {
   bool ready_ = false;
 };
 
-// From the top row down, without the alpha that blending left behind.
+// From the bottom row up, without the alpha that blending left behind.
 std::vector<unsigned char> read_pixels(int width, int height) {
-  const auto row = static_cast<std::size_t>(width) * 3;
-  std::vector<unsigned char> upwards(row * static_cast<std::size_t>(height));
+  std::vector<unsigned char> pixels(static_cast<std::size_t>(width) * static_cast<std::size_t>(height) * 3);
   glPixelStorei(GL_PACK_ALIGNMENT, 1);
-  glReadPixels(0, 0, width, height, GL_RGB, GL_UNSIGNED_BYTE, upwards.data());
-  std::vector<unsigned char> pixels(upwards.size());
-  for (std::size_t y = 0; y < static_cast<std::size_t>(height); ++y) {
-    std::memcpy(&pixels[y * row], &upwards[(static_cast<std::size_t>(height) - 1 - y) * row], row);
-  }
+  glReadPixels(0, 0, width, height, GL_RGB, GL_UNSIGNED_BYTE, pixels.data());
   return pixels;
 }
 
@@ -117,6 +111,7 @@ std::string write_picture(Player& player, int width, int height, const std::file
   const auto append = [](void* to, void* bytes, int count) {
     static_cast<std::string*>(to)->append(static_cast<const char*>(bytes), static_cast<std::size_t>(count));
   };
+  stbi_flip_vertically_on_write(1);
   if (stbi_write_png_to_func(append, &picture, width, height, 3, pixels.data(), width * 3) == 0)
     return say("There is not enough memory for the picture.");
   return write_whole_file(file, picture, FileKind::picture);

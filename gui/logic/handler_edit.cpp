@@ -53,12 +53,10 @@ Node usual_handler() { return string_node("every_delivery_runs_the_effect"); }
 
 std::vector<Node> handler_steps(const Node& handler) {
   if (handler.kind == Node::Kind::array) return {handler.items.begin(), handler.items.end()};
-  std::vector<Node> steps;
   for (const HandlerPreset& preset : handler_presets()) {
-    if (preset.name != handler.text) continue;
-    steps = steps_of(preset);
+    if (preset.name == handler.text) return steps_of(preset);
   }
-  return steps;
+  return {};
 }
 
 std::string step_name(const Node& step) {

@@ -39,8 +39,6 @@ void count_outbox(const Board& board, const State& state, std::vector<PartCounts
 void count_deliveries(const Board& board, const State& state, std::vector<PartCounts>& counts) {
   for (const DeliveryRow& row : state.deliveries) {
     PartCounts& of = counts[index(board.links[index(row.link)].client)];
-    if (row.client_side == ClientSide::buffered) ++of.buffered;
-    if (row.client_side == ClientSide::running) ++of.running;
     if (row.client_side == ClientSide::done) ++of.handled;
   }
 }

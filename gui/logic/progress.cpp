@@ -91,11 +91,22 @@ class Reader {
   bool damaged_ = false;
 };
 
-}  // namespace
-
 bool is_better(const BestBoard& left, const BestBoard& right) {
   return std::tuple(left.monthly_cost_micro_usd, left.steps, right.stars) <
          std::tuple(right.monthly_cost_micro_usd, right.steps, left.stars);
+}
+
+}  // namespace
+
+Stars Progress::stars_of(const Level& level) const {
+  const auto known = levels.find(level.name);
+  return known == levels.end() ? Stars{} : known->second.stars;
+}
+
+std::size_t Progress::stars_won_on(std::span<const Level> some) const {
+  std::size_t won = 0;
+  for (const Level& level : some) won += stars_of(level).count();
+  return won;
 }
 
 bool add(LevelProgress& progress, const Stars& stars, const BestBoard& board) {

@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -40,9 +41,10 @@ struct LevelProgress {
 
 struct Progress {
   std::map<std::string, LevelProgress, std::less<>> levels;
-};
 
-bool is_better(const BestBoard& left, const BestBoard& right);
+  [[nodiscard]] Stars stars_of(const Level& level) const;  // none if it was never played
+  [[nodiscard]] std::size_t stars_won_on(std::span<const Level> some) const;
+};
 
 // Adds the stars, and the board where it is better than the best. False if that changes nothing.
 bool add(LevelProgress& progress, const Stars& stars, const BestBoard& board);

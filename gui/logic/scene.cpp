@@ -193,7 +193,8 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::attempt_ended:
     case What::attempt_stopped:
     case What::discarded:
-      return end_attempt(entry);
+      std::erase_if(held, [key = attempt->key](const Held& each) { return each.key == key; });
+      return;
     case What::effect_done:
     case What::applied:
     case What::applied_again:
@@ -204,12 +205,6 @@ void Scene::take_of_attempt(const Entry& entry) {
       if (event_kind(entry.what).ends_step && has_next) ++attempt->done;
       return;
   }
-}
-
-void Scene::end_attempt(const Entry& entry) {
-  std::erase_if(held, [&](const Held& each) {
-    return each.key == AttemptKey{entry.message, entry.delivery};
-  });
 }
 
 void Scene::take_effect(const Entry& entry) {

@@ -105,7 +105,6 @@ class Scene {
   void take_of_queue(const Entry& entry);
   void take_of_attempt(const Entry& entry);
   void take_effect(const Entry& entry);
-  void end_attempt(const Entry& entry);
   void erase(AttemptKey key);
   void advance(Held& held, StepRole role, std::uint8_t effect = 0xFF);
   void find_known(Held& attempt);

@@ -5,7 +5,7 @@
 
 #include "gui/logic/break_moment.hpp"
 #include "gui/logic/document_edit.hpp"
-#include "gui/logic/handler_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/document/document.hpp"
 #include "io/document/patch.hpp"
@@ -35,22 +35,19 @@ std::string first_consumer(const Node& seen) {
   return {};
 }
 
-}  // namespace
-
+// Problems with a file that is too large to be shown.
 std::vector<Problem> problems_of_size(const Scenario& scenario) {
-  std::vector<Problem> problems;
   for (const Variant& variant : scenario.variants) {
     if (variant.board.jobs <= kMostShownJobs) continue;
-    problems.push_back(
-        {{},
-         "board",
-         say("The player shows boards of up to {1} jobs, and this one has {2}; `ackboard run` runs it.",
-             {kMostShownJobs, variant.board.jobs}),
-         ""});
-    break;
+    const std::string why =
+        say("The player shows boards of up to {1} jobs, and this one has {2}; `ackboard run` runs it.",
+            {kMostShownJobs, variant.board.jobs});
+    return {Problem{{}, "board", why, ""}};
   }
-  return problems;
+  return {};
 }
+
+}  // namespace
 
 std::vector<Problem> Session::open(std::string_view text, std::filesystem::path file) {
   ReadResult read = read_scenario_or_level(text, {});
@@ -144,22 +141,15 @@ void Session::set_compares(bool compares, std::optional<Switch> both_ways) {
   run();
 }
 
-Node Session::handler_now() const {
-  const Node* board = seen_.find("board");
-  const Node* part = board != nullptr ? board->find(consumer_) : nullptr;
-  const Node* handler = part != nullptr ? part->find("handler") : nullptr;
-  return handler != nullptr ? *handler : usual_handler();
-}
-
 std::optional<bool> Session::is_on(Switch which) const {
   if (consumer_.empty()) return std::nullopt;
-  return ackboard::is_on(handler_now(), which);
+  return ackboard::is_on(handler_in(seen_, consumer_), which);
 }
 
 void Session::flip(Switch which) {
   const std::optional<bool> on = is_on(which);
   if (!on || !has_switch_) return;
-  set_value({"board", consumer_, "handler"}, switched(handler_now(), which, !*on),
+  set_value({"board", consumer_, "handler"}, switched(handler_in(seen_, consumer_), which, !*on),
             position_words(which, !*on));
 }
 
@@ -200,7 +190,7 @@ std::optional<Variant> Session::other_variant(const Scenario& scenario) const {
 std::optional<Variant> Session::twin(Switch which) const {
   const bool on = is_on(which).value_or(false);
   const Node document = with_value(edits_->document(), variant(), {"board", consumer_, "handler"},
-                                   switched(handler_now(), which, !on));
+                                   switched(handler_in(seen_, consumer_), which, !on));
   ReadResult read = read_scenario_or_level(document_text(document), {});
   if (!read.scenario) return std::nullopt;
   Variant variant = std::move(read.scenario->variants[in_hand_]);

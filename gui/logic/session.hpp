@@ -96,7 +96,6 @@ class Session {
  private:
   void document_changed();
   void run();
-  [[nodiscard]] Node handler_now() const;
   [[nodiscard]] std::optional<Variant> other_variant(const Scenario& scenario) const;
   [[nodiscard]] std::optional<Variant> twin(Switch which) const;
 
@@ -117,8 +116,5 @@ class Session {
   std::uint64_t seed_ = 1;
   std::uint64_t generation_ = 0;
 };
-
-// Problems with a file that is too large to be shown.
-std::vector<Problem> problems_of_size(const Scenario& scenario);
 
 }  // namespace ackboard

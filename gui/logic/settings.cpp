@@ -47,32 +47,6 @@ std::string number_text(double number) {
   return stream.str();
 }
 
-// Values one by one, so that one that is wrong costs only itself.
-class Taker {
- public:
-  Taker(const options::parsed_options& parsed, ReadSettings& read) : parsed_(parsed), read_(read) {}
-
-  template <class Take>  // bool (const std::string&): whether it is a value
-  void take(const std::string& name, const std::string& expected, const Take& take) {
-    known_.push_back(name);
-    for (const options::option& option : parsed_.options) {
-      if (option.string_key != name || option.value.empty() || take(option.value.front())) continue;
-      read_.complaints.push_back(say("{1} = {2}: expected {3}", {name, option.value.front(), expected}));
-    }
-  }
-  void complain_of_others() {
-    for (const options::option& option : parsed_.options) {
-      if (std::find(known_.begin(), known_.end(), option.string_key) != known_.end()) continue;
-      read_.complaints.push_back(say("there is no setting named {1}", {option.string_key}));
-    }
-  }
-
- private:
-  const options::parsed_options& parsed_;
-  ReadSettings& read_;
-  std::vector<std::string> known_;
-};
-
 bool take_number(const std::string& text, double least, double most, double& into) {
   const std::optional<double> number = number_in(text);
   if (!number || *number < least || *number > most) return false;
@@ -87,27 +61,36 @@ bool take_size(const std::string& text, int least, int& into) {
   return true;
 }
 
+// Values one by one, so that one that is wrong costs only itself.
 void take_all(const options::parsed_options& parsed, ReadSettings& read) {
   Settings& settings = read.settings;
-  Taker taker(parsed, read);
-  taker.take("scale", say("monitor, or 0.75 to 3"), [&](const std::string& text) {
+  std::vector<std::string> known;
+  // `accept` stores a text and returns true, if the text is a value of the setting.
+  const auto take = [&](const std::string& name, const std::string& expected, const auto& accept) {
+    known.push_back(name);
+    for (const options::option& option : parsed.options) {
+      if (option.string_key != name || option.value.empty() || accept(option.value.front())) continue;
+      read.complaints.push_back(say("{1} = {2}: expected {3}", {name, option.value.front(), expected}));
+    }
+  };
+  take("scale", say("monitor, or 0.75 to 3"), [&](const std::string& text) {
     if (text == "monitor") settings.scale = 0;
     return text == "monitor" || take_number(text, kLeastScale, kMostScale, settings.scale);
   });
-  taker.take("theme", say("dark, light or high-contrast"), [&](const std::string& text) {
+  take("theme", say("dark, light or high-contrast"), [&](const std::string& text) {
     if (is_theme(text)) settings.theme = text;
     return is_theme(text);
   });
-  taker.take("reduced-motion", say("yes or no"), [&](const std::string& text) {
+  take("reduced-motion", say("yes or no"), [&](const std::string& text) {
     settings.reduced_motion = text == "yes";
     return text == "yes" || text == "no";
   });
-  taker.take("language", say("system, or one of {1}", {language_list()}), [&](const std::string& text) {
+  take("language", say("system, or one of {1}", {language_list()}), [&](const std::string& text) {
     const bool is_one = text == kSystemLanguage || is_language(text);
     if (is_one) settings.language = text;
     return is_one;
   });
-  taker.take("speed", say("watch, or 0.1 to 1000"), [&](const std::string& text) {
+  take("speed", say("watch, or 0.1 to 1000"), [&](const std::string& text) {
     double speed = 1;
     if (text == kWatch) settings.speed.reset();
     if (text == kWatch) return true;
@@ -115,11 +98,14 @@ void take_all(const options::parsed_options& parsed, ReadSettings& read) {
     settings.speed = speed;
     return true;
   });
-  taker.take("width", say("1024 or more"),
-             [&](const std::string& text) { return take_size(text, 320, settings.width); });
-  taker.take("height", say("640 or more"),
-             [&](const std::string& text) { return take_size(text, 240, settings.height); });
-  taker.complain_of_others();
+  take("width", say("1024 or more"),
+       [&](const std::string& text) { return take_size(text, 320, settings.width); });
+  take("height", say("640 or more"),
+       [&](const std::string& text) { return take_size(text, 240, settings.height); });
+  for (const options::option& option : parsed.options) {
+    if (std::find(known.begin(), known.end(), option.string_key) != known.end()) continue;
+    read.complaints.push_back(say("there is no setting named {1}", {option.string_key}));
+  }
 }
 
 }  // namespace

@@ -33,13 +33,6 @@ void draw_links(const BoardDrawing& drawing);
 std::optional<PickedFlight> draw_flights(const BoardDrawing& drawing);
 
 // The ends of the line on which what crosses a link in that direction moves.
-struct Track {
-  ImVec2 from, to;
-  [[nodiscard]] ImVec2 at(double share) const {
-    const auto part = static_cast<float>(share);
-    return {from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
-  }
-};
 Track track_of(const BoardDrawing& drawing, LinkId link, bool forwards);
 
 }  // namespace ackboard

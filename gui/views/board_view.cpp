@@ -93,12 +93,10 @@ void tell_of(const BoardDrawing& drawing, const PickedFlight& picked) {
 }  // namespace
 
 void draw_board(Player& player, std::size_t board, ImVec2 from, ImVec2 to) {
-  ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
   ImGui::PushStyleColor(ImGuiCol_WindowBg, player.ui.theme.background);
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
-  ImGui::Begin(board == 0 ? "Board" : "Other board", nullptr,
-               kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
+  begin_pane(board == 0 ? "Board" : "Other board", from, to,
+             kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
   draw_title(player, board, from, to);

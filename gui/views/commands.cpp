@@ -58,8 +58,7 @@ void change_step(Player& player, int by) {
   if (!step) return player.tell("Put the focus on a step of the handler first: F6, then the arrows.");
   const std::string part = player.part_in_hand();
   if (!player.may_change(part, "handler")) return;
-  const Node* written = player.session.seen().find("board")->find(part)->find("handler");
-  const Node handler = written != nullptr ? *written : usual_handler();
+  const Node handler = handler_in(player.session.seen(), part);
   if (by == 0)
     return player.session.set_value({"board", part, "handler"}, without_step(handler, *step),
                                     say("a step less"));
@@ -177,7 +176,7 @@ const std::array kCommands{
     KeyCommand{"Boards", "Delete", later("lose the chosen message; take out the step in focus"),
                plain(Key::remove), kNoKey, lose_or_remove, true, false, true},
     KeyCommand{"Boards", "K", later("crash the part that the button Crash names"), plain('K'), kNoKey,
-               [](Player& p) { p.crash_part_in_hand(); }},
+               [](Player& p) { crash_now(p, p.part_in_hand()); }},
     KeyCommand{"Boards", "Page Up", later("zoom in (the wheel does it too)"), plain(Key::page_up), kNoKey,
                [](Player& p) { zoom(p, 1.2F); }},
     KeyCommand{"Boards", "Page Down", later("zoom out"), plain(Key::page_down), kNoKey,

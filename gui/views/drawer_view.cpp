@@ -5,50 +5,39 @@
 namespace ackboard {
 namespace {
 
-const char* title_of(Drawer drawer) {
+struct DrawerContent {
+  const char* title;
+  void (*draw)(Player&);
+};
+
+DrawerContent content_of(Drawer drawer) {
   switch (drawer) {
     case Drawer::log:
-      return later("Log");
+      return {later("Log"), draw_log};
     case Drawer::story:
-      return later("Why");
+      return {later("Why"), draw_story};
     case Drawer::faults:
-      return later("Faults");
+      return {later("Faults"), draw_faults};
     case Drawer::search:
-      return later("Try every fault");
+      return {later("Try every fault"), draw_search};
     case Drawer::none:
       break;
   }
-  return "";
-}
-
-void draw_drawer_content(Player& player) {
-  switch (player.drawer) {
-    case Drawer::log:
-      return draw_log(player);
-    case Drawer::story:
-      return draw_story(player);
-    case Drawer::faults:
-      return draw_faults(player);
-    case Drawer::search:
-      return draw_search(player);
-    case Drawer::none:
-      return;
-  }
+  return {"", [](Player&) {}};
 }
 
 }  // namespace
 
 void draw_drawer(Player& player, ImVec2 from, ImVec2 to) {
-  ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
-  ImGui::Begin("Drawer", nullptr, kBackPaneFlags);
+  begin_pane("Drawer", from, to);
   ImGui::AlignTextToFramePadding();
-  heading(player.ui, title_of(player.drawer));
+  const DrawerContent content = content_of(player.drawer);
+  heading(player.ui, content.title);
   const float side = ImGui::GetFrameHeight();
   ImGui::SameLine(ImGui::GetWindowContentRegionMax().x - side);
   const bool closed =
       button(player.ui, "✗##close", ButtonLook::quiet, later("Close (Esc)"), "close drawer", {side, 0});
-  draw_drawer_content(player);
+  content.draw(player);
   ImGui::End();
   if (closed) player.drawer = Drawer::none;
 }

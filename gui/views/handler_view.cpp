@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "gui/logic/handler_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
@@ -10,12 +11,6 @@
 
 namespace ackboard {
 namespace {
-
-const Node* handler_of_part(const Session& session, const std::string& part) {
-  const Node* board = session.seen().find("board");
-  const Node* node = board != nullptr ? board->find(part) : nullptr;
-  return node != nullptr ? node->find("handler") : nullptr;
-}
 
 void change(Player& player, const std::string& part, Node handler, std::string name) {
   player.session.set_value({"board", part, "handler"}, std::move(handler), std::move(name));
@@ -131,8 +126,7 @@ void draw_handler(Player& player) {
       player.levels.level() != nullptr ? player.session.consumer() : player.part_in_hand();
   const PartKind* kind = player.kind_of(part);
   if (kind == nullptr || kind->role != Role::consumer) return;
-  const Node* written = handler_of_part(player.session, part);
-  const Node handler = written != nullptr ? *written : usual_handler();
+  const Node handler = handler_in(player.session.seen(), part);
   const std::vector<Node> steps = handler_steps(handler);
   heading(player.ui, say("Handler of {1}", {part}));
   // Of a level with a switch the steps are not built by hand.

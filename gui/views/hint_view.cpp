@@ -70,12 +70,8 @@ void draw_hint(Player& player) {
 
 // After the last level: a last word, and what there is to do now.
 void draw_ending(Player& player) {
-  std::size_t won = 0, all = 0;
-  for (const Level& level : player.levels.levels()) {
-    const auto known = player.progress.progress.levels.find(level.name);
-    if (known != player.progress.progress.levels.end()) won += known->second.stars.count();
-    all += kStars;
-  }
+  const std::size_t won = player.progress.progress.stars_won_on(player.levels.levels());
+  const std::size_t all = kStars * player.levels.levels().size();
   wrapped(player.ui.theme.text, player.ui.fonts.body,
           say("A queue promises that nothing gets lost, and pays for it by saying some things twice. Now you "
               "know who has to remember."));

@@ -15,8 +15,7 @@ namespace {
 void draw_level(Player& player, std::size_t place) {
   Ui& ui = player.ui;
   const Level& level = player.levels.all_levels()[place];
-  const auto known = player.progress.progress.levels.find(level.name);
-  const Stars stars = known == player.progress.progress.levels.end() ? Stars{} : known->second.stars;
+  const Stars stars = player.progress.progress.stars_of(level);
   const ImVec2 from = ImGui::GetCursorScreenPos();
   const ImVec2 size(ImGui::GetContentRegionAvail().x, ui.px(52));
   ImGui::PushID(static_cast<int>(place));
@@ -46,15 +45,6 @@ void draw_level(Player& player, std::size_t place) {
   if (pressed) player.open_level(place);
 }
 
-std::size_t stars_won_on(std::span<const Level> levels, const Progress& progress) {
-  std::size_t won = 0;
-  for (const Level& level : levels) {
-    const auto known = progress.levels.find(level.name);
-    if (known != progress.levels.end()) won += known->second.stars.count();
-  }
-  return won;
-}
-
 }  // namespace
 
 void draw_levels(Player& player) {
@@ -65,10 +55,10 @@ void draw_levels(Player& player) {
   const bool lists_retired = std::any_of(retired.begin(), retired.end(), [&](const Level& level) {
     return progress.levels.contains(level.name) || &level == player.levels.level();
   });
-  std::string total = say("{1} of {2} stars.", {stars_won_on(current, progress), kStars * current.size()});
+  std::string total = say("{1} of {2} stars.", {progress.stars_won_on(current), kStars * current.size()});
   if (lists_retired)
-    total += " " + say("On retired levels: {1} of {2}.",
-                       {stars_won_on(retired, progress), kStars * retired.size()});
+    total += " " +
+             say("On retired levels: {1} of {2}.", {progress.stars_won_on(retired), kStars * retired.size()});
   wrapped(player.ui.theme.faint, player.ui.fonts.body, total);
   begin_flat_child("levels", {0, -ImGui::GetFrameHeightWithSpacing()});
   for (const Chapter& chapter : chapters()) {

@@ -89,10 +89,7 @@ bool pick_next(Player& player) {
   if (on_their_way.empty()) return false;
   std::size_t next = 0;
   for (std::size_t at = 0; player.picked && at < on_their_way.size(); ++at) {
-    const PickedFlight& each = on_their_way[at];
-    if (each.board == player.picked->board && each.lane == player.picked->lane &&
-        each.flight == player.picked->flight)
-      next = (at + 1) % on_their_way.size();
+    if (on_their_way[at] == *player.picked) next = (at + 1) % on_their_way.size();
   }
   pick(player, on_their_way[next]);
   return true;

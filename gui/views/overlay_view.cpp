@@ -11,57 +11,33 @@ namespace {
 struct Look {
   const char* title;
   ImVec2 size;  // before the scale
+  void (*draw)(Player&);
 };
 
 Look look_of(Overlay overlay) {
   switch (overlay) {
     case Overlay::levels:
-      return {later("Levels"), {760, 560}};
+      return {later("Levels"), {760, 560}, draw_levels};
     case Overlay::settings:
-      return {later("Settings"), {540, 320}};
+      return {later("Settings"), {540, 320}, draw_settings};
     case Overlay::keys:
-      return {later("Keys"), {880, 640}};
+      return {later("Keys"), {880, 640}, draw_keys};
     case Overlay::open_file:
-      return {later("Open a scenario"), {640, 520}};
+      return {later("Open a scenario"), {640, 520}, draw_open_file};
     case Overlay::save_file:
-      return {later("Save the scenario"), {560, 190}};
+      return {later("Save the scenario"), {560, 190}, draw_save_file};
     case Overlay::unsaved:
-      return {later("Save the changes?"), {520, 170}};
+      return {later("Save the changes?"), {520, 170}, draw_unsaved};
     case Overlay::hint:
-      return {later("Hint"), {560, 400}};
+      return {later("Hint"), {560, 400}, draw_hint};
     case Overlay::ending:
-      return {later("That was the last level."), {560, 270}};
+      return {later("That was the last level."), {560, 270}, draw_ending};
     case Overlay::designs:
-      return {later("Free play"), {620, 460}};
+      return {later("Free play"), {620, 460}, draw_designs};
     case Overlay::none:
       break;
   }
-  return {"", {0, 0}};
-}
-
-void draw_dialog_content(Player& player) {
-  switch (player.overlay) {
-    case Overlay::levels:
-      return draw_levels(player);
-    case Overlay::settings:
-      return draw_settings(player);
-    case Overlay::keys:
-      return draw_keys(player);
-    case Overlay::open_file:
-      return draw_open_file(player);
-    case Overlay::save_file:
-      return draw_save_file(player);
-    case Overlay::unsaved:
-      return draw_unsaved(player);
-    case Overlay::hint:
-      return draw_hint(player);
-    case Overlay::ending:
-      return draw_ending(player);
-    case Overlay::designs:
-      return draw_designs(player);
-    case Overlay::none:
-      return;
-  }
+  return {"", {0, 0}, nullptr};
 }
 
 }  // namespace
@@ -73,10 +49,8 @@ void draw_overlay(Player& player, ImVec2 room) {
   }
   const Ui& ui = player.ui;
   // A click beside it closes it.
-  ImGui::SetNextWindowPos({0, 0});
-  ImGui::SetNextWindowSize(room);
   ImGui::PushStyleColor(ImGuiCol_WindowBg, ui.theme.shade);
-  ImGui::Begin("Shade", nullptr, kPaneFlags | ImGuiWindowFlags_NoNav);
+  begin_pane("Shade", {0, 0}, room, kPaneFlags | ImGuiWindowFlags_NoNav);
   if (ImGui::IsWindowHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
     player.overlay = Overlay::none;
   ImGui::End();
@@ -101,7 +75,7 @@ void draw_overlay(Player& player, ImVec2 room) {
     player.overlay = Overlay::none;
   const bool is_for_fingers = player.is_on_stage() && is_stacked(room, ui.scale);
   if (is_for_fingers) ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, ImVec2(ui.px(12), ui.px(13)));
-  draw_dialog_content(player);
+  if (player.overlay != Overlay::none) look.draw(player);  // its button may have closed it
   if (is_for_fingers) ImGui::PopStyleVar();
   ImGui::End();
 }

@@ -6,6 +6,7 @@
 
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
 #include "io/document/patch.hpp"
@@ -183,7 +184,7 @@ void draw_params(Player& player) {
   if (button(player.ui, label.c_str(), ButtonLook::plain,
              later("It becomes a fault of the scenario (K). Click a card to choose the part."),
              "crash " + part)) {
-    player.crash_part_in_hand();
+    crash_now(player, player.part_in_hand());
   }
 }
 

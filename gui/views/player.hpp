@@ -49,6 +49,7 @@ struct PickedFlight {
   std::size_t board = 0;
   std::size_t lane = 0;
   std::size_t flight = 0;
+  friend bool operator==(const PickedFlight&, const PickedFlight&) = default;
 };
 
 class Player {
@@ -188,7 +189,6 @@ class Player {
   // Why that value is not allowed; empty if it is.
   [[nodiscard]] std::string refusal_of(const std::string& part, const ParamSpec& spec,
                                        const Value& value) const;
-  void crash_part_in_hand();
   std::optional<std::size_t> focused_step;  // of the handler, by the keyboard or a click
 
   // Of the boards as they stand, kept while they stand there.

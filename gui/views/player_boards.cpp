@@ -1,7 +1,6 @@
 // What the player's views ask of the boards: the part in hand, what may be changed, and what is kept of runs.
 #include <algorithm>
 
-#include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 
 namespace ackboard {
@@ -32,8 +31,6 @@ std::string Player::refusal_of(const std::string& part, const ParamSpec& spec, c
   const ChangeRule* rule = levels.rule(part, spec.name);
   return rule == nullptr ? std::string() : refusal(*rule, canonical(value));
 }
-
-void Player::crash_part_in_hand() { crash_now(*this, part_in_hand()); }
 
 const std::vector<PartCounts>& Player::counts(std::size_t board) {
   KeptCounts& kept = kept_[board];

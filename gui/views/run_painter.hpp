@@ -31,15 +31,8 @@ class RunPainter {
   void draw_kept(const Kept& kept, ImVec2 at, float radius);
 
   // ---- the ways between queue and worker ----
-  struct Way {
-    ImVec2 from, to;
-    [[nodiscard]] ImVec2 at(double share) const {
-      const auto part = static_cast<float>(share);
-      return {from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
-    }
-  };
   // The answer leaves at the step `ack`, so that an early one is seen to leave early.
-  [[nodiscard]] Way way(bool back) const;
+  [[nodiscard]] Track way(bool back) const;
   void draw_ways();
   // What a worker has taken and not begun stands at its door.
   void draw_buffer();
@@ -80,7 +73,7 @@ class RunPainter {
 
   // ---- the way of the money ----
   // From the step that takes it to the customer.
-  [[nodiscard]] Way money_way(JobId job) const;
+  [[nodiscard]] Track money_way(JobId job) const;
   void draw_money();
   [[nodiscard]] bool has_erased_money(const Entry& entry) const;
 

@@ -28,12 +28,6 @@ constexpr std::array kSpeeds{Choice{later("Watch each message"), 0},
                              Choice{"10x", 10},
                              Choice{"100x", 100},
                              Choice{"1000x", 1000}};
-struct ThemeChoice {
-  const char* name;  // as the settings file has it
-  const char* label;
-};
-constexpr std::array kThemes{ThemeChoice{"dark", later("dark")}, ThemeChoice{"light", later("light")},
-                             ThemeChoice{"high-contrast", later("high contrast")}};
 
 void row(const Player& player, const char* words, const char* meaning) {
   ImGui::TableNextRow();
@@ -66,6 +60,29 @@ bool choose(Player& player, const char* name, const Choices& choices, double& va
   return changed;
 }
 
+// Like choose(), for a setting whose value is a name in the settings file.
+bool choose_name(Player& player, const std::string& setting, const std::vector<std::string_view>& names,
+                 std::string (*label_of)(std::string_view), std::string& value) {
+  const bool open = ImGui::BeginCombo(("##" + setting).c_str(), label_of(value).c_str());
+  player.ui.note(setting);
+  if (!open) return false;
+  bool changed = false;
+  for (const std::string_view name : names) {
+    if (ImGui::Selectable(label_of(name).c_str(), value == name)) {
+      value = name;
+      changed = true;
+    }
+    player.ui.note(setting + " " + std::string(name));
+  }
+  ImGui::EndCombo();
+  return changed;
+}
+
+std::string name_of_theme(std::string_view name) {
+  if (name == "high-contrast") return say("high contrast");
+  return name == "dark" ? say("dark") : name == "light" ? say("light") : std::string(name);
+}
+
 // Each in itself.
 std::string name_of_language(std::string_view code) {
   if (code == "system") return say("The system’s own");
@@ -83,37 +100,11 @@ void draw_settings(Player& player) {
   row(player, later("Scale"), later("How large everything is."));
   changed = choose(player, "scale", kScales, settings.scale) || changed;
   row(player, later("Theme"), later("Colours. T takes the next one."));
-  const auto theme_now = std::find_if(kThemes.begin(), kThemes.end(),
-                                      [&](const ThemeChoice& each) { return each.name == settings.theme; });
-  const std::string colours = theme_now == kThemes.end() ? settings.theme : say(theme_now->label);
-  const bool open = ImGui::BeginCombo("##theme", colours.c_str());
-  player.ui.note("theme");
-  if (open) {
-    for (const ThemeChoice& theme : kThemes) {
-      if (ImGui::Selectable(say(theme.label).c_str(), settings.theme == theme.name)) {
-        settings.theme = theme.name;
-        changed = true;
-      }
-      player.ui.note(std::string("theme ") + theme.name);
-    }
-    ImGui::EndCombo();
-  }
+  changed |= choose_name(player, "theme", {"dark", "light", "high-contrast"}, name_of_theme, settings.theme);
   row(player, later("Language"), later("Of the levels and of the player."));
-  const std::string spoken = name_of_language(settings.language);
-  const bool chooses = ImGui::BeginCombo("##language", spoken.c_str());
-  player.ui.note("language");
-  if (chooses) {
-    std::vector<std::string_view> codes = languages();
-    codes.insert(codes.begin(), "system");
-    for (const std::string_view code : codes) {
-      if (ImGui::Selectable(name_of_language(code).c_str(), settings.language == code)) {
-        settings.language = code;
-        changed = true;
-      }
-      player.ui.note("language " + std::string(code));
-    }
-    ImGui::EndCombo();
-  }
+  std::vector<std::string_view> codes = languages();
+  codes.insert(codes.begin(), "system");
+  changed |= choose_name(player, "language", codes, name_of_language, settings.language);
   row(player, later("Reduced motion"), later("No streaks of what was too fast to be seen."));
   if (ImGui::Checkbox("##motion", &settings.reduced_motion)) changed = true;
   player.ui.note("reduced motion");

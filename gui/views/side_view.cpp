@@ -27,9 +27,7 @@ void draw_problems(const Player& player) {
 }  // namespace
 
 void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what) {
-  ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
-  ImGui::Begin("Side", nullptr, kBackPaneFlags);
+  begin_pane("Side", from, to);
   if (what != SideShows::goals) {
     draw_switches(player);
     const float room = ImGui::GetContentRegionAvail().y;

@@ -11,10 +11,6 @@ namespace {
 constexpr float kDash = 5, kGap = 4;
 constexpr float kPi = 3.14159265F;
 
-ImVec2 between(ImVec2 from, ImVec2 to, float share) {
-  return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
-}
-
 }  // namespace
 
 ImVec2 Signs::size_of(float size, std::string_view words, bool bold) const {
@@ -77,9 +73,10 @@ void Signs::line(ImVec2 from, ImVec2 to, ImU32 colour, float thick) {
 
 void Signs::dashed(ImVec2 from, ImVec2 to, ImU32 colour, float thick) {
   const float length = std::hypot(to.x - from.x, to.y - from.y);
+  const Track track{from, to};
   for (float at = 0; at < length; at += ui_.px(kDash + kGap)) {
     const float end = std::min(at + ui_.px(kDash), length);
-    line(between(from, to, at / length), between(from, to, end / length), colour, thick);
+    line(track.at(at / length), track.at(end / length), colour, thick);
   }
 }
 

@@ -39,8 +39,7 @@ const Travel* find_answer(const Film& film, const BoardRun& run, const Fault& fa
 }
 
 bool begins_with_sabotage(const Player& player, const Level& level) {
-  const auto known = player.progress.progress.levels.find(level.name);
-  const bool is_new = known == player.progress.progress.levels.end() || !known->second.stars[Star::goals];
+  const bool is_new = !player.progress.progress.stars_of(level)[Star::goals];
   const std::vector<Fault>& faults = level.untouched.board.faults;
   return player.levels.place() == std::size_t{0} && is_new && faults.size() == 1 &&
          faults.front().question == Question::crossing && faults.front().select.job.has_value();

@@ -47,15 +47,6 @@ void draw_top_bar(const StageDrawing& drawing) {
                right - title);
 }
 
-namespace {
-
-struct MenuLine {
-  const char* label;
-  void (*act)(Player&);
-};
-
-}  // namespace
-
 void draw_menu(const StageDrawing& drawing) {
   // High enough for a finger.
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing,
@@ -63,6 +54,10 @@ void draw_menu(const StageDrawing& drawing) {
   ImGui::SetNextWindowPos({drawing.layout.top.to.x - drawing.px(8), drawing.layout.top.to.y},
                           ImGuiCond_Always, {1, 0});
   if (!ImGui::BeginPopup("stage menu")) return ImGui::PopStyleVar();
+  struct MenuLine {
+    const char* label;
+    void (*act)(Player&);
+  };
   static constexpr MenuLine kLines[] = {
       {later("Hint"), show_hints},
       {later("Levels"), [](Player& p) { p.show(Overlay::levels); }},

@@ -99,18 +99,18 @@ void RunPainter::draw_kept(const Kept& kept, ImVec2 at, float radius) {
 
 // ---- the ways between queue and worker ----
 
-RunPainter::Way RunPainter::way(bool back) const {
+Track RunPainter::way(bool back) const {
   const Box &queue = d_.layout.queue, &worker = d_.layout.worker;
   if (d_.layout.is_stacked) {
     const float x = back ? queue.from.x + queue.width() * 0.74F : queue.from.x + queue.width() * 0.26F;
     const ImVec2 above(x, queue.to.y + d_.px(6)), below(x, worker.from.y - d_.px(6));
-    return back ? Way{below, above} : Way{above, below};
+    return back ? Track{below, above} : Track{above, below};
   }
   const int ack = step_with(steps_, StepRole::acknowledges);
   float y = back ? rows_.y(ack >= 0 ? ack : static_cast<int>(steps_.size()) - 1) : rows_.y(0);
   if (back && ack == 0) y += rows_.between * 0.45F;
   const ImVec2 left(queue.to.x + d_.px(8), y), right(worker.from.x - d_.px(8), y);
-  return back ? Way{right, left} : Way{left, right};
+  return back ? Track{right, left} : Track{left, right};
 }
 
 void RunPainter::draw_ways() {
@@ -125,7 +125,7 @@ void RunPainter::draw_ways() {
 }
 
 void RunPainter::draw_buffer() {
-  const Way in = way(false);
+  const Track in = way(false);
   float along = d_.px(18);
   std::size_t more = 0;
   for (const Held& held : scene_.held) {
@@ -207,7 +207,7 @@ void RunPainter::draw_request(const Travel& travel, const Lane& lane, const Flig
   if (board_.parts[index(board_.links[index(lane.link)].server)].role != Role::called || d_.layout.is_stacked)
     return;
   const bool back = lane.kind == Crossing::answer;
-  const Way over = money_way(flight.job);
+  const Track over = money_way(flight.job);
   const ImVec2 at = back ? over.at(1 - travel.place(d_.stage.now())) : over.at(travel.place(d_.stage.now()));
   if (travel.most < 1 && d_.stage.now() > travel.to) return signs_.cross(at, d_.px(7), theme_.bad);
   if (back) {
@@ -220,7 +220,7 @@ void RunPainter::draw_request(const Travel& travel, const Lane& lane, const Flig
 
 // ---- the way of the money ----
 
-RunPainter::Way RunPainter::money_way(JobId job) const {
+Track RunPainter::money_way(JobId job) const {
   const Box &worker = d_.layout.worker, &customers = d_.layout.customers;
   const auto all = static_cast<float>(scene_.customers.size());
   const float step = std::min(customers.height() / all, d_.px(51));
@@ -246,7 +246,7 @@ void RunPainter::draw_money() {
   const bool is_back = entry_.what == What::rolled_back;
   if (entry_.job == kNoJob || beat_.lasts <= Duration{} || share_ >= 1 || !(is_effect || is_back)) return;
   if (is_effect && entry_.detail != money_of(board_)) return;
-  const Way over = money_way(entry_.job);
+  const Track over = money_way(entry_.job);
   if (elsewhere) {
     if (is_effect) signs_.arrow(over.from, over.to, theme_.text);
     return;
@@ -274,16 +274,10 @@ bool RunPainter::has_erased_money(const Entry& entry) const {
   });
 }
 void draw_run(const StageDrawing& drawing) {
-  std::optional<Travel> lost;
-  std::optional<int> crashes_after;
-  {
-    RunPainter painter(drawing);
-    painter.draw();
-    lost = painter.lost;
-    crashes_after = painter.crashes_after;
-  }
-  if (lost) return lose_on_stage(drawing.player, *lost);
-  if (crashes_after) crash_on_stage(drawing.player, *crashes_after);
+  RunPainter painter(drawing);
+  painter.draw();
+  if (painter.lost) return lose_on_stage(drawing.player, *painter.lost);
+  if (painter.crashes_after) crash_on_stage(drawing.player, *painter.crashes_after);
 }
 
 }  // namespace ackboard

@@ -57,10 +57,8 @@ class VerdictPainter {
 
   // A star that another board has won before stays won.
   void heading(const std::string& words, Star star) {
-    const auto known = d_.player.progress.progress.levels.find(levels_.level()->name);
     const bool now = levels_.stars()[star];
-    const bool before =
-        !now && known != d_.player.progress.progress.levels.end() && known->second.stars[star];
+    const bool before = !now && d_.player.progress.progress.stars_of(*levels_.level())[star];
     const float radius = d_.px(d_.layout.is_stacked ? 18 : 25);
     signs_.star({(box_.from.x + left_) / 2 - d_.px(2), y_ + radius * 0.9F}, radius, now || before);
     const float room = box_.to.x - left_ - d_.px(12);

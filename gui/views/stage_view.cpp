@@ -90,10 +90,6 @@ Saying build_saying(const Player& player, const Level& level) {
   return {say(level.lesson.task), say(level.lesson.story)};
 }
 
-std::string amount(const MeasureKind& measure, std::int64_t value) {
-  return rounded_text(measure.unit, value);
-}
-
 Saying verdict_saying(const StageDrawing& drawing);
 
 Saying arrival_saying(const StageDrawing& drawing) {
@@ -112,20 +108,19 @@ std::optional<std::int64_t> guessed_in(const StageDrawing& drawing) {
 
 Saying run_saying(const StageDrawing& drawing) {
   if (!drawing.stage.is_playing() && !drawing.stage.is_watching()) {
-    const Saying paused{say("Paused. Break something!"),
-                        drawing.layout.is_stacked
-                            ? say("Tap a message to lose it, or a cross in the worker to crash there.")
-                            : say("Click a message to lose it, or a cross in the worker to crash there.")};
-    return paused;
+    return {say("Paused. Break something!"),
+            drawing.layout.is_stacked
+                ? say("Tap a message to lose it, or a cross in the worker to crash there.")
+                : say("Click a message to lose it, or a cross in the worker to crash there.")};
   }
   const Level& level = *drawing.player.levels.level();
   // The task would read like the answer to what was guessed.
   if (!drawing.stage.answers_guess()) return drawing.stage.saying({say(level.lesson.task), {}});
   const std::optional<std::int64_t> guessed = guessed_in(drawing);
-  return drawing.stage.saying(
-      {guessed ? say("You said {1}. Let us see.", {amount(*level.lesson.prediction->measure, *guessed)})
-               : say("Let us see."),
-       {}});
+  return drawing.stage.saying({guessed ? say("You said {1}. Let us see.",
+                                             {rounded_text(level.lesson.prediction->measure->unit, *guessed)})
+                                       : say("Let us see."),
+                               {}});
 }
 
 Saying saying_now(const StageDrawing& drawing) {
@@ -201,11 +196,11 @@ std::string guess_words(const StageDrawing& drawing) {
   const std::string why = because_words(prediction, drawing.stage.run().playback.report());
   const std::optional<std::int64_t> guessed = guessed_in(drawing);
   if (!guessed) return why;
-  const std::string value = amount(*prediction.measure, *guessed);
+  const std::string value = rounded_text(prediction.measure->unit, *guessed);
   const bool is_right = value_in(drawing.stage.run().playback.report(), *prediction.measure) == guessed;
   if (is_right) return say("You said {1}, and you were right.", {value}) + " " + why;
   const auto came = value_in(drawing.stage.run().playback.report(), *prediction.measure);
-  return (came ? say("You said {1}, and it was {2}.", {value, amount(*prediction.measure, *came)})
+  return (came ? say("You said {1}, and it was {2}.", {value, rounded_text(prediction.measure->unit, *came)})
                : say("You said {1}.", {value})) +
          " " + why;
 }
@@ -232,12 +227,10 @@ Saying verdict_saying(const StageDrawing& drawing) {
 
 void draw_stage(Player& player, ImVec2 room) {
   Ui& ui = player.ui;
-  ImGui::SetNextWindowPos({0, 0});
-  ImGui::SetNextWindowSize(room);
   ImGui::PushStyleColor(ImGuiCol_WindowBg, ui.theme.background);
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
-  ImGui::Begin("Stage", nullptr,
-               kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
+  begin_pane("Stage", {0, 0}, room,
+             kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
   // So that the arrows find their way at once, also after a dialog and where what had the focus is gone.

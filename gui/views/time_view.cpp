@@ -20,6 +20,15 @@ std::string clock_text(Time time) {
   return digits;
 }
 
+// "watch" or "2x".
+std::string speed_text(const Player& player) {
+  const std::optional<double> speed = player.session.cursor().clock().speed();
+  if (!speed) return say("watch");
+  char digits[32];
+  std::snprintf(digits, sizeof(digits), "%gx", *speed);
+  return digits;
+}
+
 void draw_buttons(Player& player) {
   Cursor& cursor = player.session.cursor();
   if (button(player.ui, "⇤", ButtonLook::plain, later("From the start (R)"), "restart")) cursor.restart();
@@ -193,14 +202,6 @@ void draw_timeline(Player& player) {
 
 }  // namespace
 
-std::string speed_text(const Player& player) {
-  const std::optional<double> speed = player.session.cursor().clock().speed();
-  if (!speed) return say("watch");
-  char digits[32];
-  std::snprintf(digits, sizeof(digits), "%gx", *speed);
-  return digits;
-}
-
 bool go_to_mark(Player& player, bool forwards) {
   const BoardRun& run = player.session.board(0);
   const std::size_t position = player.session.cursor().position(0);
@@ -214,9 +215,7 @@ bool go_to_mark(Player& player, bool forwards) {
 }
 
 void draw_time(Player& player, ImVec2 from, ImVec2 to) {
-  ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
-  ImGui::Begin("Time", nullptr, kBackPaneFlags | ImGuiWindowFlags_NoScrollbar);
+  begin_pane("Time", from, to, kBackPaneFlags | ImGuiWindowFlags_NoScrollbar);
   draw_buttons(player);
   draw_speed(player);
   draw_readout(player);

@@ -76,10 +76,8 @@ void draw_more(Player& player, const std::vector<Way>& all, std::size_t first) {
 std::string title_of(const Player& player) {
   if (!player.session.is_open()) return "Ackboard";
   if (const Level* level = player.levels.level()) {
-    const auto& kept = player.progress.progress.levels;
-    const auto known = kept.find(level->name);
     return player.levels.number_words() + "  " + say(level->lesson.title) + "  " +
-           stars_text(known != kept.end() ? known->second.stars : Stars{});
+           stars_text(player.progress.progress.stars_of(*level));
   }
   return player.session.name() + (player.session.edits().is_saved() ? "" : " •");
 }
@@ -88,10 +86,8 @@ std::string title_of(const Player& player) {
 
 void draw_top(Player& player, ImVec2 from, ImVec2 to) {
   Ui& ui = player.ui;
-  ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(ui.px(14), ui.px(9)));
-  ImGui::Begin("Top", nullptr, kBackPaneFlags | ImGuiWindowFlags_NoScrollbar);
+  begin_pane("Top", from, to, kBackPaneFlags | ImGuiWindowFlags_NoScrollbar);
   ImGui::PopStyleVar();
   const std::vector<Way> all = ways(player);
   const ImVec2 at = ImGui::GetCursorScreenPos();

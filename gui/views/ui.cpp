@@ -16,6 +16,12 @@ void Ui::note(std::string_view name, ImVec2 from, ImVec2 to) {
   widgets.push_back({std::string(name), from, to, ImGui::IsItemFocused()});
 }
 
+void begin_pane(const char* name, ImVec2 from, ImVec2 to, ImGuiWindowFlags flags) {
+  ImGui::SetNextWindowPos(from);
+  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
+  ImGui::Begin(name, nullptr, flags);
+}
+
 void focus_item() {
   ImGui::SetFocusID(ImGui::GetItemID(), ImGui::GetCurrentContext()->CurrentWindow);
   show_focus();

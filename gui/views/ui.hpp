@@ -44,6 +44,17 @@ inline constexpr ImGuiWindowFlags kPaneFlags = ImGuiWindowFlags_NoTitleBar | ImG
                                                ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings;
 // It lies below the overlays, whatever is clicked.
 inline constexpr ImGuiWindowFlags kBackPaneFlags = kPaneFlags | ImGuiWindowFlags_NoBringToFrontOnFocus;
+// Begins a pane between two corners. End it with ImGui::End().
+void begin_pane(const char* name, ImVec2 from, ImVec2 to, ImGuiWindowFlags flags = kBackPaneFlags);
+
+// A straight line along which something moves.
+struct Track {
+  ImVec2 from, to;
+  [[nodiscard]] ImVec2 at(double share) const {
+    const auto part = static_cast<float>(share);
+    return {from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
+  }
+};
 
 // Gives the keyboard's focus to the item just drawn, or to that window, and shows it. During a frame.
 void focus_item();
