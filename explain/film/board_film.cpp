@@ -23,7 +23,8 @@ bool same_delivery(const Stay& stay, const Entry& entry) {
 // Reads the trace entry by entry and notes where each job stands, from when to when.
 class StayCollector {
  public:
-  StayCollector(const Board& board, BoardFilm& film) : board_(board), film_(film) {}
+  StayCollector(const Recording& recording, BoardFilm& film)
+      : board_(recording.board()), messages_(recording.last_state().messages), film_(film) {}
 
   void take(EntryId id, const Entry& entry) {
     now_ = {entry.at, id};
@@ -79,7 +80,7 @@ class StayCollector {
   void take_of_queue(const Entry& entry) {
     switch (entry.what) {
       case What::stored:
-        open(Stand::queued, entry).which = queue_of(entry.message);
+        open(Stand::queued, entry).which = static_cast<std::uint8_t>(messages_[index(entry.message)].queue);
         return;
       case What::sent:
       case What::reopened:
@@ -202,15 +203,8 @@ class StayCollector {
     }
   }
 
- public:
-  std::vector<std::uint8_t> queues;  // of each message
-
- private:
-  [[nodiscard]] std::uint8_t queue_of(MessageId message) const {
-    return index(message) < queues.size() ? queues[index(message)] : std::uint8_t{0};
-  }
-
   const Board& board_;
+  std::span<const MessageRow> messages_;
   BoardFilm& film_;
   FilmMoment now_{};
   std::vector<std::pair<MessageId, std::uint32_t>> open_;  // attempts with an open transaction
@@ -316,9 +310,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
 
   film.came_back = count_came_back(recording.trace(), board.jobs);
 
-  StayCollector collector(board, film);
-  for (const MessageRow& message : recording.last_state().messages)
-    collector.queues.push_back(static_cast<std::uint8_t>(message.queue));
+  StayCollector collector(recording, film);
   std::uint32_t id = 0;
   for (const Entry& entry : recording.trace()) {
     collector.take(EntryId{++id}, entry);

@@ -78,7 +78,8 @@ class FilmTeller {
             has_effect_at(id) ? "It did not: the work was done." : "What still comes of it, nobody expects.",
             Words::Weight::bad};
       case What::sent:
-        return entry.delivery < 2 ? Words{} : tell_repeat(entry);
+        return entry.delivery < 2 ? Words{}
+                                  : Words{capitalized(job()) + " is sent again", why_sent_again(entry)};
       case What::delivery_lost:
         return {capitalized(job()) + " is lost on its way", "The broker still has its copy."};
       case What::applied:
@@ -199,30 +200,21 @@ class FilmTeller {
   }
 
   // Why the broker hands it out once more.
-  [[nodiscard]] Words tell_repeat(const Entry& sent) const {
-    std::string why = "The broker heard no “done”. That could mean that nothing was done, so it repeats.";
+  [[nodiscard]] const char* why_sent_again(const Entry& sent) const {
     for (std::size_t at = trace_.size(); at-- > 0;) {
       const Entry& entry = trace_[at];
       if (entry.message != sent.message || entry.delivery != sent.delivery - 1) continue;
-      if (entry.what == What::lease_ended) {
-        why = "No answer came within the lease, so the broker hands it out again.";
-        break;
-      }
+      if (entry.what == What::lease_ended)
+        return "No answer came within the lease, so the broker hands it out again.";
       const bool has_moved = entry.what == What::returned && entry.cause != kNoEntry &&
                              trace_[index(entry.cause) - 1].what == What::partition_moved;
-      if (has_moved) {
-        why =
-            "Whoever reads the topic next begins at the last committed position, and this one lies behind "
-            "it.";
-        break;
-      }
-      if (entry.what == What::failed) {
-        why = "The handler had given it back.";
-        break;
-      }
+      if (has_moved)
+        return "Whoever reads the topic next begins at the last committed position, and this one lies behind "
+               "it.";
+      if (entry.what == What::failed) return "The handler had given it back.";
       if (entry.what == What::attempt_started) break;
     }
-    return {capitalized(job()) + " is sent again", why};
+    return "The broker heard no “done”. That could mean that nothing was done, so it repeats.";
   }
 
   [[nodiscard]] Words tell_known(EntryId id) const {
