@@ -90,7 +90,8 @@ class FaultWriter {
     }
     const bool is_call = moment.kind == MomentKind::requested || moment.kind == MomentKind::charged;
     const std::vector<SteppedOn>& steps = is_call ? calls_ : commits_;
-    if (moment.kind == MomentKind::published || moment.count > steps.size()) return {};
+    const bool is_commit = moment.kind == MomentKind::committing || moment.kind == MomentKind::committed;
+    if ((!is_call && !is_commit) || moment.count > steps.size()) return {};
     const SteppedOn& on = steps[moment.count - 1];
     if (fault.action == FaultAction::kill)
       return Json::array({crash(is_before ? "before" : "after", on, moment.job)});
