@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard::trial {
@@ -38,19 +39,14 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
       {Harm::reversed_charge, "a reversed charge"},
       {Harm::never_accepted, "endless redelivery"},
   }};
-  std::vector<std::string_view> words;
+  std::vector<std::string> words;
   for (const auto& entry : phrases) {
     const auto has_it = [&](const TrialRow& row) {
       return has_failed(row) && row.harms.contains(entry.first);
     };
-    if (std::any_of(rows.begin(), rows.end(), has_it)) words.push_back(entry.second);
+    if (std::any_of(rows.begin(), rows.end(), has_it)) words.emplace_back(entry.second);
   }
-  std::string text;
-  for (std::size_t at = 0; at < words.size(); ++at) {
-    if (at > 0) text += at + 1 == words.size() ? " or " : ", ";
-    text += words[at];
-  }
-  return text;
+  return alternatives(words);
 }
 
 // "6 of 12 single faults cause a duplicate charge".

@@ -17,9 +17,7 @@ class SectionReader {
     const Node* const section = file_.find("try");
     if (section == nullptr) {
       add({}, "try", "the scenario has no \"try\" member, which says how to test your consumer");
-    } else if (section->kind != Node::Kind::object) {
-      add(section->place, "try", "expected an object, found " + std::string(kind_text(section->kind)));
-    } else {
+    } else if (expect(*section, Node::Kind::object, "try")) {
       for (const Member& member : section->members) read_member(member);
     }
     return std::move(problems_);

@@ -4,6 +4,7 @@
 #include <openssl/hmac.h>
 
 #include <array>
+#include <boost/algorithm/hex.hpp>
 #include <stdexcept>
 
 namespace ackboard::trial {
@@ -15,12 +16,8 @@ std::string hmac_sha256(std::string_view secret, std::string_view text) {
   if (HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()), bytes, text.size(), digest.data(),
            &size) == nullptr)
     throw std::runtime_error("cannot sign an event");
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string hexadecimal;
-  for (std::size_t i = 0; i < size; ++i) {
-    hexadecimal += kDigits[digest.at(i) >> 4U];
-    hexadecimal += kDigits[digest.at(i) & 15U];
-  }
+  boost::algorithm::hex_lower(digest.begin(), digest.begin() + size, std::back_inserter(hexadecimal));
   return hexadecimal;
 }
 
