@@ -249,7 +249,8 @@ TEST_CASE("several deliveries that came back for different reasons are told one 
              "time its lease expired at 90 s while its handler was still running"));
 }
 
-TEST_CASE("a run that never finishes is told as one that goes on, and without a budget there is a warning") {
+TEST_CASE("a run that never finishes is told as one that goes on, and without a budget there is a warning",
+          "[large]") {
   const std::string endless = R"({"version": 1, "name": "endless", "board": {
     "users": {"kind": "users", "jobs": 2, "arrivals": "at once"},
     "broker": {"kind": "broker", "redelivery": "lease", "lease": "100 ms", "tries": "unlimited"},

@@ -147,7 +147,7 @@ TEST_CASE("a serializable transaction that looked and found nothing cannot commi
   CHECK(effects("serializable") == 1);
 }
 
-TEST_CASE("the answer of each design holds under every single fault") {
+TEST_CASE("the answer of each design holds under every single fault", "[large]") {
   const auto holds = [](const std::string& design, const std::string& variant) {
     const std::string path = testing::source_path("scenarios/designs/" + design + ".json");
     const auto answer = ackboard_says({"search", path, "--variant", variant, "--faults", "1"});

@@ -108,7 +108,7 @@ TEST_CASE("64 levels are read, more are told, however many") {
   CHECK(parse_value(objects).problems.at(0).place == Place{1, 64 * 5 + 1});
 }
 
-TEST_CASE("a megabyte of anything is read or told") {
+TEST_CASE("a megabyte of anything is read or told", "[large]") {
   constexpr std::size_t kSize = 1'000'000;
   std::mt19937 random(3);
   std::string bytes;
@@ -124,7 +124,7 @@ TEST_CASE("a megabyte of anything is read or told") {
   }
 }
 
-TEST_CASE("a hundred thousand names, all the same or all different, are quick to read") {
+TEST_CASE("a hundred thousand names, all the same or all different, are quick to read", "[large]") {
   std::string same = "{\"a\":0", different = "{\"a\":0";
   for (int count = 1; count < 100'000; ++count) {
     same += ",\"a\":0";

@@ -200,7 +200,7 @@ std::string page() {
 
 }  // namespace
 
-TEST_CASE("each record of a real broker is compared or left out for a reason") {
+TEST_CASE("each record of a real broker is compared or left out for a reason", "[large]") {
   const std::set<std::string> compared = measured_ids(fidelity::findings());
   std::set<std::string> stored;
   for (const std::string& id : real_broker::ids_of_file()) stored.insert(id);
@@ -214,7 +214,7 @@ TEST_CASE("each record of a real broker is compared or left out for a reason") {
   }
 }
 
-TEST_CASE("the page on fidelity is current") {
+TEST_CASE("the page on fidelity is current", "[large]") {
   const std::string path = testing::source_path("docs/fidelity.md");
   const std::string text = page();
   if (std::getenv("ACKBOARD_WRITE_DOCS") != nullptr) std::ofstream(path) << text;

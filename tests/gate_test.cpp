@@ -81,7 +81,7 @@ TEST_CASE("a variant that takes a goal of the file away is inconclusive") {
   CHECK(status("removed-goal", {"goals.duplicates=any"}) == 0);
 }
 
-TEST_CASE("a sum that cannot be counted is told as such, and is no little one") {
+TEST_CASE("a sum that cannot be counted is told as such, and is no little one", "[large]") {
   CHECK(status("wasted-time-overflow") == 1);
   CHECK(says(run("wasted-time-overflow", {}).out, "over 292 years"));
 }
@@ -186,7 +186,7 @@ TEST_CASE("a crash after `record` hits also where `record` found a repeat") {
 // Read off the trace, without any of the counts that the goals are judged by.
 TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of effects says so") {
   int missed = 0;
-  for (std::uint64_t number = 0; number < 1000; ++number) {
+  for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     CAPTURE(number);
     const BoardResult made = make_board(random_draft(number));
     REQUIRE(made.board);
@@ -216,7 +216,7 @@ TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of 
     CHECK(report.met == is_fine);
     missed += int{!report.met};
   }
-  CHECK(missed > 100);
+  CHECK(missed > static_cast<int>(100 / kOneIn));
   CHECK(missed < 900);
 }
 

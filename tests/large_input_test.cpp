@@ -24,7 +24,7 @@ std::string with_faults(const std::string& fault) {
 
 }  // namespace
 
-TEST_CASE("very many wrong faults on one line stop the reader after the first hundred") {
+TEST_CASE("very many wrong faults on one line stop the reader after the first hundred", "[large]") {
   const std::string text = with_faults(R"({"kind": "lose", "wat": "confirm", "job": -1})");
   const ReadResult result = read_scenario(text, {});
   CHECK(result.problems.size() == kMostErrors + 1);
@@ -34,12 +34,13 @@ TEST_CASE("very many wrong faults on one line stop the reader after the first hu
   CHECK(told.find("x.json: and 81 more ") != std::string::npos);
 }
 
-TEST_CASE("very many faults are too many, and nothing else is said of them") {
+TEST_CASE("very many faults are too many, and nothing else is said of them", "[large]") {
   CHECK(told(with_faults(R"({"kind": "lose", "what": "confirm", "link": "nowhere->anywhere", "job": 1})")) ==
         "16:13 faults: has more than 1,000 faults\n");
 }
 
-TEST_CASE("very many links and parts are too many, and their names are not compared with each other") {
+TEST_CASE("very many links and parts are too many, and their names are not compared with each other",
+          "[large]") {
   std::string links, parts;
   for (std::size_t at = 0; at < kMany; ++at) {
     links += R"({"from": "users", "to": "brokr", "protocol": "amqp"}, )";
@@ -68,7 +69,8 @@ TEST_CASE("a name of a megabyte is not repeated by everything below it") {
             .find("The name of this part is too long") != std::string::npos);
 }
 
-TEST_CASE("variants of a large board are too many, and where much is wrong the first ones tell it") {
+TEST_CASE("variants of a large board are too many, and where much is wrong the first ones tell it",
+          "[large]") {
   const auto file = [](std::size_t variants, std::size_t faults, const std::string& fault) {
     std::string text = R"({"version": 1, "name": "many", "board": {"a": {"kind": "users", "jobs": 1},
         "b": {"kind": "broker"}, "c": {"kind": "payment_provider"}}, "links": [

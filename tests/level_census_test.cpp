@@ -71,7 +71,7 @@ TEST_CASE("a census counts the boards that win two stars when they are judged on
   CHECK(census.counts == judged_one_by_one(level));
 }
 
-TEST_CASE("a census is the same on any number of threads") {
+TEST_CASE("a census is the same on any number of threads", "[large]") {
   const Level level = sound_level();
   CensusOptions several;
   several.threads = 3;
@@ -80,7 +80,7 @@ TEST_CASE("a census is the same on any number of threads") {
   CHECK(census.counts == take_census(level, several).counts);
 }
 
-TEST_CASE("a level with too many boards has no census, rather than a wrong one") {
+TEST_CASE("a level with too many boards has no census, rather than a wrong one", "[large]") {
   const Level level = sound_level();
   const std::vector<CensusCount> all = take_census(level, {}).counts;
   int given_up = 0;

@@ -37,7 +37,7 @@ std::set<std::string> private_names(const fs::path& file) {
 
 }  // namespace
 
-TEST_CASE("what the files of a library keep to themselves has names of its own") {
+TEST_CASE("what the files of a library keep to themselves has names of its own", "[large]") {
   std::map<std::string, std::map<std::string, std::set<std::string>>> libraries;
   std::size_t all = 0;
   for (const std::string top :

@@ -159,7 +159,7 @@ std::string table_of(const Family& family) {
 
 }  // namespace
 
-TEST_CASE("the table of patterns is what a search finds", "[patterns]") {
+TEST_CASE("the table of patterns is what a search finds", "[patterns][large]") {
   const std::string file = source_path("docs/patterns.md");
   std::string document = file_text(file);
   for (const Family& family : kFamilies) {

@@ -131,7 +131,7 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 
 }  // namespace
 
-TEST_CASE("with the payment's id the board holds under every single fault and every pair") {
+TEST_CASE("with the payment's id the board holds under every single fault and every pair", "[large]") {
   const auto holds = search({});
   INFO(holds.out);
   CHECK(holds.status == 0);

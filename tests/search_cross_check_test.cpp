@@ -135,7 +135,7 @@ void compare_on_board(std::uint64_t number) {
 }  // namespace
 
 TEST_CASE("on random boards the search finds what running every schedule from the start finds") {
-  for (std::uint64_t number = 1; number <= 60; ++number) compare_on_board(number);
+  for (std::uint64_t number = 1; number <= 60; number += kOneIn) compare_on_board(number);
 }
 
 TEST_CASE("on many more random boards the search finds what running every schedule finds", "[long]") {

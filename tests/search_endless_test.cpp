@@ -61,7 +61,7 @@ TEST_CASE("what takes more than 100,000 events and then settles is settled for a
   CHECK(judge_schedule(board, no_duplicates(), single_faults(), {}) == 0);
 }
 
-TEST_CASE("what never settles for a search does not settle in a run") {
+TEST_CASE("what never settles for a search does not settle in a run", "[large]") {
   const Board board = endless_board();
   CHECK(judge_schedule(board, {}, single_faults(), {}) == kUnsettled);
   Simulation simulation(board);

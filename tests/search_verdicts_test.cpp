@@ -7,7 +7,7 @@
 
 namespace ackboard::testing::search_verdicts_test {
 
-TEST_CASE("a search judges the designs of real teams as reality does") {
+TEST_CASE("a search judges the designs of real teams as reality does", "[large]") {
   const auto designs = nlohmann::json::parse(file_text(source_path("tests/data/designs.json")));
   CHECK(designs.size() > 40);
   for (nlohmann::json design : designs) {

@@ -11,7 +11,7 @@
 
 namespace ackboard::frame_time_test {
 
-TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[player][frame]") {
+TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[player][frame][large]") {
   Driver driver;
   driver.player.ui.records = false;
   driver.player.open_text(R"({

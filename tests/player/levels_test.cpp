@@ -53,7 +53,7 @@ TEST_CASE("every level has the fingerprints of the command, untouched and solved
   }
 }
 
-TEST_CASE("who goes on at once loses no star, however many levels are left", "[player][levels]") {
+TEST_CASE("who goes on at once loses no star, however many levels are left", "[player][levels][large]") {
   LevelPlay play;
   Progress progress;
   // The last ones have the longest searches.

@@ -12,6 +12,7 @@
 #include <memory>
 
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/player/driver.hpp"
 
 namespace ackboard::picture_test {
@@ -99,6 +100,7 @@ TEST_CASE("each moment of three levels is as it was approved, at each size", "[p
   };
   const Size size = GENERATE(Size{390, 844, "dark"}, Size{1024, 768, "light"}, Size{1280, 720, "dark"},
                              Size{1920, 1080, "high-contrast"});
+  if (kOneIn > 1 && size.width > 390) return;
   struct StageMoment {
     const char* level;
     const char* name;

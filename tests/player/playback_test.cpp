@@ -44,7 +44,7 @@ TEST_CASE("going back event by event shows each fingerprint that going forwards 
 }
 
 TEST_CASE("jumps to anywhere land exactly, on the big board too, each in less than 50 ms",
-          "[player][playback]") {
+          "[player][playback][large]") {
   const Variant variant = variant_of("idempotent-consumer");
   Playback playback(variant, 1);
   const auto straight = straight_fingerprints(variant);

@@ -89,7 +89,7 @@ TEST_CASE("the list has retired levels only for a player who has used one", "[pl
   CHECK(driver.sees(first_retired));
 }
 
-TEST_CASE("every stored code opens its retired level and wins its stars again", "[player][levels]") {
+TEST_CASE("every stored code opens its retired level and wins its stars again", "[player][levels][large]") {
   const Progress old = parse_progress(fixture("403294a/in/old-progress.json")).value();
   for (const RetiredLevelFile& file : retired_level_files()) {
     INFO(file.name);

@@ -10,12 +10,13 @@
 #include "io/values/value_parts.hpp"
 #include "levels/level/changes.hpp"
 #include "tests/catch.hpp"
+#include "tests/dice.hpp"
 #include "tests/player/driver.hpp"
 
 namespace ackboard::solving_test {
 TEST_CASE("every level is won by the mouse alone, and nothing is won before its run was seen",
           "[player][stage]") {
-  for (std::size_t place = 0; place < level_files().size(); ++place) {
+  for (std::size_t place = 0; place < level_files().size(); place += kOneIn) {
     Driver driver(1280, 720);
     INFO(level_files()[place].name);
     driver.open_to_build(std::to_string(place + 1));

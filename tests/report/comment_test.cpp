@@ -93,7 +93,7 @@ TEST_CASE("every report names a regression that no goal shows") {
   CHECK(contains(report_of("junit", json, options), "failures=\"2\""));
 }
 
-TEST_CASE("a comment stays under GitHub's limit whatever the input") {
+TEST_CASE("a comment stays under GitHub's limit whatever the input", "[large]") {
   constexpr std::size_t kLimit = 65'536;
   Json json = failing_json();
   json["variants"] = Json::object();

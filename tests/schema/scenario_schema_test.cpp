@@ -161,7 +161,7 @@ TEST_CASE("what the reader takes, the schema takes") {
   CHECK(taken > 200 / kOneIn);
 }
 
-TEST_CASE("every default is valid by the schema") {
+TEST_CASE("every default is valid by the schema", "[large]") {
   const nlohmann::json document = json_of_file(source_path("docs/scenario.schema.json"));
   std::size_t defaults = 0;
   for (const auto& [name, definition] : document["definitions"].items()) {
