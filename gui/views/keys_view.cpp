@@ -24,7 +24,7 @@ void draw_group(const Player& player, std::string_view group) {
 
 }  // namespace
 
-void draw_keys(Player& player) {
+void draw_key_help(Player& player) {
   ImGui::BeginChild("sheet", {0, 0}, false);
   if (ImGui::BeginTable("columns", 2)) {
     ImGui::TableNextColumn();

@@ -21,7 +21,7 @@ Look look_of(Overlay overlay) {
     case Overlay::settings:
       return {later("Settings"), {540, 320}, draw_settings};
     case Overlay::keys:
-      return {later("Keys"), {880, 640}, draw_keys};
+      return {later("Keys"), {880, 640}, draw_key_help};
     case Overlay::open_file:
       return {later("Open a scenario"), {640, 520}, draw_open_file};
     case Overlay::save_file:

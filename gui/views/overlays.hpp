@@ -14,7 +14,7 @@ void draw_overlay(Player& player, ImVec2 room);
 
 void draw_levels(Player& player);
 void draw_settings(Player& player);
-void draw_keys(Player& player);
+void draw_key_help(Player& player);
 void draw_open_file(Player& player);
 void draw_save_file(Player& player);
 void draw_unsaved(Player& player);
