@@ -22,8 +22,8 @@ Millis LateWork::patience(const Run& run) const {
 }
 
 // A process that survived an error may have set a timer that charges again, which no connection shows. It
-// gets
-// --wait or the delay of its earlier retries, and a fixed time at the point where a retry would hurt most.
+// gets --wait or the delay of its earlier retries, and a fixed time at the point where a retry would hurt
+// most.
 Millis LateWork::time_for_timers(const Run& run) const {
   if (!run.is_serial() || !run.has_hit()) return Millis(0);
   const auto [action, moment] = run.faults.back();
@@ -79,6 +79,14 @@ Task<> LateWork::until_committed(Run& run) {
     const Millis limit =
         traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
     omits_commits_ = loop.since(since) > limit;
+  }
+  // A restarted relay repeats commits, so it reaches the usual number before it has finished. It uses no CPU
+  // while it waits for a slow database, so only a pause in its events shows the end.
+  const Millis pause = std::max(waiter.blocked_window(), Timeouts::kBlindIdle);
+  const Elapsed end = loop.now() + Timeouts::kLongIdleLimit;
+  for (std::size_t events = 0; traits.has_relay && events < run.moments.size() && loop.now() < end;) {
+    events = run.moments.size();
+    co_await loop.sleep(pause);
   }
 }
 

@@ -176,15 +176,13 @@ class PostgresProxy : public Service, private ServiceContext {
   [[nodiscard]] std::string hint() const override {
     if (!insists_on_tls_) return "";
     return " It requested TLS from the database, and Ackboard cannot proxy TLS. Turn TLS off for the trial, "
-           "in "
-           "the URL (sslmode=disable) or in the driver's options.";
+           "in the URL (sslmode=disable) or in the driver's options.";
   }
 
   [[nodiscard]] std::string baseline_error() const override {
     if (is_used_) return "";
     return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
-           "its "
-           "commits. Make it read DATABASE_URL (or PGHOST and PGPORT), or remove --database.";
+           "its commits. Make it read DATABASE_URL (or PGHOST and PGPORT), or remove --database.";
   }
 
  private:
