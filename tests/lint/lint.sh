@@ -26,7 +26,7 @@ check() {
 unit_of() {
   case $1 in
     cli/try_*) echo cli-try ;;
-    tests/*/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    tests/try/* | tests/player/* | tests/package/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     *) echo "${1%%/*}" ;;
   esac
 }

@@ -74,16 +74,19 @@ Texts said_texts() {
   return texts_of_sources(
       "-k -ksay -ksay_count:2,3 -klater -kextend -kclause -ktell -ktext:3 -kwrapped:3 -kheading:2 -kbutton:2 "
       "-ktoggle:2",
-      "gui/*/*.cpp $(find levels -name '*.cpp')");
+      "gui/*/*.cpp $(find io explain verdict levels -name '*.cpp')");
 }
 
 // What the engine says of boards that cannot run, and of settings in vain: it knows no catalog, so each of
 // its sentences there is for people. Those about the faults of a file stay English: nobody writes them by
 // playing, nor do they read what products are, which the catalog of the command tells.
 void add_complaints(Texts& texts) {
-  for (const auto& [text, many] : texts_of_sources("-a",
-                                                   "sim/handler.cpp sim/board.cpp sim/parts/*.cpp "
-                                                   "$(ls sim/queues/*.cpp | grep -v products)")) {
+  const std::string files =
+      "sim/handler.cpp sim/board.cpp sim/parts/*.cpp sim/stores/*.cpp $(ls sim/queues/*.cpp | grep -v "
+      "products)";
+  const Texts internal_errors = texts_of_sources("-k -krequire:2 -klogic_error", files);
+  for (const auto& [text, many] : texts_of_sources("-a", files)) {
+    if (internal_errors.count(text) > 0) continue;
     const std::size_t blank = text.find(' ');  // names have none, and pieces of a fingerprint begin with one
     if (blank != std::string::npos && blank > 0 && blank + 1 < text.size()) texts.try_emplace(text);
   }
