@@ -67,7 +67,8 @@ class Request {
   // reference.
   template <class Row>
   [[nodiscard]] Row& row() const {
-    static_assert(sizeof(Row) <= sizeof(StoreRow::bytes) && alignof(Row) <= alignof(std::uint64_t));
+    static_assert(sizeof(Row) <= sizeof(StoreRow::bytes));
+    static_assert(alignof(Row) <= alignof(std::uint64_t));
     StoreRow& stored = store_row();
     if (stored.hash_bytes == nullptr) new (stored.bytes.data()) Row{};
     stored.hash_bytes = hash_bytes_as<Row>;
