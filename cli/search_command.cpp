@@ -374,7 +374,8 @@ CommandAction declare_search(CLI::App& app) {
   add_search_options(app, *command);
   add_read_options(app, command->read, "Search only this variant (repeatable)");
   add_format(app, command->format, {Format::text, Format::json});
-  app.add_option("--out", command->out, "Save the first counterexample as a scenario")->type_name("FILE");
+  add_optional_text(app, "--out", command->out, "Save the first counterexample as a scenario")
+      ->type_name("FILE");
   app.add_option_function<std::string>(
          "--shard", [command](const std::string& text) { read_part(text, *command); },
          "Run shard K of N of a distributed search; see ackboard merge --help")
