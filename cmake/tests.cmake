@@ -64,7 +64,7 @@ if(ACKBOARD_TESTS)
   # Two Catch tags become CTest labels: [long], which the test presets leave out, and [determinism], which CI runs in
   # every build. A name that Catch reads as a pattern matches nothing, and Catch 2 calls that a success: it is a failure.
   set(never_empty FAIL_REGULAR_EXPRESSION "No tests ran")
-  # [large] marks a test that repeats what other tests cover with a large input. With sanitizers it is a long test.
+  # [large] marks a test that is too slow with sanitizers. There it is a long test, and elsewhere a quick one.
   set(quick "~[long]")
   set(long "[long]")
   if(ackboard_is_sanitized)
@@ -129,7 +129,7 @@ if(ACKBOARD_TESTS)
                          PROPERTIES LABELS player TIMEOUT 300 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})
     if(ackboard_is_sanitized)
       catch_discover_tests(ackboard_player_tests TEST_SPEC "[large]"
-                           PROPERTIES LABELS long TIMEOUT 1200 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})
+                           PROPERTIES LABELS long TIMEOUT 1200 ${never_empty} ${computes})
     endif()
     add_test(NAME "the player in a real window is clicked"
              COMMAND "${PROJECT_SOURCE_DIR}/tests/player/window.sh" $<TARGET_FILE:ackboard-player>)
