@@ -16,6 +16,7 @@
 #include "io/document/document.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
+#include "sim/search/assumptions.hpp"
 
 namespace ackboard {
 
@@ -42,6 +43,7 @@ struct Variant : VariantHead {
   // taken away or is always met. Each as the end of a sentence.
   std::vector<std::string> doubts{};
   bool replaces_faults = false;  // the file has faults that it does not meet, for it brings its own list
+  Assumptions assume{};          // "search": {"assume": ...}
 };
 
 struct Scenario {
