@@ -67,7 +67,7 @@ struct SearchArguments {
   std::optional<Duration> budget;
   std::optional<std::uint64_t> most_schedules;
   std::uint32_t threads = 1;
-  Duration restart_after = 1s;
+  std::optional<Duration> restart_after;  // overrides the outage that each variant assumes
   bool keeps_faults = false;
   Format format = Format::text;
   std::optional<std::string> out;

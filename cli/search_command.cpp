@@ -91,7 +91,8 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
            settings.restart_after =
                is_spelling_of(text, "never") ? kEndless : read_duration("--restart-after", text);
          },
-         "How long a crashed component stays down, or never (default: 1s)")
+         "How long a crashed component stays down, or never (default: the file's search.assume.outage, or "
+         "1s)")
       ->type_name("TIME");
   app.add_flag("--with-faults", settings.keeps_faults, "Also inject the file's own faults");
   app.add_option_function<std::string>(
@@ -121,7 +122,7 @@ ScenarioSearch started_search(const Scenario& scenario, const SearchArguments& s
   search.options.kinds = settings.kinds;
   search.options.kinds_together = settings.kinds_together;
   search.options.threads = useful_threads(settings.threads);
-  search.options.restart_after = settings.restart_after;
+  search.options.restart_after = settings.restart_after.value_or(kUsualRestart);
   return search;
 }
 
@@ -253,16 +254,17 @@ std::vector<Variant> chosen_variants(Scenario& scenario, const SearchArguments& 
   const bool asks_for_all = command.read.variants.empty();
   const bool any_goals =
       std::any_of(scenario.variants.begin(), scenario.variants.end(),
-                  [](const Variant& each) { return !each.expect_miss && has_written_goal(each); });
+                  [](const Variant& each) { return !each.search_expects_miss && has_written_goal(each); });
   std::vector<Variant> chosen;
   for (Variant& variant : scenario.variants) {
-    if (asks_for_all && variant.expect_miss) {
+    if (asks_for_all && variant.search_expects_miss) {
       search.left_out.push_back(variant.name);
     } else if (asks_for_all && any_goals && !has_written_goal(variant)) {
       search.without_goals.push_back(variant.name);
     } else {
       if (!command.keeps_faults && !variant.board.faults.empty())
         search.without_faults.push_back(variant.name);
+      if (command.restart_after) variant.assume.outage = command.restart_after;
       chosen.push_back(variant_to_search(std::move(variant), command.keeps_faults));
     }
   }

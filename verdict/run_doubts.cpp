@@ -15,7 +15,23 @@ bool asks_for(const Variant& variant, std::string_view measure) {
                      [measure](const Goal& goal) { return goal.measure->name == measure; });
 }
 
+// A goal on "effects" says something about duplicates only if it has an upper bound.
+bool covers_duplicates_of(const Goal& goal, std::string_view effect) {
+  const MeasureKind& measure = *goal.measure;
+  if (measure.told_by != ToldBy::duplicate) return false;
+  if (!measure.effect.empty() && measure.effect != effect) return false;
+  if (measure.name.starts_with("effects")) return goal.most.has_value();
+  return measure.name != "jobs_charged_twice" || effect == "charge";
+}
+
 }  // namespace
+
+std::vector<std::string_view> effects_without_duplicate_goal(const Variant& variant) {
+  std::vector<std::string_view> effects = effect_names(variant.board);
+  for (const Goal& goal : variant.goals)
+    std::erase_if(effects, [&goal](std::string_view effect) { return covers_duplicates_of(goal, effect); });
+  return effects;
+}
 
 std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure) {
   const auto result = std::find_if(report.measures.begin(), report.measures.end(),

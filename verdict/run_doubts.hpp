@@ -18,6 +18,9 @@ std::optional<std::int64_t> value_of(const RunReport& report, std::string_view m
 // Whether the run ended by itself. False if `until` or the event limit stopped it.
 bool is_settled(const RunReport& report);
 
+// The names of the board's effects whose duplicates no goal limits or accepts with "any".
+std::vector<std::string_view> effects_without_duplicate_goal(const Variant& variant);
+
 // The reasons why this run proves nothing even if it meets its goals, each as the end of a sentence.
 std::vector<std::string> doubts_of(const Variant& variant, const RunReport& report);
 

@@ -32,17 +32,19 @@ FaultKinds kinds_of_json(const Json& names) {
 
 // All that decides what a search finds.
 Json arguments_json(const SearchArguments& command, const std::string& text) {
-  return {{"file", command.file},
-          {"text", text},
-          {"set", command.read.set},
-          {"seed", command.read.seed ? Json(*command.read.seed) : Json()},
-          {"variants", command.read.variants},
-          {"faults", command.most_faults},
-          {"kinds", names_json(command.kinds)},
-          {"kinds_together", names_json(command.kinds_together)},
-          {"max_schedules", command.most_schedules ? Json(*command.most_schedules) : Json()},
-          {"restart_after_ns", command.restart_after.count()},
-          {"with_faults", command.keeps_faults}};
+  Json arguments = {{"file", command.file},
+                    {"text", text},
+                    {"set", command.read.set},
+                    {"seed", command.read.seed ? Json(*command.read.seed) : Json()},
+                    {"variants", command.read.variants},
+                    {"faults", command.most_faults},
+                    {"kinds", names_json(command.kinds)},
+                    {"kinds_together", names_json(command.kinds_together)},
+                    {"max_schedules", command.most_schedules ? Json(*command.most_schedules) : Json()},
+                    {"restart_after_ns", command.restart_after.value_or(kUsualRestart).count()},
+                    {"with_faults", command.keeps_faults}};
+  if (command.restart_after) arguments["overrides_outage"] = true;
+  return arguments;
 }
 
 // Two engines of one version may still run differently, while somebody works on them.
@@ -153,7 +155,10 @@ SearchArguments arguments_of_part(const Json& head) {
   command.kinds_together = kinds_of_json(search["kinds_together"]);
   if (!search["max_schedules"].is_null())
     command.most_schedules = search["max_schedules"].get<std::uint64_t>();
-  command.restart_after = Duration{search["restart_after_ns"].get<std::int64_t>()};
+  // Shards of earlier builds have no "overrides_outage".
+  const Duration restart_after{search["restart_after_ns"].get<std::int64_t>()};
+  if (search.contains("overrides_outage") || restart_after != kUsualRestart)
+    command.restart_after = restart_after;
   command.keeps_faults = search["with_faults"].get<bool>();
   return command;
 }

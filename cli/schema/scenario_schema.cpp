@@ -8,6 +8,7 @@
 
 #include "cli/schema/value_schema.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/search_settings.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/fault.hpp"
@@ -69,13 +70,6 @@ Json goals_schema() {
           {"additionalProperties", false}};
 }
 
-Json search_schema(const Json& goals) {
-  return {{"description", "Goals that `ackboard search` uses instead."},
-          {"type", "object"},
-          {"properties", {{"goals", goals}}},
-          {"additionalProperties", false}};
-}
-
 // ---- variants, which change the rest of the file
 
 Json or_null(const Json& schema) { return {{"anyOf", {schema, {{"type", "null"}}}}}; }
@@ -125,6 +119,27 @@ Json expect_schema() {
           {"anyOf", Json::array({choice_schema(kExpectWords), what})}};
 }
 
+// In a variant, null removes what the file states.
+Json search_schema(bool is_of_variant) {
+  const auto member = [is_of_variant](const Json& schema) {
+    return is_of_variant ? or_null(schema) : schema;
+  };
+  Json durations = Json::object();
+  for (const AssumptionSpec& spec : assumption_specs())
+    durations[std::string(spec.param.name)] = member(param_schema(spec.param));
+  const Json assume = {{"description", "How long the faults last that the design must survive."},
+                       {"type", "object"},
+                       {"properties", std::move(durations)},
+                       {"additionalProperties", false}};
+  return {{"description", "The goals, assumptions and expected result of `ackboard search`."},
+          {"type", "object"},
+          {"properties",
+           {{"goals", member(reference_to(is_of_variant ? "changed_goals" : "goals"))},
+            {"assume", member(assume)},
+            {"expect", member(expect_schema())}}},
+          {"additionalProperties", false}};
+}
+
 Json faults_schema(std::string_view description) {
   return {{"description", description}, {"type", "array"}, {"items", reference_to("fault")}};
 }
@@ -155,7 +170,7 @@ Json variant_schema() {
             {"more_faults", faults_schema("Faults besides those of the file.")},
             {"goals", or_null(reference_to("changed_goals"))},
             {"until", or_null(until_schema())},
-            {"search", or_null(search_schema(or_null(reference_to("changed_goals"))))}}},
+            {"search", or_null(search_schema(true))}}},
           {"additionalProperties", false}};
 }
 
@@ -193,7 +208,7 @@ Json file_properties() {
             {"type", "array"},
             {"items", measure_name_schema()}}},
           {"until", until_schema()},
-          {"search", search_schema(reference_to("goals"))},
+          {"search", search_schema(false)},
           {"variants",
            {{"description", "Changes to compare, by name."},
             {"type", "object"},

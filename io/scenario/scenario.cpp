@@ -8,6 +8,7 @@
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/scenario/scenario_notes.hpp"
+#include "io/scenario/search_settings.hpp"
 #include "io/scenario/standard_words.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/nearest.hpp"
@@ -192,12 +193,17 @@ class ScenarioReader {
     const std::optional<Spot> search = document.find(kSearch);
     std::optional<Board> board = read_board(document, known);
     std::vector<Goal> goals_read = goals ? read_goals(*goals) : std::vector<Goal>();
-    if (search) check_search(*search);
+    const SearchSettings settings = search ? read_search_settings(*search) : SearchSettings{};
     if (!board) return std::nullopt;
     if (goals) check_effects(*goals, *board);
     if (const auto searched = search ? search->find(kGoals) : std::nullopt) check_effects(*searched, *board);
     add_implied_goals(goals_read, *board);
-    return Variant{patch, std::move(*board), std::move(goals_read), {}};
+    Variant variant{patch, std::move(*board), std::move(goals_read), {}};
+    variant.assume = settings.assume;
+    const VariantHead& expectation = settings.expectation ? *settings.expectation : patch;
+    variant.search_expects_miss = expectation.expect_miss;
+    variant.search_expected_misses = expectation.expected_misses;
+    return variant;
   }
 
   // A goal on an effect that no job has would always be met.
@@ -210,15 +216,6 @@ class ScenarioReader {
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +
                                       "; expected " + choice_text(names) + ".");
     }
-  }
-
-  static void check_search(const Spot& search) {
-    static constexpr std::string_view kGoalMembers[] = {kGoals};
-    if (!search.expect(Node::Kind::object,
-                       "an object, such as {\"goals\": {\"completion_time\": \"< 45 s\"}}"))
-      return;
-    search.refuse_others(kGoalMembers);
-    if (const std::optional<Spot> goals = search.find(kGoals)) (void)read_goals(*goals);
   }
 
   // `settings`: those of --set. Who sets all goals anew there means it.
@@ -269,10 +266,15 @@ Variant for_search(Variant variant) {
   if (const Node* goals = search->find(kGoals))
     changes.members.own().push_back({std::string(kGoals), goals->place, *goals});
   variant.document = merge_patch(std::move(variant.document), changes);
-  std::erase_if(variant.document.members.own(), [](const Member& member) { return member.name == kSearch; });
+  std::vector<Member>& settings = variant.document.find(kSearch)->members.own();
+  std::erase_if(settings, [](const Member& member) { return member.name != "assume"; });
+  if (settings.empty())
+    std::erase_if(variant.document.members.own(),
+                  [](const Member& member) { return member.name == kSearch; });
+  if (changes.members.empty()) return variant;
   std::vector<Problem> none;  // it was judged when the scenario was read
-  const Spot document{variant.document, {}, none};
-  variant.goals = read_goals(*document.find(kGoals));
+  const std::optional<Spot> goals = Spot{variant.document, {}, none}.find(kGoals);
+  variant.goals = goals ? read_goals(*goals) : std::vector<Goal>();
   add_implied_goals(variant.goals, variant.board);
   return variant;
 }

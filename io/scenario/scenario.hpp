@@ -44,6 +44,10 @@ struct Variant : VariantHead {
   std::vector<std::string> doubts{};
   bool replaces_faults = false;  // the file has faults that it does not meet, for it brings its own list
   Assumptions assume{};          // "search": {"assume": ...}
+  // What a search of this variant is expected to do: "search": {"expect": ...}, or else its "expect".
+  bool search_expects_miss = false;
+  std::vector<const MeasureKind*> search_expected_misses{};
+  bool leaves_faults_untested = false;  // it replaces the file's faults, and no other variant keeps them
 };
 
 struct Scenario {
@@ -76,7 +80,7 @@ struct ReadResult {
 };
 
 // The variant with the goals that a search judges by: its own, changed by the file's "search": {"goals":
-// ...}.
+// ...}. Of the member "search", its document keeps only the assumptions.
 Variant for_search(Variant variant);
 
 // Never throws on bad input. Variants that the options leave out are judged too, as the file has them.

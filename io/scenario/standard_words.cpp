@@ -88,6 +88,7 @@ void standardize_board(Node& document) {
   for_each_child(document, "links", [&](Node& link) { standardize_object(link, words.link); });
   for (const std::string_view key : {"faults", "more_faults"})
     for_each_child(document, key, [&](Node& fault) { standardize_object(fault, words.fault); });
+  if (Node* const search = document.find("search")) standardize_object(*search, words.variant);
 }
 
 }  // namespace

@@ -130,34 +130,6 @@ std::string read_label(const Spot& variant, const std::string& name) {
 
 constexpr std::string_view kMoreFaults = "more_faults";
 
-// "meet", "miss", or {"miss": "duplicates"}, which says what it is there to show.
-void read_expectation(const Spot& variant, VariantHead& head) {
-  static constexpr std::string_view kExpectations[] = {"meet", "miss"};
-  static constexpr std::string_view kMiss[] = {"miss"};
-  const std::optional<Spot> expect = variant.find("expect");
-  if (!expect) return;
-  const std::string form =
-      choice_text(kExpectations) + ", or the goal that must fail: {\"miss\": \"duplicates\"}";
-  if (expect->node.kind != Node::Kind::object) {
-    if (!expect->expect(Node::Kind::string, form)) return;
-    head.expect_miss = expect->node.text == "miss";
-    if (!is_one_of(kExpectations, expect->node.text))
-      expect->complain_expected(form, nearest_name(expect->node.text, kExpectations));
-    return;
-  }
-  expect->refuse_others(kMiss);
-  const std::optional<Spot> missed = expect->find("miss");
-  if (!missed) return expect->complain("\"miss\" is missing; expected " + form + '.');
-  head.expect_miss = true;
-  const bool is_list = missed->node.kind == Node::Kind::array;
-  if (is_list && missed->node.items.empty()) missed->complain("Expected at least one measure.");
-  for (std::size_t at = 0; at < (is_list ? missed->node.items.size() : 1); ++at) {
-    if (has_too_many_errors(variant.problems)) break;
-    const MeasureKind* measure = read_measure_name(is_list ? missed->at(at) : *missed);
-    if (measure != nullptr) head.expected_misses.push_back(measure);
-  }
-}
-
 void check_members(const Spot& variant) {
   for (const Member& member : variant.node.members) {
     if (has_too_many_errors(variant.problems)) break;
@@ -193,6 +165,33 @@ VariantPatch unchanged(const std::string& label) {
 }
 
 }  // namespace
+
+void read_expectation(const Spot& owner, VariantHead& head) {
+  static constexpr std::string_view kExpectations[] = {"meet", "miss"};
+  static constexpr std::string_view kMiss[] = {"miss"};
+  const std::optional<Spot> expect = owner.find("expect");
+  if (!expect) return;
+  const std::string form =
+      choice_text(kExpectations) + ", or the goal that must fail: {\"miss\": \"duplicates\"}";
+  if (expect->node.kind != Node::Kind::object) {
+    if (!expect->expect(Node::Kind::string, form)) return;
+    head.expect_miss = expect->node.text == "miss";
+    if (!is_one_of(kExpectations, expect->node.text))
+      expect->complain_expected(form, nearest_name(expect->node.text, kExpectations));
+    return;
+  }
+  expect->refuse_others(kMiss);
+  const std::optional<Spot> missed = expect->find("miss");
+  if (!missed) return expect->complain("\"miss\" is missing; expected " + form + '.');
+  head.expect_miss = true;
+  const bool is_list = missed->node.kind == Node::Kind::array;
+  if (is_list && missed->node.items.empty()) missed->complain("Expected at least one measure.");
+  for (std::size_t at = 0; at < (is_list ? missed->node.items.size() : 1); ++at) {
+    if (has_too_many_errors(owner.problems)) break;
+    const MeasureKind* measure = read_measure_name(is_list ? missed->at(at) : *missed);
+    if (measure != nullptr) head.expected_misses.push_back(measure);
+  }
+}
 
 std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::string& scenario_name) {
   const std::optional<Spot> variants = document.find("variants");

@@ -34,6 +34,9 @@ struct VariantPatch : VariantHead {
   Node changes;  // a merge patch of the members that a variant may change, and "more_faults"
 };
 
+// Reads the member "expect" of `owner`, if it has one: "meet", "miss", or {"miss": "duplicates"}.
+void read_expectation(const Spot& owner, VariantHead& head);
+
 // In the order of the file. Without any: one named "default" that changes nothing and is labelled with the
 // name of the scenario.
 std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::string& scenario_name);
