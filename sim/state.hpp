@@ -143,6 +143,7 @@ struct DeliveryRow {
   BrokerSide broker_side = BrokerSide::unsettled;
   ClientSide client_side = ClientSide::travelling;
   InBatch in_batch = InBatch::unhandled;
+  bool is_delayed = false;  // requeued and hidden for `returns_after`; the `detail` of its lease_ended
   // Whether the broker or the consumer can still act on it.
   [[nodiscard]] bool is_live() const {
     return broker_side == BrokerSide::unsettled || client_side < ClientSide::done;
@@ -151,8 +152,9 @@ struct DeliveryRow {
     if (to.has_tag_keys()) to.add_exact(is_live() ? tag : 0U);
     if (!is_live()) return;
     to.add_delivery(*this);
-    to.add(link, session, broker_side, client_side);
-    to.add_exact(lease_end, in_batch, next_buffered != kNone);
+    to.add(link, session, broker_side, client_side, is_delayed);
+    to.add_exact(lease_end, in_batch);
+    if (client_side == ClientSide::buffered) to.add_delivery(next_buffered);
     if (broker_side == BrokerSide::unsettled && lease_sequence != 0) to.add_lease(*this);
   }
 };
@@ -227,7 +229,9 @@ struct AttemptRow {  // one for each worker
     to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect);
     to.add_delivery(delivery);
     to.add_exact(started, number, failure);
-    if (to.is_exact()) to.add_call(call);
+    if (!to.is_exact()) return;
+    to.add_call(call);
+    to.add_batch(batch);
   }
 };
 static_assert(sizeof(AttemptRow) == 64);
@@ -322,7 +326,7 @@ struct LinkRow {  // the connection of a link, as each end knows it
   std::uint32_t connecting = kNone;  // slot of the pending `connected`
   std::uint32_t tags = 0;            // deliveries on this connection
   Time ticks_from{};                 // of its broker's look at what is unsettled for too long
-  Time connected_at{};
+  Time connected_at{};  // sets the phase of its heartbeats
   EntryId lost = kNoEntry;  // with which the client last lost it
   Time silent_until{};      // what crosses it before then comes then, or is lost with the connection
   bool loses_all = false;
@@ -330,6 +334,7 @@ struct LinkRow {  // the connection of a link, as each end knows it
   void hash(StateHasher& to) const {
     to.add(client_session, server_session, client_up, server_up, outstanding);
     to.add_exact(cuts, loses_all, to.has_tag_keys() ? tags : 0U, outstanding == 0 ? kStart : ticks_from);
+    if (to.counts_heartbeats()) to.add_exact(connected_at);
     for (const Time until : {silent_until, to_client, to_server}) to.add_exact(std::max(until, to.now()));
   }
 };

@@ -23,6 +23,12 @@ void hash_event(const PendingEvent& pending, StateHasher& hash) {
   is_call ? hash.add_call(subject) : hash.add(subject);
 }
 
+bool may_miss_heartbeats(const Board& board) {
+  return board.has_blocking_client || std::any_of(board.faults.begin(), board.faults.end(), [](const Fault& fault) {
+           return fault.question == Question::moment;
+         });
+}
+
 template <class... Tables>
 void hash_tables(StateHasher& hash, const Tables&... tables) {
   (std::for_each(tables.begin(), tables.end(), [&hash](const auto& row) { row.hash(hash); }), ...);
@@ -35,7 +41,8 @@ StateHasher::StateHasher(const Simulation& simulation, Kind kind)
       words_(simulation.hashed_words_),
       now_(simulation.now()),
       kind_(kind),
-      has_tag_keys_(simulation.board().has_tag_keys) {}
+      has_tag_keys_(simulation.board().has_tag_keys),
+ counts_heartbeats_(may_miss_heartbeats(simulation.board())) {}
 
 // A delivery's number grows without end, so the recurrence hash counts back from the message's last delivery.
 void StateHasher::add_delivery(const DeliveryRow& row) {
@@ -49,6 +56,15 @@ void StateHasher::add_delivery(std::uint32_t delivery) {
 
 void StateHasher::add_call(std::uint32_t call) {
   call == kNone ? add(kNone) : simulation_.state().calls[call].hash(*this);
+}
+
+void StateHasher::add_batch(std::uint32_t first) {
+  const std::vector<DeliveryRow>& deliveries = simulation_.state().deliveries;
+  for (std::uint32_t at = first; at != kNone; at = deliveries[at].next_buffered) {
+    add_delivery(deliveries[at]);
+    add(deliveries[at].in_batch);
+  }
+  add(kNone);
 }
 
 // Only a broker's first lease is in the event queue, but each lease reserved its sequence number when it

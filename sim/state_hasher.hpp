@@ -41,12 +41,16 @@ class StateHasher {
   void add_delivery(std::uint32_t delivery);
   void add_delivery(const DeliveryRow& row);
   void add_call(std::uint32_t call);
+  // Adds the deliveries of a batch in their order, with how each will be settled.
+  void add_batch(std::uint32_t first);
   // Adds when the lease ends, and its order among the events of that instant.
   void add_lease(const DeliveryRow& delivery);
 
   [[nodiscard]] bool is_exact() const { return kind_ == Kind::state; }
   [[nodiscard]] Time now() const { return now_; }
   [[nodiscard]] bool limits_tries(PartId broker) const;
+  // A client can fall silent: it blocks its connection, or a fault strikes at a set time.
+  [[nodiscard]] bool counts_heartbeats() const { return counts_heartbeats_; }
   [[nodiscard]] bool has_tag_keys() const {
     return has_tag_keys_;
   }  // a step uses the delivery tag as its key
@@ -66,6 +70,7 @@ class StateHasher {
   Time now_;
   Kind kind_;
   bool has_tag_keys_;
+  bool counts_heartbeats_;
 };
 
 }  // namespace ackboard

@@ -1,6 +1,7 @@
 #include "sim/parts/attempt.hpp"
 
 #include "sim/parts/broker.hpp"
+#include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
 
 namespace ackboard {
@@ -195,7 +196,12 @@ void Attempt::clean_up(std::uint8_t steps) {
 
 void Attempt::on_timer(Signal signal) {
   row_.event = kNone;
-  if (signal == Signal::answer_overdue) return ask_again();
+  if (signal == Signal::answer_overdue) {
+    const LinkId link = current_step().link;
+    if (!closes_at_confirm_timeout(simulation_.board(), link)) return ask_again();
+    // The attempt retries when it learns that the connection is gone.
+    return close_at_confirm_timeout(simulation_, link, simulation_.state().calls[row_.call].entry);
+  }
   row_.phase == AttemptPhase::failing ? end_failed() : ask();
 }
 

@@ -60,7 +60,10 @@ void leave_out(const QueueKind& kind, BrokerParams& params) {
   } else {
     params.drops_retries = params.transactional = false;
   }
+  if (!kind.lives_by_connections()) params.ack_timeout_cancels = false;
+  if (params.sweep == Duration::zero()) params.sweep_limit = std::nullopt;
   if (kind.is_timed()) return;
+  params.checks_tries_at_read = false;
   params.returns_after = usual.returns_after;
   params.pushes = false;
 }

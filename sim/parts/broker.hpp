@@ -2,6 +2,7 @@
 // settled.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -63,6 +64,7 @@ struct BrokerParams : Machine {
   std::int64_t redelivery = 0;          // an index into queue_kinds()
   std::int64_t tries = 5;               // INT64_MAX: unlimited
   bool counts_given_back = true;
+  bool checks_tries_at_read = false;
   bool dead_letter_queue = false;
   std::optional<bool> dead_letters_expired;  // not set: as the kind of its queues has it
   Duration lease = 30s;
@@ -73,6 +75,7 @@ struct BrokerParams : Machine {
   LateAck late_ack = LateAck::refused;
   bool ack_covers_earlier = false;
   Duration sweep{};
+  std::optional<std::int64_t> sweep_limit;  // not set: a sweep ends all expired leases
   RequeueTo requeue_to = RequeueTo::old_place;
   std::int64_t partitions = 1;
   PartitionBy partition_by = PartitionBy::key;
@@ -80,10 +83,12 @@ struct BrokerParams : Machine {
   Duration session_timeout = 45s;
   BeginsAt begins_at = BeginsAt::latest;
   Duration ack_timeout = 30min;
+  bool ack_timeout_cancels = false;
   std::optional<std::int64_t> message_groups;   // not set: no message waits for another
   std::optional<std::int64_t> unsettled_limit;  // not set: none but the prefetch of each consumer
   std::optional<std::int64_t> length_limit;     // not set: none but its memory
   Overflow overflow = Overflow::drops_oldest;
+  std::int64_t overshoot = 0;
   std::optional<Duration> time_to_live;       // not set: for ever
   std::optional<Duration> drops_repeats_for;  // not set: it knows no publish again
   KnownBy known_by = KnownBy::business_id;
@@ -98,13 +103,15 @@ struct BrokerParams : Machine {
 struct BrokerState {
   std::uint32_t oldest, newest;   // unsettled deliveries, in the order of reading
   std::uint32_t lease_timer;      // slot of the pending lease_check
+  std::uint32_t swept;  // leases that the sweep at `sweep_at` has ended
+  Time sweep_at;  // with a `sweep_limit`, no lease ends earlier
   std::uint64_t lease_timer_for;  // the sequence that it stands for; of a connection broker, its moment
   Time lease_timer_at;
   std::uint64_t held;  // messages, ready and unsettled
   bool dispatch_pending;
-  void hash(StateHasher& to) const { to.add(dispatch_pending); }
+  void hash(StateHasher& to) const { to.add(dispatch_pending, std::max(sweep_at, to.now()), sweep_at < to.now() ? 0U : swept); }
 };
-static_assert(sizeof(BrokerState) == 48);
+static_assert(sizeof(BrokerState) == 56);
 
 // What a scenario may say of it (broker_params.cpp). PartKind::params and lacks.
 std::span<const ParamSpec> broker_params();

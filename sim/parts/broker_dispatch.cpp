@@ -131,10 +131,16 @@ void Broker::dispatch(QueueId id) {
   }
 }
 
-// What is read at once may hold several messages of a group: they are handled one after the other.
+// One read may return several messages of a group. A client that polls into a buffer asks for more than its
+// workers take at once.
 void Broker::send_batch(LinkId link, QueueId queue) {
+  constexpr std::int64_t kMostPerReceive = 10;  // SQS MaxNumberOfMessages
+  const Link& over = simulation_.board().links[index(link)];
+  const auto& client = simulation_.params<ConsumerParams>(over.client);
+  std::int64_t left = client.batch;
+  if (kind_.is_read && !params_.pushes && over.prefetch > client.workers * client.batch)
+    left = std::max(left, std::min<std::int64_t>(over.prefetch, kMostPerReceive));
   Groups in_batch;
-  std::int64_t left = simulation_.params<ConsumerParams>(simulation_.board().links[index(link)].client).batch;
   for (; left > 0 && has_room(link); --left) {
     ReadySet* const waiting = next_ready(queue, &in_batch);
     if (waiting == nullptr) return;
@@ -174,6 +180,7 @@ void Broker::send(LinkId link_id, MessageId message) {
   MessageRow& row = message_row(message);
   if (is_too_old(row)) return on_expiry(message);
   ready_of(row).erase(row.place);
+  if (params_.checks_tries_at_read && is_out_of_tries(row)) return set_aside(message, row.entry);
   row.state = MessageState::unsettled;
   ++counters().deliveries;
   if (++row.deliveries > 1) ++counters().redeliveries;

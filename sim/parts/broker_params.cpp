@@ -135,6 +135,59 @@ Sentence needs_a_window(const Board& board, std::size_t part) {
   return params.drops_repeats_for ? "" : "does nothing without \"drops_repeats_for\"";
 }
 
+Sentence needs_a_sweep(const Board& board, std::size_t part) {
+  if (Sentence why = needs_leases(board, part); !why.empty()) return why;
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  return params.sweep > Duration::zero() ? "" : "does nothing without \"sweep\"";
+}
+
+Sentence needs_leases_and_tries(const Board& board, std::size_t part) {
+  if (Sentence why = needs_leases(board, part); !why.empty()) return why;
+  return needs_somebody_who_gives_back(board, part);
+}
+
+Sentence needs_a_queue_that_refuses(const Board& board, std::size_t part) {
+  if (Sentence why = needs_a_limit(board, part); !why.empty()) return why;
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  return params.overflow == Overflow::refuses ? "" : "does nothing: it needs \"overflow\": \"refuses\"";
+}
+
+// Details of the limits in which one product differs from the others.
+void add_product_quirks(std::vector<ParamSpec>& all) {
+  all.push_back(param<BrokerParams, &BrokerParams::ack_timeout_cancels>(
+      {.name = "ack_timeout_cancels",
+       .type = ParamType::boolean,
+       .standard = false,
+       .meaning = "Connection broker: if true, `ack_timeout` cancels the consumer instead of closing its channel. Only a worker with `resubscribes` then receives more messages.",
+       .source = "true for RabbitMQ quorum queues from 4.3; from its documentation, not measured",
+       .in_vain = needs_connections}));
+  all.push_back(param<BrokerParams, &BrokerParams::checks_tries_at_read>(
+      {.name = "checks_tries_at_read",
+       .type = ParamType::boolean,
+       .standard = false,
+       .meaning = "Lease broker: if true, a message that is out of tries stays queued until the next read, so a late acknowledgment can still settle it.",
+       .source = "true for JetStream; measured on nats-server 2.9.10",
+       .in_vain = needs_leases_and_tries}));
+  all.push_back(param<BrokerParams, &BrokerParams::overshoot>(
+      {.name = "overshoot",
+       .type = ParamType::count,
+       .standard = std::int64_t{0},
+       .least = std::int64_t{0},
+       .most = std::int64_t{1'000'000},
+       .meaning = "How many messages a queue accepts beyond `length_limit` before it rejects publishes.",
+       .source = "measured on RabbitMQ 3.10.8: 0 for classic queues, 1 for quorum queues",
+       .in_vain = needs_a_queue_that_refuses}));
+  all.push_back(param<BrokerParams, &BrokerParams::sweep_limit>(
+      {.name = "sweep_limit",
+       .type = ParamType::count,
+       .least = std::int64_t{1},
+       .most = std::int64_t{100'000'000},
+       .meaning = "Lease broker: the most messages that one sweep requeues, oldest lease first. The others wait for the next sweep.",
+       .source = "Celery on Redis: 10 (kombu's restore_visible)",
+       .unset = "no limit",
+       .in_vain = needs_a_sweep}));
+}
+
 // What a queue does with messages of its own accord.
 void add_limit_params(std::vector<ParamSpec>& all) {
   all.push_back(param<BrokerParams, &BrokerParams::ack_timeout>(
@@ -163,7 +216,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .least = std::int64_t{1},
        .most = kMostPartitions,
        .meaning = "Number of message groups (SQS FIFO MessageGroupId), assigned to jobs round-robin. A group "
-                  "has one message or batch in flight at a time.",
+                  "has one read in flight at a time: one message, a batch, or up to 10 if the consumer polls into a `prefetch` buffer.",
        .unset = "no groups",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::length_limit>(
@@ -238,7 +291,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .standard = false,
        .meaning = "Offset broker: drops the producer library's own retries (idempotent producer). A user's "
                   "retry, or a resend after a restart, is not detected.",
-       .source = "Kafka: enable.idempotence is true from 3.0; measured with librdkafka 2.0.2",
+       .source = "enable.idempotence is true in Kafka's Java client from 3.0, and false in librdkafka",
        .in_vain = needs_positions}));
   all.push_back(param<BrokerParams, &BrokerParams::transactional>(
       {.name = "transactional",
@@ -479,6 +532,7 @@ std::span<const ParamSpec> broker_params() {
              .in_vain = needs_a_queue}),
     };
     add_limit_params(all);
+    add_product_quirks(all);
     add_topic_params(all);
     add_machine_params<BrokerParams>(all, 1000, 1'000'000'000);
     return all;
@@ -488,18 +542,19 @@ std::span<const ParamSpec> broker_params() {
 
 // Simulated all the same, for what is compared may be an idea.
 Sentence lacked_by_product(const Board& board, std::size_t part, std::string_view param) {
-  const auto& product = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)}).product;
-  if (!product) return {};
-  if (const Duration most = longest_lease(*product);
-      param == "lease" && board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)}).lease > most) {
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  if (!params.product) return {};
+  const std::string product(queue_product_names()[static_cast<std::size_t>(*params.product)]);
+  if (const Duration most = longest_lease(*params.product); param == "lease" && params.lease > most) {
     const auto minutes = most / 1min;
     return {"is simulated, but {1} allows at most {2}",
-            {std::string(queue_product_names()[static_cast<std::size_t>(*product)]),
-             minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
+            {product, minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
   }
-  if (!queue_product_lacks(*product, param)) return {};
-  return {"is simulated, but {1} has no such setting",
-          {std::string(queue_product_names()[static_cast<std::size_t>(*product)])}};
+  if (param == "tries" && params.tries != INT64_MAX && !params.dead_letter_queue &&
+      limit_needs_dead_letters(*params.product))
+    return {"is simulated, but {1} limits attempts only with a dead-letter queue; set \"dead_letter_queue\" to true", {product}};
+  if (!queue_product_lacks(*params.product, param)) return {};
+  return {"is simulated, but {1} has no such setting", {product}};
 }
 
 }  // namespace ackboard

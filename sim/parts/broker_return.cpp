@@ -128,7 +128,7 @@ void Broker::return_deliveries_of(LinkId link, std::uint16_t session, EntryId ca
     const DeliveryId delivery{at};
     DeliveryRow& row = delivery_row(delivery);
     at = row.next;
-    if (row.link != link || row.session != session) continue;
+    if (row.link != link || row.session != session || row.is_delayed) continue;
     give_back(row.message, take_back(delivery, What::returned, cause));
   }
 }
@@ -143,7 +143,7 @@ EntryId Broker::take_back(DeliveryId delivery, What how, EntryId cause) {
 
 void Broker::give_back(MessageId message, EntryId cause, bool by_handler) {
   MessageRow& row = message_row(message);
-  if (row.deliveries - row.spared >= part_.tries) return set_aside(message, cause);
+  if (is_out_of_tries(row) && !params_.checks_tries_at_read) return set_aside(message, cause);
   if (is_too_old(row)) return let_expire(message, What::expired, cause);
   const bool to_end = by_handler && params_.requeue_to == RequeueTo::end;
   if (has_front() || to_end) take_new_place(row);

@@ -106,7 +106,7 @@ bool Broker::is_full() const {
   if (!params_.length_limit || params_.overflow != Overflow::refuses) return false;
   return std::any_of(part_.queues.begin(), part_.queues.end(), [this](QueueId queue) {
     const std::int64_t others = kind_.is_timed() ? unsettled_of(queue) : -room_at_consumers(queue);
-    return waiting_in(queue) + others >= *params_.length_limit;
+    return waiting_in(queue) + others >= *params_.length_limit + params_.overshoot;
   });
 }
 

@@ -128,6 +128,9 @@ class Broker {
   void let_expire(MessageId message, What how, EntryId cause) {
     set_aside(message, note(how, message, message_row(message).deliveries, cause), true);
   }
+  [[nodiscard]] bool is_out_of_tries(const MessageRow& message) const {
+    return message.deliveries - message.spared >= part_.tries;
+  }
   [[nodiscard]] bool is_too_old(const MessageRow& message) const;
   void on_expiry(MessageId message);
   void drop_what_is_too_much(QueueId queue);

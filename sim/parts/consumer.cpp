@@ -186,6 +186,7 @@ void Consumer::on_connection(LinkId link, bool up, EntryId cause) {
   } else if (!up) {
     state_.kept = 0;
     if (params_.on_connection_loss == OnConnectionLoss::stop) drop_what_it_holds(cause);
+    if (params_.on_connection_loss == OnConnectionLoss::finish_running) drop_all_but_running(cause);
   }
 }
 
@@ -198,9 +199,25 @@ void Consumer::on_crash(EntryId cause) {
   for (PositionRow& position : Subscription(*this).positions()) position = {};
 }
 
-void Consumer::drop_what_it_holds(EntryId cause) {
+void Consumer::drop_buffer(EntryId cause) {
   Subscription(*this).drop_buffered(state_.first_buffered, cause);
   state_.first_buffered = kNone;
+}
+
+// An attempt that has sent its own acknowledgment ends with the connection that carried it.
+void Consumer::drop_all_but_running(EntryId cause) {
+  drop_buffer(cause);
+  if (params_.auto_ack) return;
+  for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
+    const AttemptRow& row = row_at(at);
+    if (!row.is_active() || row.batch != kNone || !row.acknowledged) continue;
+    Attempt(*this, at).stop(cause);
+    free_worker(at);
+  }
+}
+
+void Consumer::drop_what_it_holds(EntryId cause) {
+  drop_buffer(cause);
   for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
     AttemptRow& row = row_at(at);
     if (row.batch == kNone && !row.is_active()) continue;

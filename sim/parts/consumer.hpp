@@ -18,6 +18,7 @@ namespace ackboard {
 enum class OnConnectionLoss : std::uint8_t {
   stop,    // drops what it holds
   finish,  // goes on working on what it holds, and its acknowledgments settle nothing
+  finish_running,  // drops its buffer, and finishes the handlers and batches that have begun
 };
 
 // What becomes of a delivery whose handler failed.
@@ -45,7 +46,8 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::int64_t batch = 1;
   bool lists_failures = false;
   Handler handler;
-  OnConnectionLoss on_connection_loss = OnConnectionLoss::stop;
+  OnConnectionLoss on_connection_loss = OnConnectionLoss::finish_running;
+  bool resubscribes = false;  // after the broker has cancelled its subscription
   std::int64_t reconnect_round_trips = 6;
   OnFailure on_failure = OnFailure::requeue;
   bool states_on_failure = false;  // else the clients of its broker's product may have another one
@@ -157,6 +159,8 @@ class Consumer : public ConsumerContext {
   void go_on_with_batch(std::uint32_t attempt);
   void end_batch(std::uint32_t attempt, bool has_failed);
   void drop_what_it_holds(EntryId cause);
+  void drop_all_but_running(EntryId cause);
+  void drop_buffer(EntryId cause);
   void free_worker(std::uint32_t attempt);
   void fall_silent(std::uint32_t attempt);
   void on_heartbeats_overdue(const Event& event);

@@ -304,6 +304,7 @@ void lay_out_consumer(Board& board, PartId id) {
   part.workers = static_cast<std::uint32_t>(params.workers);
   part.first_worker = board.workers;
   board.workers += part.workers;
+  if (params.blocks_connection) board.has_blocking_client = true;
   lay_out_effects(board, id);
   bool is_inside = false;
   const QueueKind& queues = *board.parts[index(link_of(board, index(id)).server)].queue_kind;

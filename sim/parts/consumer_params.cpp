@@ -9,7 +9,7 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<std::string_view, 2> kOnConnectionLoss{"stop", "finish"};
+constexpr std::array<std::string_view, 3> kOnConnectionLoss{"stop", "finish", "finish_running"};
 constexpr std::array<std::string_view, 2> kRenews{"held", "running"};
 constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "refuse", "ack", "leave", "crash"};
 
@@ -107,6 +107,11 @@ Sentence acknowledges_otherwise(const Board& board, std::size_t part) {
 Sentence connects_by_itself(const Board& board, std::size_t part) {
   if (!link_of(board, part).has_positions) return {};
   return "does nothing: the client of an offset broker reconnects without interrupting the handler";
+}
+
+Sentence is_never_cancelled(const Board& board, std::size_t part) {
+  if (board.params<BrokerParams>(link_of(board, part).server).ack_timeout_cancels) return {};
+  return "does nothing: it needs a broker with \"ack_timeout_cancels\"";
 }
 
 Sentence takes_one_by_one(const Board& board, std::size_t part) {
@@ -211,12 +216,18 @@ void add_connection_params(std::vector<ParamSpec>& all) {
   all.push_back(consumer_param<&ConsumerParams::on_connection_loss>(
       {.name = "on_connection_loss",
        .type = ParamType::choice,
-       .standard = std::int64_t{0},
-       .meaning = "What happens when the broker connection drops. stop: abandon the deliveries. finish: keep "
-                  "handling them, but their acknowledgments are lost.",
-       .source = "measured on RabbitMQ 3.10.8 with both kinds of client",
+       .standard = static_cast<std::int64_t>(OnConnectionLoss::finish_running),
+       .meaning = "What happens when the broker connection drops. stop: abandon all deliveries. finish: keep handling all of them, but their acknowledgments are lost. finish_running: drop the buffered ones, and finish running handlers that have not acknowledged yet.",
+       .source = "a client cannot interrupt a synchronous handler; measured on RabbitMQ 3.10.8",
        .choices = kOnConnectionLoss,
        .in_vain = of_handler<connects_by_itself>}));
+  all.push_back(consumer_param<&ConsumerParams::resubscribes>(
+      {.name = "resubscribes",
+       .type = ParamType::boolean,
+       .standard = false,
+       .meaning = "If true, the client subscribes again after the broker cancels its consumer. If false, it receives nothing more until it reconnects.",
+       .source = "RabbitMQ's basic.cancel only calls a callback, which the application must write",
+       .in_vain = of_handler<is_never_cancelled>}));
   all.push_back(consumer_param<&ConsumerParams::reconnect_round_trips>(reconnect_spec(
       "AMQP 0-9-1: TCP 1, connection 3, channel 1, basic.qos 1", of_handler<takes_no_round_trip>)));
   ParamSpec on_failure = consumer_param<&ConsumerParams::on_failure>(

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/parts/producer.hpp"
 #include "sim/board.hpp"
 #include "sim/param.hpp"
 #include "sim/parts/machine.hpp"
@@ -15,6 +16,7 @@ namespace ackboard {
 namespace {
 
 constexpr Duration kPauseAfterRefusal = 1s;
+constexpr std::uint8_t kAfterRefusal = 1;  // marks the confirm_overdue that ends that pause
 
 struct RelayParams : Machine {
   Duration every = 1s;
@@ -59,6 +61,8 @@ class Relay {
         return;
       case Signal::confirm_overdue:
         own_.timer = kNone;
+        if (event.aux != kAfterRefusal && closes_at_confirm_timeout(simulation_.board(), broker_))
+          return close_at_confirm_timeout(simulation_, broker_, submission(own_.next).entry);
         return publish();
       default:
         return;
@@ -170,7 +174,7 @@ class Relay {
     forget_timer();
     if (event.aux != 0) {  // the broker is full
       own_.timer =
-          simulation_.schedule(kPauseAfterRefusal, {.part = part_id_, .signal = Signal::confirm_overdue});
+          simulation_.schedule(kPauseAfterRefusal, {.part = part_id_, .signal = Signal::confirm_overdue, .aux = kAfterRefusal});
       return;
     }
     submission(own_.next).state = SubmissionState::accepted;

@@ -67,9 +67,13 @@ void Subscription::flush_if_idle() {
   if (is_idle()) link_.has_positions ? await_more() : acknowledge_kept();
 }
 
-bool Subscription::is_connected(const AttemptRow& row) {
+// Whether the consumer can settle or renew that delivery now. An offset or an SQS receipt handle is valid on
+// any connection; a delivery tag only on its own. With `finish`, old acknowledgments are lost by definition.
+bool Subscription::can_settle(std::uint32_t delivery) {
   const LinkRow& link = connection();
-  return link.client_up && (link_.has_positions || delivery_row(row.delivery).session == link.client_session);
+  if (!link.client_up) return false;
+  return delivery_row(delivery).session == link.client_session || link_.has_positions ||
+         (link_.protocol->needs_lease && params_.on_connection_loss == OnConnectionLoss::finish_running);
 }
 
 void Subscription::acknowledge(AttemptRow& row, bool ends) {
@@ -81,7 +85,7 @@ void Subscription::acknowledge(AttemptRow& row, bool ends) {
   }
   note(What::acknowledged, row);
   if (link_.has_positions) return keep_position(row.delivery, row.entry);
-  if (!is_connected(row)) return void(note(What::settled_nothing, row));  // its connection is gone
+  if (!can_settle(row.delivery)) return void(note(What::settled_nothing, row));  // its connection is gone
   if (params_.ack_every > 1 && !state_.settles_batch) return acknowledge_later(row);
   const bool keeps_place = !ends && link_.is_read;
   if (!keeps_place) row.holds_place = false;
@@ -96,7 +100,7 @@ Sent Subscription::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux, 
   const Event event{.signal = Signal::acknowledgment_arrives,
                     .aux = static_cast<std::uint8_t>(aux),
                     .link = link_id_,
-                    .session = delivery.session,
+                    .session = connection().client_session,
                     .subject = id};
   return simulation_.send(Crossing::acknowledgment, event, entry,
                           [&] { return simulation_.passage_of(delivery); });
@@ -113,7 +117,7 @@ void Subscription::acknowledge_later(const AttemptRow& row) {
 void Subscription::acknowledge_kept() {
   state_.kept = 0;
   DeliveryRow& last = delivery_row(state_.last_kept);
-  if (connection().client_up && last.session == connection().client_session)
+  if (can_settle(state_.last_kept))
     send_acknowledgment(state_.last_kept, AcknowledgmentAux::settles_all, last.entry);
 }
 
@@ -140,9 +144,7 @@ void Subscription::on_renewal_due(const Event& event) {
   state_.renewal_pending = false;
   bool holds_some = state_.first_buffered != kNone;
   const auto renew = [this](std::uint32_t delivery) {
-    const DeliveryRow& row = delivery_row(delivery);
-    if (connection().client_up && row.session == connection().client_session)
-      tell_broker(delivery, AcknowledgmentAux::renews, row.entry);
+    if (can_settle(delivery)) tell_broker(delivery, AcknowledgmentAux::renews, delivery_row(delivery).entry);
   };
   for (const AttemptRow& row : workers()) {
     if (!row.is_active()) continue;
@@ -169,7 +171,7 @@ void Subscription::free_place(AttemptRow& row) {
 
 void Subscription::give_back(AttemptRow& row, AcknowledgmentAux how) {
   if (link_.has_positions && how == AcknowledgmentAux::gives_back) return seek_back(row);
-  if (!is_connected(row)) return;
+  if (!can_settle(row.delivery)) return;
   row.holds_place = false;
   tell_broker(row.delivery, how, row.entry);
 }

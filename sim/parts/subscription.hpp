@@ -42,7 +42,7 @@ class Subscription : ConsumerContext {
   void schedule_renewal();
   void tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause);
   [[nodiscard]] bool is_idle();
-  [[nodiscard]] bool is_connected(const AttemptRow& row);
+  [[nodiscard]] bool can_settle(std::uint32_t delivery);
 
   PositionRow& position_of(std::uint32_t delivery);
   void keep_position(std::uint32_t delivery, EntryId entry);

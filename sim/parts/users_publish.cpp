@@ -1,6 +1,7 @@
 // How users publish a job, await the answer of the broker, and publish it again.
 #include <algorithm>
 
+#include "sim/parts/producer.hpp"
 #include "sim/parts/users_run.hpp"
 
 namespace ackboard {
@@ -78,7 +79,9 @@ void Users::on_confirm_overdue() {
   while (connection_is_up() && state_.oldest != kNone &&
          deadline(SubmissionId{state_.oldest}) <= simulation_.now()) {
     const SubmissionId id{state_.oldest};
-    if (may_publish_again(id)) {
+    if (closes_at_confirm_timeout(simulation_.board(), link_id_)) {
+      close_at_confirm_timeout(simulation_, link_id_, row_of(id).entry);
+    } else if (may_publish_again(id)) {
       publish(id, row_of(id).entry);
     } else {
       tell_failed(id);

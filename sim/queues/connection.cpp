@@ -41,6 +41,14 @@ void watch_delivery(Broker& broker, DeliveryId delivery) {
   watch_channels(broker, row.lease_end);
 }
 
+// A client reopens a closed channel. A cancelled consumer keeps its channel, and receives nothing more unless
+// it subscribes again.
+bool comes_back_after_timeout(Broker& broker, LinkId link) {
+  const Simulation& simulation = broker.simulation();
+  return !broker.params().ack_timeout_cancels ||
+         simulation.params<ConsumerParams>(simulation.board().links[index(link)].client).resubscribes;
+}
+
 void close_overdue_channels(Broker& broker) {
   BrokerState& state = broker.state();
   state.lease_timer = kNone;
@@ -54,7 +62,8 @@ void close_overdue_channels(Broker& broker) {
       continue;
     }
     if (!broker.params().counts_given_back) broker.spare_deliveries_of(row.link, row.session);
-    broker.simulation().close_connection(row.link, broker.message_row(row.message).entry, true);
+    broker.simulation().close_connection(row.link, broker.message_row(row.message).entry,
+                                         comes_back_after_timeout(broker, row.link));
     at = state.oldest;  // all that the channel held is out of the list
     earliest = kNever;
   }

@@ -14,14 +14,15 @@ void watch_first_lease(Broker& broker) {
   if (state.oldest == kNone) return;
   const DeliveryRow& first = broker.delivery_row(DeliveryId{state.oldest});
   EventQueue<Event>& queue = broker.simulation().state().queue;
+  const Time end = std::max(first.lease_end, state.sweep_at);
   if (state.lease_timer != kNone) {
-    if (first.lease_end >= state.lease_timer_at) return;
+    if (end >= state.lease_timer_at) return;
     queue.cancel(state.lease_timer);
   }
   state.lease_timer_for = first.lease_sequence;
-  state.lease_timer_at = first.lease_end;
+  state.lease_timer_at = end;
   state.lease_timer =
-      queue.push(first.lease_end, first.lease_sequence, {.part = broker.id(), .signal = Signal::lease_check});
+      queue.push(end, first.lease_sequence, {.part = broker.id(), .signal = Signal::lease_check});
 }
 
 // Where ended leases are looked for now and then, one ends with the next look.
@@ -58,12 +59,14 @@ void renew_lease(Broker& broker, DeliveryId delivery, EntryId cause) {
   const DeliveryRow& row = broker.delivery_row(delivery);
   if (row.broker_side != BrokerSide::unsettled) return;
   broker.note(What::renewed, row.message, row.number, cause);
+  broker.delivery_row(delivery).is_delayed = false;
   begin_anew(broker, delivery);
   begin_usual_lease(broker, delivery);
 }
 
 // It is hidden for that time, and nobody holds it any more.
 void hide(Broker& broker, DeliveryId delivery) {
+  broker.delivery_row(delivery).is_delayed = true;
   begin_anew(broker, delivery);
   begin_lease(broker, delivery, broker.params().returns_after);
 }
@@ -79,14 +82,26 @@ EntryId last_entry_of(const Simulation& simulation, DeliveryId delivery) {
   return kNoEntry;
 }
 
+// Once a sweep has reached its limit, the other expired leases wait for the next one.
+void count_in_sweep(Broker& broker) {
+  BrokerState& state = broker.state();
+  const Time now = broker.simulation().now();
+  state.swept = state.sweep_at == now ? state.swept + 1 : 1;
+  state.sweep_at = now;
+  if (state.swept < broker.params().sweep_limit) return;
+  state.swept = 0;
+  state.sweep_at = later(now, broker.params().sweep);
+}
+
 void end_lease(Broker& broker, DeliveryId delivery) {
+  if (broker.params().sweep_limit) count_in_sweep(broker);
   DeliveryRow& row = broker.delivery_row(delivery);
   broker.unlink_unsettled(delivery);
   row.broker_side = BrokerSide::expired;
   MessageRow& message = broker.message_row(row.message);
   message.entry =
       broker.simulation().note_of(What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery),
-                                  message.entry, 0, last_entry_of(broker.simulation(), delivery));
+                                  message.entry, std::uint8_t{row.is_delayed}, last_entry_of(broker.simulation(), delivery));
   broker.give_back(row.message, message.entry);
 }
 

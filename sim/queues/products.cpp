@@ -33,7 +33,6 @@ struct QueueProduct {
   bool returns_at_disconnect = false;
   Duration saves_acks_after{};
   OutlivesCrash outlives_crash = OutlivesCrash::confirmed;
-  bool ack_covers_earlier = false;
   std::string_view buffer{};  // of a client, where it is pushed to
   std::string_view lacks{};   // parameters
   std::optional<Duration> time_to_live{};
@@ -41,9 +40,14 @@ struct QueueProduct {
   bool names_messages = false;
   std::optional<OnFailure> on_failure{};  // of its clients
   bool promises_order = true;             // without groups
+  bool limit_needs_dead_letters = false;
+  std::optional<std::int64_t> sweep_limit{};
+  std::int64_t overshoot = 0;
+  bool ack_timeout_cancels = false;
+  bool checks_tries_at_read = false;
 };
 
-// To add one: a row here.
+// Append a new product at the end.
 constexpr QueueProduct kQueueProducts[] = {
     {.facts = {"rabbitmq-3.13-classic", "RabbitMQ classic queue, up to 4.2. It has no delivery limit.",
                "measured on RabbitMQ 3.10.8"},
@@ -56,7 +60,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .kind = "connection",
      .requeue_to = RequeueTo::end,
      .saves_acks_after = kQuorumSavesAcksAfter,
-     .lacks = kNotAtRabbitMq},
+     .lacks = kNotAtRabbitMq,
+.overshoot = 1},
     {.facts = {"rabbitmq-4.0-quorum",
                "RabbitMQ quorum queue, 4.0 to 4.2. The default `delivery-limit` of 20 is 21 tries, and nacks "
                "count.",
@@ -65,17 +70,20 @@ constexpr QueueProduct kQueueProducts[] = {
      .tries = 21,
      .requeue_to = RequeueTo::front,
      .saves_acks_after = kQuorumSavesAcksAfter,
-     .lacks = kNotAtRabbitMq},
+     .lacks = kNotAtRabbitMq,
+.overshoot = 1},
     {.facts = {"rabbitmq-4.3-quorum",
                "RabbitMQ quorum queue, from 4.3. The default `delivery-limit` of 20 is 21 tries. Lost "
-               "connections count, but `basic.nack` does not (`basic.reject` does).",
+               "connections count, but `basic.nack` does not (`basic.reject` does). The consumer timeout cancels the consumer.",
                "rabbitmq-website, docs/quorum-queues; not measured"},
      .kind = "connection",
      .tries = 21,
      .counts_given_back = false,
      .requeue_to = RequeueTo::front,
      .saves_acks_after = kQuorumSavesAcksAfter,
-     .lacks = kNotAtRabbitMq},
+     .lacks = kNotAtRabbitMq,
+.overshoot = 1,
+.ack_timeout_cancels = true},
     {.facts = {"sqs-standard",
                "Amazon SQS standard queue. `lease` is the visibility timeout; `tries` is the redrive "
                "policy's `maxReceiveCount`.",
@@ -86,7 +94,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
      .names_messages = true,
-     .promises_order = false},
+     .promises_order = false,
+.limit_needs_dead_letters = true},
     {.facts = {"sqs-fifo",
                "Amazon SQS FIFO queue. It deduplicates publishes for 5 min and rejects a delete after the "
                "visibility timeout. Set `message_groups` to model message groups.",
@@ -96,7 +105,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "length_limit",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
-     .names_messages = true},
+     .names_messages = true,
+.limit_needs_dead_letters = true},
     {.facts = {"service-bus",
                "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
                "processor renews locks for 5 min; set `renew_every` to model renewal.",
@@ -107,7 +117,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .lease = 60s,
      .pushes = true,
      .lacks = "length_limit unsettled_limit",
-     .longest_lease = 5min},
+     .longest_lease = 5min,
+.limit_needs_dead_letters = true},
     {.facts = {"pubsub",
                "Google Pub/Sub. `lease` is the acknowledgment deadline. Pub/Sub may ignore a late "
                "acknowledgment; the model always does. Its clients extend leases for up to 1 h; set "
@@ -121,7 +132,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .time_to_live = 7 * 24h,
      .longest_lease = 10min,
      .names_messages = true,
-     .promises_order = false},
+     .promises_order = false,
+.limit_needs_dead_letters = true},
     {.facts = {"jetstream",
                "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
@@ -132,9 +144,9 @@ constexpr QueueProduct kQueueProducts[] = {
      .late_ack = LateAck::accepted,
      .pushes = true,
      .saves_acks_after = 300ms,
-     .ack_covers_earlier = true,
      .buffer = "500",
-     .lacks = "message_groups"},
+     .lacks = "message_groups",
+.checks_tries_at_read = true},
     {.facts = {"beanstalkd",
                "beanstalkd. `lease` is the time to run (TTR). A late delete counts unless another client has "
                "reserved the job. Without `-b`, jobs are kept only in memory.",
@@ -146,7 +158,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .outlives_crash = OutlivesCrash::nothing,
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups time_to_live"},
     {.facts = {"celery-redis",
-               "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues expired "
+               "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues up to 10 expired "
                "tasks about every 100 s, and a late acknowledgment does not remove them from the queue. "
                "Without `appendonly`, tasks are kept only in memory.",
                "Celery docs; kombu's Redis transport and PR 2558; not measured"},
@@ -158,7 +170,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .outlives_crash = OutlivesCrash::nothing,
      .buffer = "4 per worker",
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups",
-     .on_failure = OnFailure::ack},
+     .on_failure = OnFailure::ack,
+.sweep_limit = 10},
     {.facts = {"redis-streams",
                "Redis Streams with a consumer group. `lease` is the minimum idle time of `XAUTOCLAIM`. A "
                "late `XACK` counts. Without `appendonly`, messages are kept only in memory.",
@@ -166,14 +179,25 @@ constexpr QueueProduct kQueueProducts[] = {
      .kind = "lease",
      .late_ack = LateAck::accepted,
      .outlives_crash = OutlivesCrash::nothing,
-     .lacks = "drops_repeats_for unsettled_limit message_groups time_to_live",
+     .lacks = "unsettled_limit message_groups time_to_live",
      .on_failure = OnFailure::leave},
     {.facts = {"kafka",
                "An Apache Kafka topic with a consumer group. A partition's next owner resumes from the last "
-               "committed offset. Producers are idempotent (`enable.idempotence`).",
+               "committed offset. Assumes the Java client, whose producer is idempotent; see `kafka-librdkafka` for other clients.",
                "measured with librdkafka 2.0.2 and its mock cluster; the Java client from its documentation"},
      .kind = "offset",
      .drops_retries = true,
+     .time_to_live = 7 * 24h},
+    {.facts = {"kafka-java",
+               "Kafka with the Java client, from 3.0. Its producer is idempotent (`enable.idempotence`). The same as `kafka`.",
+               "Kafka's producer configuration; not measured"},
+     .kind = "offset",
+     .drops_retries = true,
+     .time_to_live = 7 * 24h},
+    {.facts = {"kafka-librdkafka",
+               "Kafka with a client built on librdkafka, such as confluent-kafka. Its producer is not idempotent unless you set `enable.idempotence` (`drops_retries`). Set `auto_ack` on a worker that keeps the default `enable.auto.offset.store`.",
+               "librdkafka's CONFIGURATION.md; measured with 2.0.2 and its mock cluster"},
+     .kind = "offset",
      .time_to_live = 7 * 24h},
 };
 
@@ -215,6 +239,10 @@ bool queue_product_lacks(std::int64_t product, std::string_view param) {
   return false;
 }
 
+bool limit_needs_dead_letters(std::int64_t product) {
+  return kQueueProducts[static_cast<std::size_t>(product)].limit_needs_dead_letters;
+}
+
 Duration longest_lease(std::int64_t product) {
   return kQueueProducts[static_cast<std::size_t>(product)].longest_lease;
 }
@@ -247,7 +275,10 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.pushes = product.pushes;
   params.time_to_live = product.time_to_live;
   params.names_messages = product.names_messages;
-  params.ack_covers_earlier = product.ack_covers_earlier;
+  params.sweep_limit = product.sweep_limit;
+  params.overshoot = product.overshoot;
+  params.ack_timeout_cancels = product.ack_timeout_cancels;
+  params.checks_tries_at_read = product.checks_tries_at_read;
   params.drops_repeats_for = product.drops_repeats_for;
   params.drops_retries = product.drops_retries;
   params.saves_acks_after = product.saves_acks_after;

@@ -19,6 +19,9 @@ std::string_view queue_kind_of(std::int64_t product);
 // Whether people who run it have nothing like that parameter of a broker.
 bool queue_product_lacks(std::int64_t product, std::string_view param);
 
+// Whether its delivery limit is part of a dead-letter policy, so that it cannot drop a message instead.
+bool limit_needs_dead_letters(std::int64_t product);
+
 // kEndless: any.
 Duration longest_lease(std::int64_t product);
 

@@ -3,8 +3,8 @@
 namespace ackboard {
 namespace {
 
-// Follows the IETF draft on idempotency keys: a known key gets the first response again, 409 while the first
-// request is in progress, or 422 if the amount differs.
+// A known key gets the first response again, 409 while the first request is in progress, or 422 if the amount
+// differs. An error is replayed only with `remembers_errors`.
 class CalledRequest : Request {
  public:
   CalledRequest(Simulation& run, const Event& event, const CalledParams& params)

@@ -9,7 +9,8 @@
 
 namespace ackboard {
 
-// How a provider treats idempotency keys. The defaults follow the IETF draft.
+// How a provider treats idempotency keys. By default a failed request runs again, as at PayPal. The IETF
+// draft and Stripe replay the error instead.
 struct KeyRules {
   Duration keys_kept_for = 24h;
   bool remembers_errors = false;
@@ -60,7 +61,7 @@ void add_called_params(std::vector<ParamSpec>& specs, Sentence (*is_not_called)(
                                        .type = ParamType::choice,
                                        .meaning = "Applies a real provider's rules for idempotency keys. "
                                                   "`ackboard catalog stripe` shows an example.",
-                                       .unset = "the IETF draft's rules, keys kept for 24 h",
+                                       .unset = "keys kept for 24 h, and a failed request runs again",
                                        .choices = kNames,
                                        .products = kProviders,
                                        .in_vain = is_not_called});
@@ -97,7 +98,7 @@ void add_called_params(std::vector<ParamSpec>& specs, Sentence (*is_not_called)(
   specs.push_back(param<Params, &Params::remembers_errors>(yes_or_no(
       "remembers_errors", false,
       "If true, a retry gets the first request's error again. If false, a failed request runs again.",
-      "PayPal and Checkout.com run it again; Stripe replays the error")));
+      "PayPal and Checkout.com run it again; Stripe and the IETF Idempotency-Key draft replay the error")));
   specs.push_back(param<Params, &Params::compares_amount>(yes_or_no(
       "compares_amount", true,
       "If true, a known key with a different amount gets 422. If false, it gets the first response.",

@@ -49,7 +49,7 @@ std::string why_not(const Board& board, const Part& part) {
   if (consumer.auto_ack) return "the worker uses auto-ack";
   if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
   if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";
-  if (consumer.on_connection_loss != OnConnectionLoss::stop)
+  if (consumer.on_connection_loss == OnConnectionLoss::finish)
     return "the worker continues after it loses its connection";
   if (has_notes_in_transactions(part)) return "the worker keeps its deduplication records outside a database";
   if (std::none_of(part.steps.begin(), part.steps.end(),
