@@ -186,7 +186,7 @@ class Board {
   std::uint32_t partitions = 0;  // of all queues
   std::uint32_t positions = 0;   // of all consumers in groups, one for each partition
   std::size_t record_rows = 0;
-  bool has_tag_keys = false;  // a step uses the delivery tag as its key
+  bool has_tag_keys = false;         // a step uses the delivery tag as its key
   bool has_blocking_client = false;  // a consumer sends no heartbeats while its handler runs
   // The longest lease, poll interval or store timeout, which a slow handler can exceed; 0: there is none.
   Duration longest_hold{};

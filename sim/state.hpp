@@ -326,9 +326,9 @@ struct LinkRow {  // the connection of a link, as each end knows it
   std::uint32_t connecting = kNone;  // slot of the pending `connected`
   std::uint32_t tags = 0;            // deliveries on this connection
   Time ticks_from{};                 // of its broker's look at what is unsettled for too long
-  Time connected_at{};  // sets the phase of its heartbeats
-  EntryId lost = kNoEntry;  // with which the client last lost it
-  Time silent_until{};      // what crosses it before then comes then, or is lost with the connection
+  Time connected_at{};               // sets the phase of its heartbeats
+  EntryId lost = kNoEntry;           // with which the client last lost it
+  Time silent_until{};               // what crosses it before then comes then, or is lost with the connection
   bool loses_all = false;
   Time to_client{}, to_server{};  // nothing arrives earlier: one connection keeps the order
   void hash(StateHasher& to) const {

@@ -24,9 +24,9 @@ void hash_event(const PendingEvent& pending, StateHasher& hash) {
 }
 
 bool may_miss_heartbeats(const Board& board) {
-  return board.has_blocking_client || std::any_of(board.faults.begin(), board.faults.end(), [](const Fault& fault) {
-           return fault.question == Question::moment;
-         });
+  return board.has_blocking_client ||
+         std::any_of(board.faults.begin(), board.faults.end(),
+                     [](const Fault& fault) { return fault.question == Question::moment; });
 }
 
 template <class... Tables>
@@ -42,7 +42,7 @@ StateHasher::StateHasher(const Simulation& simulation, Kind kind)
       now_(simulation.now()),
       kind_(kind),
       has_tag_keys_(simulation.board().has_tag_keys),
- counts_heartbeats_(may_miss_heartbeats(simulation.board())) {}
+      counts_heartbeats_(may_miss_heartbeats(simulation.board())) {}
 
 // A delivery's number grows without end, so the recurrence hash counts back from the message's last delivery.
 void StateHasher::add_delivery(const DeliveryRow& row) {

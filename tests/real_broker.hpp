@@ -179,12 +179,12 @@ inline constexpr std::array<std::string_view, 13> kAckTimeoutRows{"B.classic_unl
                                                                   "B3.delivered_30s_after_consume",
                                                                   "B3.delivered_55s_after_consume"};
 
-// Queues of a limited length. Left out: a quorum queue that refuses publishes, and takes some more before it
-// does.
-inline constexpr std::array<std::string_view, 5> kLengthLimitRows{
-    "C6.maxlen.classic.drop-head.confirms", "C6.maxlen.classic.drop-head.noconfirms",
-    "C6.maxlen.classic.reject-publish.confirms", "C6.maxlen.quorum.drop-head.confirms",
-    "C6.maxlen.quorum.drop-head.noconfirms"};
+// Queues of a limited length. Left out: a quorum queue that rejects publishes without confirms, which
+// accepts a whole burst.
+inline constexpr std::array<std::string_view, 6> kLengthLimitRows{
+    "C6.maxlen.quorum.reject-publish.confirms", "C6.maxlen.classic.drop-head.confirms",
+    "C6.maxlen.classic.drop-head.noconfirms",   "C6.maxlen.classic.reject-publish.confirms",
+    "C6.maxlen.quorum.drop-head.confirms",      "C6.maxlen.quorum.drop-head.noconfirms"};
 
 // Three messages come back into a queue that is full by then.
 inline constexpr std::array<std::string_view, 4> kFullWhenItReturnsRows{

@@ -89,7 +89,8 @@ std::string absent_until(const std::string& up) {
 
 std::string limit_of(const json& setup) {
   const bool refuses = setup.at("overflow") == "reject-publish";
-  return R"("length_limit": )" + setup.at("max_length").dump() + R"(, "overflow": ")" +
+  const std::string overshoot = refuses && setup.at("queue") == "quorum" ? R"("overshoot": 1, )" : "";
+  return overshoot + R"("length_limit": )" + setup.at("max_length").dump() + R"(, "overflow": ")" +
          (refuses ? "refuses" : "drops_oldest") + '"';
 }
 

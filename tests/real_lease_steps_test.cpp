@@ -24,6 +24,7 @@ json jetstream(const json& setup) {
   const json stream = setup.at("stream"), consumer = setup.at("consumer");
   json broker{{"late_ack", "accepted"},
               {"requeue_to", "front"},
+              {"checks_tries_at_read", true},
               {"tries", consumer.value("max_deliver", json("unlimited"))}};
   broker["lease"] = ms(consumer.contains("ack_wait_s")  ? consumer.at("ack_wait_s")
                        : consumer.contains("backoff_s") ? consumer.at("backoff_s").at(0)

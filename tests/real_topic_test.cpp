@@ -144,12 +144,17 @@ COMPARISON("a producer's own retry is stored twice unless the producer is idempo
       users["confirm_timeout"] = producer.at("message.timeout.ms").dump() + " ms";
       users["publishes"] = 1;
     }
-    json fault{
-        {"kind", "slow"}, {"link", "users->kafka"}, {"what", "confirm"}, {"job", 1}, {"by", "1500 ms"}};
+    json fault;
     for (const json& step : setup.at("steps")) {
+      if (step.at(2) == "slow")
+        fault = {{"kind", "slow"},
+                 {"link", "users->kafka"},
+                 {"what", "confirm"},
+                 {"job", 1},
+                 {"by", step.at(4).dump() + " ms"}};
       if (step.at(2) == "fail") fault = {{"kind", "lose"}, {"what", "publish"}, {"job", 1}};
     }
-    const json kafka{{"drops_retries", producer.value("enable.idempotence", "true") == "true"}};
+    const json kafka{{"drops_retries", producer.value("enable.idempotence", "false") == "true"}};
     const json patch{{"board", {{"users", users}, {"kafka", kafka}}}, {"faults", {fault}}};
     const Run run = run_board(kTopic, patch.dump());
     json read = json::array();

@@ -173,6 +173,27 @@ Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes
     if (trace[at].job == kNoJob) continue;
     by_job_[next[index(trace[at].job)]++] = EntryId{static_cast<std::uint32_t>(at + 1)};
   }
+  count_handled_before_moves();
+}
+
+// An effect after the move counts too, because a running handler finishes.
+void Chronicle::count_handled_before_moves() {
+  std::map<std::pair<MessageId, std::uint32_t>, EntryId> moved_with;
+  for (const Entry& entry : trace_) {
+    if (entry.what == What::returned && (*this)[entry.cause].what == What::partition_moved)
+      moved_with.emplace(std::pair(entry.message, entry.delivery), entry.cause);
+  }
+  for (const Entry& entry : trace_) {
+    if (moved_with.empty()) return;
+    if (entry.what != What::applied && entry.what != What::applied_again) continue;
+    if (const auto delivery = moved_with.extract({entry.message, entry.delivery}))
+      ++handled_before_[delivery.mapped()];
+  }
+}
+
+std::size_t Chronicle::handled_before(EntryId moved) const {
+  const auto found = handled_before_.find(moved);
+  return found == handled_before_.end() ? 0 : found->second;
 }
 
 const Entry& Chronicle::operator[](EntryId id) const {

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <span>
 #include <utility>
 #include <vector>
@@ -102,13 +103,18 @@ class Chronicle {
   [[nodiscard]] const Part& part_of(EntryId id) const;
   [[nodiscard]] std::span<const EntryId> entries_of(JobId job) const;  // of kNoJob: none
   [[nodiscard]] JobTrack track(JobId job) const;
+  // How many of the messages that came back with that partition_moved had an effect in that delivery.
+  [[nodiscard]] std::size_t handled_before(EntryId moved) const;
 
  private:
+  void count_handled_before_moves();
+
   const Board& board_;
   std::span<const Entry> trace_;
   bool goes_on_;
   std::vector<std::size_t> first_;  // of each job, into by_job_; one more at the end
   std::vector<EntryId> by_job_;
+  std::map<EntryId, std::size_t> handled_before_;
 };
 
 }  // namespace ackboard

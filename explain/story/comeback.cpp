@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <utility>
 #include <vector>
 
 #include "explain/story/trouble.hpp"
@@ -32,7 +31,10 @@ class Comeback {
   Comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery, bool tells_stop)
       : draft_(draft), chronicle_(chronicle), delivery_(delivery), tells_stop_(tells_stop) {}
 
-  void say() { delivery_.has(What::lease_ended) ? say_lease() : say_connection(); }
+  void say() {
+    if (was_delayed(chronicle_, delivery_)) return say_delayed();
+    delivery_.has(What::lease_ended) ? say_lease() : say_connection();
+  }
 
   // The connection that carried it is gone, or the process that handled it.
   void say_loss() {
@@ -117,7 +119,7 @@ class Comeback {
     const bool is_known = entry.detail < 255;  // one that names its link
     const std::string owner = is_known ? board.parts[index(board.links[entry.detail].client)].name
                                        : ackboard::say("another consumer");
-    const std::size_t repeated = handled_before(moved);
+    const std::size_t repeated = chronicle_.handled_before(moved);
     draft_.clause().say(
         "the partition moved to {1} {2}, whose last committed position was {3}",
         {owner, at_time(moved), count_words(rounded_text(Quantity::count, std::int64_t{entry.delivery}))});
@@ -166,19 +168,17 @@ class Comeback {
     }
   }
 
-  // Of the messages that came back with that partition.
-  [[nodiscard]] std::size_t handled_before(EntryId moved) const {
-    std::set<std::pair<MessageId, std::uint32_t>> back;
-    for (std::size_t at = index(moved); at < chronicle_.trace().size(); ++at) {
-      const Entry& entry = chronicle_.trace()[at];
-      if (entry.what == What::returned && entry.cause == moved) back.insert({entry.message, entry.delivery});
+  // A handler requeued it, and the broker hid it for a while. No lease ran out.
+  void say_delayed() {
+    const EntryId other = has(What::marked) ? failure_in_batch() : kNoEntry;
+    if (has(What::failed) && (*this)[What::failed] < delivery_.given_back()) {
+      say_failure();
+    } else if (other != kNoEntry) {
+      say_went_back(other);
+    } else {
+      draft_.say("another attempt failed and requeued it");
     }
-    std::set<MessageId> handled;
-    for (const Entry& entry : chronicle_.trace()) {  // what ran then was finished, and handled again too
-      const bool is_effect = entry.what == What::applied || entry.what == What::applied_again;
-      if (is_effect && back.contains({entry.message, entry.delivery})) handled.insert(entry.message);
-    }
-    return handled.size();
+    draft_.extend("{1}, and `returns_after` hid it {2}", {until_time(delivery_.given_back())});
   }
 
   void say_failure() {
@@ -237,7 +237,11 @@ class Comeback {
     const QueueKind* const queues = chronicle_.part_of(delivery_.given_back()).queue_kind;
     const StoryPlace whose = entry.job == delivery_.job ? StoryPlace(ackboard::say("another delivery of it"))
                                                         : StoryPlace(job_words(entry.job));
-    if (entry.what == What::given_up_on) {
+    if (entry.what == What::given_up_on && chronicle_[entry.cause].what == What::sent &&
+        chronicle_.board().params<BrokerParams>(entry.part).ack_timeout_cancels) {
+      draft_.say("{1} cancelled its consumer {2}, because `ack_timeout` expired",
+                 {broker_words(chronicle_.board(), entry.part), at_time(root)});
+    } else if (entry.what == What::given_up_on) {
       draft_.say(
           chronicle_[entry.cause].what == What::sent
               ? later("{1} closed its connection {2}, for a message had been unacknowledged for too long")
@@ -432,6 +436,10 @@ class Comeback {
 };
 
 }  // namespace
+
+bool was_delayed(const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  return chronicle[delivery[What::lease_ended]].detail != 0;
+}
 
 void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
   draft.mention(delivery.given_back());

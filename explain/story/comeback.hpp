@@ -6,6 +6,9 @@
 
 namespace ackboard {
 
+// True if what ended was the delay after a requeue (`returns_after`), and not a lease.
+bool was_delayed(const Chronicle& chronicle, const DeliveryTrack& delivery);
+
 // One clause: "its acknowledgment was lost with its connection at 0.601 s".
 void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery);
 

@@ -105,7 +105,8 @@ std::vector<StoryDraft> reasons_of(const StoryDraft& draft, const Chronicle& chr
     if (is_told && (root == time || draft.tells(time))) continue;
     const bool is_shown = !is_cut(delivery);
     std::vector<StoryDraft>& into = is_shown ? reasons : cut;
-    into.push_back(is_told ? after_what_is_told(chronicle, reason) : reason);
+    into.push_back(is_told && !was_delayed(chronicle, delivery) ? after_what_is_told(chronicle, reason)
+                                                                : reason);
     if (is_shown) shown.insert(into.back().outline());
   }
   for (StoryDraft& reason : cut) {

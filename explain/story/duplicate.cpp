@@ -109,6 +109,21 @@ std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack
   return say("its key was not in the record");
 }
 
+// Returns whether `keeper` forgot the key that it stored for `first`, before the effect `again`.
+bool has_forgotten(const Chronicle& chronicle, const Part& keeper, const DeliveryTrack& first,
+                   EntryId again) {
+  if (!first.has(What::key_forgotten)) return false;
+  const std::span<const EntryId> entries = chronicle.entries_of(first.job);
+  for (auto at = std::lower_bound(entries.begin(), entries.end(), first[What::key_forgotten]);
+       at != entries.end() && *at < again; ++at) {
+    const Entry& entry = chronicle[*at];
+    if (entry.what == What::key_forgotten && entry.message == first.message &&
+        entry.delivery == first.number && &chronicle.part_of(*at) == &keeper)
+      return true;
+  }
+  return false;
+}
+
 // "nothing remembered the first charge". `before`: the effect that it should have remembered; `again`: the
 // one that it let through; `nth`: which effect of the job that is.
 std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, EntryId before, EntryId again,
@@ -120,7 +135,8 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   const Part& other = consumer_of(before);
   const Part& asked = chronicle.part_of(again);
   const DeliveryTrack& first = track.delivery(chronicle[before]);
-  const bool is_forgotten = first.has(What::key_forgotten) && first[What::key_forgotten] < again;
+  const bool is_forgotten = has_forgotten(
+      chronicle, asked.role == Role::called ? asked : chronicle.board().record_keeper(other), first, again);
   const bool remembers =
       asked.role == Role::called || has_step(part, StepRole::records) || has_step(part, StepRole::looks_up);
   if (remembers && came_with_new_id(chronicle, track, again)) return say("it came with a new business id");
@@ -174,6 +190,7 @@ class Duplicate {
     } else {
       say_second_copy();
     }
+    say_expired_guard();
     draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
     mention_record();
     return draft_.finish(StoryKind::duplicate, again_);
@@ -329,6 +346,16 @@ class Duplicate {
     StoryDraft stop(chronicle_);
     say_stop(stop, chronicle_, earlier);
     return stop;
+  }
+
+  // A call is repeated only if both the consumer's own table and the service let it through.
+  void say_expired_guard() {
+    if (chronicle_.part_of(again_).role != Role::called || came_with_new_id(chronicle_, track_, again_))
+      return;
+    const DeliveryTrack& first = track_.delivery(chronicle_[rival_]);
+    const Part& keeper = chronicle_.board().record_keeper(chronicle_.part_of(first[What::attempt_started]));
+    if (has_forgotten(chronicle_, keeper, first, again_))
+      draft_.clause().say("{1} had forgotten its key by then", {keeper.name});
   }
 
   void mention_record() {

@@ -6,6 +6,8 @@
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
+#include "explain/story/trouble.hpp"
+#include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/step_kind.hpp"
 
@@ -175,6 +177,8 @@ class LostWrite {
     const DeliveryTrack& last = message.deliveries.back();
     if (last.has(What::suppressed)) {
       draft_.clause().say("the repeat was stopped, for its key was recorded").mention(last[What::suppressed]);
+    } else if (is_acknowledged_after_failure(last)) {
+      say_acknowledged_after_failure(last);
     } else {
       draft_.clause().say("{1} forgot it {2}", {broker(message.gone), at_time(message.gone)});
     }
@@ -348,7 +352,12 @@ class LostWrite {
       return finish(message.gone);
     }
     if (last.has(What::suppressed)) return tell_recorded_first(message, last);
-    if (effect->kind->role == StepRole::calls && last.has(What::recognized)) {
+    if (is_acknowledged_after_failure(last)) {
+      say_acknowledged_after_failure(last);
+      draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+      return finish(message.gone);
+    }
+    if (effect->kind->role == StepRole::calls && last.has(What::recognized) && !last.has(What::failed)) {
       draft_.clause().say("its key was one that {1} knew from another payment {2} and took it for",
                           {chronicle_.part_of(last[What::recognized]).name, at_time(last[What::recognized])});
       return finish(message.gone);
@@ -356,9 +365,31 @@ class LostWrite {
     draft_.clause().say(
         "it was acknowledged {1} before {2}",
         {at_time(last[What::acknowledged]), step_words(consumer, step_that_counts(consumer, effect))});
+    if (last.has(What::failed)) say_failure(last);
     if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
     draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
     return finish(message.gone);
+  }
+
+  static bool is_acknowledged_after_failure(const DeliveryTrack& delivery) {
+    return delivery.has(What::failed) && delivery[What::failed] < delivery[What::acknowledged];
+  }
+
+  void say_failure(const DeliveryTrack& delivery) {
+    const EntryId failed = delivery[What::failed], trouble = trouble_behind(chronicle_, failed);
+    if (trouble != kNoEntry)
+      return say_trouble(draft_.clause(), chronicle_, trouble, delivery[What::attempt_started]);
+    draft_.clause().say("its handler failed {1}", {at_time(failed)});
+  }
+
+  // Besides `on_failure`, a call's `on_error`, `on_409` or `on_422` can ask for that.
+  void say_acknowledged_after_failure(const DeliveryTrack& delivery) {
+    say_failure(delivery);
+    const PartId consumer = chronicle_[delivery[What::failed]].part;
+    draft_.clause().say(chronicle_.board().params<ConsumerParams>(consumer).on_failure == OnFailure::ack
+                            ? later("it was acknowledged anyway {1}, because `on_failure` is `ack`")
+                            : later("it was acknowledged anyway {1}"),
+                        {at_time(delivery[What::acknowledged])});
   }
 
   using StepPlace = std::vector<BoardStep>::const_iterator;

@@ -104,6 +104,9 @@ void say_lost_connection_of_users(StoryDraft& draft, const Chronicle& chronicle,
   if (chronicle[root].what == What::crashed) {
     draft.say("{1} crashed {2} before its confirm had come",
               {broker_words(chronicle.board(), chronicle[root].part), at_time(root)});
+  } else if (chronicle[root].what == What::published) {  // a Kafka producer closed it
+    draft.say("the confirm of {1} was overdue, so {2} was closed {3}",
+              {job_words(job), connection_of(users), at_time(chronicle[reconnected].cause)});
   } else if (job == kNoJob) {  // it was cut
     draft.say("{1} was lost {2} before its confirm had come", {connection_of(users), at_time(root)});
   } else if (chronicle[root].what == What::confirm_lost) {

@@ -103,13 +103,15 @@ struct BrokerParams : Machine {
 struct BrokerState {
   std::uint32_t oldest, newest;   // unsettled deliveries, in the order of reading
   std::uint32_t lease_timer;      // slot of the pending lease_check
-  std::uint32_t swept;  // leases that the sweep at `sweep_at` has ended
-  Time sweep_at;  // with a `sweep_limit`, no lease ends earlier
+  std::uint32_t swept;            // leases that the sweep at `sweep_at` has ended
+  Time sweep_at;                  // with a `sweep_limit`, no lease ends earlier
   std::uint64_t lease_timer_for;  // the sequence that it stands for; of a connection broker, its moment
   Time lease_timer_at;
   std::uint64_t held;  // messages, ready and unsettled
   bool dispatch_pending;
-  void hash(StateHasher& to) const { to.add(dispatch_pending, std::max(sweep_at, to.now()), sweep_at < to.now() ? 0U : swept); }
+  void hash(StateHasher& to) const {
+    to.add(dispatch_pending, std::max(sweep_at, to.now()), sweep_at < to.now() ? 0U : swept);
+  }
 };
 static_assert(sizeof(BrokerState) == 56);
 

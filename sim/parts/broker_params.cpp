@@ -158,14 +158,16 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
       {.name = "ack_timeout_cancels",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Connection broker: if true, `ack_timeout` cancels the consumer instead of closing its channel. Only a worker with `resubscribes` then receives more messages.",
+       .meaning = "Connection broker: if true, `ack_timeout` cancels the consumer instead of closing its "
+                  "channel. Only a worker with `resubscribes` then receives more messages.",
        .source = "true for RabbitMQ quorum queues from 4.3; from its documentation, not measured",
        .in_vain = needs_connections}));
   all.push_back(param<BrokerParams, &BrokerParams::checks_tries_at_read>(
       {.name = "checks_tries_at_read",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Lease broker: if true, a message that is out of tries stays queued until the next read, so a late acknowledgment can still settle it.",
+       .meaning = "Lease broker: if true, a message that is out of tries stays queued until the next read, "
+                  "so a late acknowledgment can still settle it.",
        .source = "true for JetStream; measured on nats-server 2.9.10",
        .in_vain = needs_leases_and_tries}));
   all.push_back(param<BrokerParams, &BrokerParams::overshoot>(
@@ -182,7 +184,8 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
        .type = ParamType::count,
        .least = std::int64_t{1},
        .most = std::int64_t{100'000'000},
-       .meaning = "Lease broker: the most messages that one sweep requeues, oldest lease first. The others wait for the next sweep.",
+       .meaning = "Lease broker: the most messages that one sweep requeues, oldest lease first. The others "
+                  "wait for the next sweep.",
        .source = "Celery on Redis: 10 (kombu's restore_visible)",
        .unset = "no limit",
        .in_vain = needs_a_sweep}));
@@ -216,7 +219,8 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .least = std::int64_t{1},
        .most = kMostPartitions,
        .meaning = "Number of message groups (SQS FIFO MessageGroupId), assigned to jobs round-robin. A group "
-                  "has one read in flight at a time: one message, a batch, or up to 10 if the consumer polls into a `prefetch` buffer.",
+                  "has one read in flight at a time: one message, a batch, or up to 10 if the consumer polls "
+                  "into a `prefetch` buffer.",
        .unset = "no groups",
        .in_vain = needs_a_queue}));
   all.push_back(param<BrokerParams, &BrokerParams::length_limit>(
@@ -548,11 +552,15 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
   if (const Duration most = longest_lease(*params.product); param == "lease" && params.lease > most) {
     const auto minutes = most / 1min;
     return {"is simulated, but {1} allows at most {2}",
-            {product, minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
+            {product,
+             minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
   }
   if (param == "tries" && params.tries != INT64_MAX && !params.dead_letter_queue &&
       limit_needs_dead_letters(*params.product))
-    return {"is simulated, but {1} limits attempts only with a dead-letter queue; set \"dead_letter_queue\" to true", {product}};
+    return {
+        "is simulated, but {1} limits attempts only with a dead-letter queue; set \"dead_letter_queue\" to "
+        "true",
+        {product}};
   if (!queue_product_lacks(*params.product, param)) return {};
   return {"is simulated, but {1} has no such setting", {product}};
 }

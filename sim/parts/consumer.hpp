@@ -16,8 +16,8 @@
 namespace ackboard {
 
 enum class OnConnectionLoss : std::uint8_t {
-  stop,    // drops what it holds
-  finish,  // goes on working on what it holds, and its acknowledgments settle nothing
+  stop,            // drops what it holds
+  finish,          // goes on working on what it holds, and its acknowledgments settle nothing
   finish_running,  // drops its buffer, and finishes the handlers and batches that have begun
 };
 

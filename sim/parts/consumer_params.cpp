@@ -217,7 +217,9 @@ void add_connection_params(std::vector<ParamSpec>& all) {
       {.name = "on_connection_loss",
        .type = ParamType::choice,
        .standard = static_cast<std::int64_t>(OnConnectionLoss::finish_running),
-       .meaning = "What happens when the broker connection drops. stop: abandon all deliveries. finish: keep handling all of them, but their acknowledgments are lost. finish_running: drop the buffered ones, and finish running handlers that have not acknowledged yet.",
+       .meaning = "What happens when the broker connection drops. stop: abandon all deliveries. finish: keep "
+                  "handling all of them, but their acknowledgments are lost. finish_running: drop the "
+                  "buffered ones, and finish running handlers that have not acknowledged yet.",
        .source = "a client cannot interrupt a synchronous handler; measured on RabbitMQ 3.10.8",
        .choices = kOnConnectionLoss,
        .in_vain = of_handler<connects_by_itself>}));
@@ -225,7 +227,8 @@ void add_connection_params(std::vector<ParamSpec>& all) {
       {.name = "resubscribes",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "If true, the client subscribes again after the broker cancels its consumer. If false, it receives nothing more until it reconnects.",
+       .meaning = "If true, the client subscribes again after the broker cancels its consumer. If false, it "
+                  "receives nothing more until it reconnects.",
        .source = "RabbitMQ's basic.cancel only calls a callback, which the application must write",
        .in_vain = of_handler<is_never_cancelled>}));
   all.push_back(consumer_param<&ConsumerParams::reconnect_round_trips>(reconnect_spec(

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/parts/producer.hpp"
 #include "sim/board.hpp"
 #include "sim/param.hpp"
 #include "sim/parts/machine.hpp"
+#include "sim/parts/producer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/simulation.hpp"
 
@@ -173,8 +173,8 @@ class Relay {
     if (!is_awaited) return;  // of an earlier publish of one that was sent since
     forget_timer();
     if (event.aux != 0) {  // the broker is full
-      own_.timer =
-          simulation_.schedule(kPauseAfterRefusal, {.part = part_id_, .signal = Signal::confirm_overdue, .aux = kAfterRefusal});
+      own_.timer = simulation_.schedule(
+          kPauseAfterRefusal, {.part = part_id_, .signal = Signal::confirm_overdue, .aux = kAfterRefusal});
       return;
     }
     submission(own_.next).state = SubmissionState::accepted;

@@ -99,9 +99,9 @@ void end_lease(Broker& broker, DeliveryId delivery) {
   broker.unlink_unsettled(delivery);
   row.broker_side = BrokerSide::expired;
   MessageRow& message = broker.message_row(row.message);
-  message.entry =
-      broker.simulation().note_of(What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery),
-                                  message.entry, std::uint8_t{row.is_delayed}, last_entry_of(broker.simulation(), delivery));
+  message.entry = broker.simulation().note_of(
+      What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery), message.entry,
+      std::uint8_t{row.is_delayed}, last_entry_of(broker.simulation(), delivery));
   broker.give_back(row.message, message.entry);
 }
 

@@ -61,7 +61,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .requeue_to = RequeueTo::end,
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq,
-.overshoot = 1},
+     .overshoot = 1},
     {.facts = {"rabbitmq-4.0-quorum",
                "RabbitMQ quorum queue, 4.0 to 4.2. The default `delivery-limit` of 20 is 21 tries, and nacks "
                "count.",
@@ -71,10 +71,11 @@ constexpr QueueProduct kQueueProducts[] = {
      .requeue_to = RequeueTo::front,
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq,
-.overshoot = 1},
+     .overshoot = 1},
     {.facts = {"rabbitmq-4.3-quorum",
                "RabbitMQ quorum queue, from 4.3. The default `delivery-limit` of 20 is 21 tries. Lost "
-               "connections count, but `basic.nack` does not (`basic.reject` does). The consumer timeout cancels the consumer.",
+               "connections count, but `basic.nack` does not (`basic.reject` does). The consumer timeout "
+               "cancels the consumer.",
                "rabbitmq-website, docs/quorum-queues; not measured"},
      .kind = "connection",
      .tries = 21,
@@ -82,8 +83,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .requeue_to = RequeueTo::front,
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq,
-.overshoot = 1,
-.ack_timeout_cancels = true},
+     .overshoot = 1,
+     .ack_timeout_cancels = true},
     {.facts = {"sqs-standard",
                "Amazon SQS standard queue. `lease` is the visibility timeout; `tries` is the redrive "
                "policy's `maxReceiveCount`.",
@@ -95,7 +96,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 12h,
      .names_messages = true,
      .promises_order = false,
-.limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true},
     {.facts = {"sqs-fifo",
                "Amazon SQS FIFO queue. It deduplicates publishes for 5 min and rejects a delete after the "
                "visibility timeout. Set `message_groups` to model message groups.",
@@ -106,7 +107,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
      .names_messages = true,
-.limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true},
     {.facts = {"service-bus",
                "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
                "processor renews locks for 5 min; set `renew_every` to model renewal.",
@@ -118,7 +119,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .pushes = true,
      .lacks = "length_limit unsettled_limit",
      .longest_lease = 5min,
-.limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true},
     {.facts = {"pubsub",
                "Google Pub/Sub. `lease` is the acknowledgment deadline. Pub/Sub may ignore a late "
                "acknowledgment; the model always does. Its clients extend leases for up to 1 h; set "
@@ -133,7 +134,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 10min,
      .names_messages = true,
      .promises_order = false,
-.limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true},
     {.facts = {"jetstream",
                "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
@@ -146,7 +147,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .saves_acks_after = 300ms,
      .buffer = "500",
      .lacks = "message_groups",
-.checks_tries_at_read = true},
+     .checks_tries_at_read = true},
     {.facts = {"beanstalkd",
                "beanstalkd. `lease` is the time to run (TTR). A late delete counts unless another client has "
                "reserved the job. Without `-b`, jobs are kept only in memory.",
@@ -158,7 +159,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .outlives_crash = OutlivesCrash::nothing,
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups time_to_live"},
     {.facts = {"celery-redis",
-               "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues up to 10 expired "
+               "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues up to 10 "
+               "expired "
                "tasks about every 100 s, and a late acknowledgment does not remove them from the queue. "
                "Without `appendonly`, tasks are kept only in memory.",
                "Celery docs; kombu's Redis transport and PR 2558; not measured"},
@@ -171,7 +173,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .buffer = "4 per worker",
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups",
      .on_failure = OnFailure::ack,
-.sweep_limit = 10},
+     .sweep_limit = 10},
     {.facts = {"redis-streams",
                "Redis Streams with a consumer group. `lease` is the minimum idle time of `XAUTOCLAIM`. A "
                "late `XACK` counts. Without `appendonly`, messages are kept only in memory.",
@@ -183,19 +185,23 @@ constexpr QueueProduct kQueueProducts[] = {
      .on_failure = OnFailure::leave},
     {.facts = {"kafka",
                "An Apache Kafka topic with a consumer group. A partition's next owner resumes from the last "
-               "committed offset. Assumes the Java client, whose producer is idempotent; see `kafka-librdkafka` for other clients.",
+               "committed offset. Assumes the Java client, whose producer is idempotent; see "
+               "`kafka-librdkafka` for other clients.",
                "measured with librdkafka 2.0.2 and its mock cluster; the Java client from its documentation"},
      .kind = "offset",
      .drops_retries = true,
      .time_to_live = 7 * 24h},
     {.facts = {"kafka-java",
-               "Kafka with the Java client, from 3.0. Its producer is idempotent (`enable.idempotence`). The same as `kafka`.",
+               "Kafka with the Java client, from 3.0. Its producer is idempotent (`enable.idempotence`). The "
+               "same as `kafka`.",
                "Kafka's producer configuration; not measured"},
      .kind = "offset",
      .drops_retries = true,
      .time_to_live = 7 * 24h},
     {.facts = {"kafka-librdkafka",
-               "Kafka with a client built on librdkafka, such as confluent-kafka. Its producer is not idempotent unless you set `enable.idempotence` (`drops_retries`). Set `auto_ack` on a worker that keeps the default `enable.auto.offset.store`.",
+               "Kafka with a client built on librdkafka, such as confluent-kafka. Its producer is not "
+               "idempotent unless you set `enable.idempotence` (`drops_retries`). Set `auto_ack` on a worker "
+               "that keeps the default `enable.auto.offset.store`.",
                "librdkafka's CONFIGURATION.md; measured with 2.0.2 and its mock cluster"},
      .kind = "offset",
      .time_to_live = 7 * 24h},

@@ -28,6 +28,7 @@ Board board_with_every_key() {
   handler.steps[0].key = KeyOf::delivery_tag;
   set(draft.parts[1], "tries", std::int64_t{5});
   set(draft.parts[2], "handler", handler);
+  set(draft.parts[2], "blocks_connection", true);
   FaultDraft fault = draft_fault("fail");
   set(fault, "part", std::string_view("payments"));
   choose(fault, "step", "effect");
@@ -43,7 +44,9 @@ class Sample {
     simulation.reset({});
     state.submissions[0].state = SubmissionState::unconfirmed;
     state.messages.resize(3, {.deliveries = 2, .broker = PartId{1}});
-    state.deliveries = {{.lease_sequence = 1}, {.message = MessageId{1}}, {.message = MessageId{2}}};
+    state.deliveries = {{.lease_sequence = 1, .client_side = ClientSide::buffered},
+                        {.message = MessageId{1}},
+                        {.message = MessageId{2}}};
     state.queue.clear();
     state.queue.push(kStart, 1, {});
     state.calls = {{.delivery = 0}, {.delivery = 1}};
@@ -127,17 +130,17 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          submission, place, deliveries, spared, latest, entry, since, state, queue, identity, partition,
          broker, renamed, copy);
   // The list of unsettled deliveries follows from their order and their leases.
-  FIELDS(state.deliveries[0], "previous next entry", "tag next_buffered in_batch", lease_end, lease_sequence,
-         message, number, tag, previous, next, next_buffered, entry, link, session, broker_side, client_side,
-         in_batch);
+  FIELDS(state.deliveries[0], "previous next entry", "tag in_batch", lease_end, lease_sequence, message,
+         number, tag, previous, next, next_buffered, entry, link, session, broker_side, client_side, in_batch,
+         is_delayed);
   // `committed` follows from `position`.
   FIELDS(state.partitions[0], "committed", "", owner, next_owner, moves, has_position, position, committed);
   FIELDS(state.members[0], "", "", process, awaited, is_in, gives_up);
   FIELDS(state.positions[0], "entry", "", delivery, entry, awaited, is_due);
-  // Idle workers are interchangeable. `first_call` follows from `requests`, and `batch` from the deliveries.
-  FIELDS(state.attempts[0], "event next_free entry first_call batch poll_timer silence_timer kept_by",
-         "started number call failure", started, delivery, event, next_free, number, entry, call, first_call,
-         batch, poll_timer, silence_timer, kept_by, step, requests, failure, phase, open, throws,
+  // Idle workers are interchangeable. `first_call` follows from `requests`.
+  FIELDS(state.attempts[0], "event next_free entry first_call poll_timer silence_timer kept_by",
+         "started number call batch failure", started, delivery, event, next_free, number, entry, call,
+         first_call, batch, poll_timer, silence_timer, kept_by, step, requests, failure, phase, open, throws,
          acknowledged, holds_place, applied_first, has_effect);
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
@@ -150,12 +153,11 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   // These follow from the step and the delivery.
   FIELDS(state.calls[0], "key entry link submission", "session takes", key, attempt, delivery, entry, link,
          session, step, request, rolls_back, submission, takes);
-  // `reads` is recomputed at each dispatch. `connected_at` sets the phase of heartbeats, so it matters only
-  // to a worker that blocks its connection or a link that falls silent.
-  FIELDS(state.links[0], "reads connecting connected_at lost",
-         "cuts tags ticks_from silent_until loses_all to_client to_server", client_session, server_session,
-         client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from, connected_at, lost,
-         silent_until, loses_all, to_client, to_server);
+  // `reads` is recomputed at each dispatch. `connected_at` counts because this worker blocks its connection.
+  FIELDS(state.links[0], "reads connecting lost",
+         "cuts tags ticks_from connected_at silent_until loses_all to_client to_server", client_session,
+         server_session, client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from,
+         connected_at, lost, silent_until, loses_all, to_client, to_server);
   // The list of kept keys follows from State::kept and the keys that are still recorded.
   FIELDS(state.parts[0], "oldest_key newest_key", "", up, crashes, oldest_key, newest_key, sent);
   // The first three measure the simulation itself. The other two follow from the messages.
@@ -170,7 +172,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          arrived, first_waiting, oldest, newest, timer);
   FIELDS(simulation.part_state<BrokerState>(PartId{1}),
          "oldest newest lease_timer lease_timer_for lease_timer_at held", "", oldest, newest, lease_timer,
-         lease_timer_for, lease_timer_at, held, dispatch_pending);
+         swept, sweep_at, lease_timer_for, lease_timer_at, held, dispatch_pending);
   FIELDS(simulation.part_state<ConsumerState>(PartId{2}),
          "first_buffered last_buffered first_free batch_pending renewal_pending commit_pending settles_batch "
          "gives_up_for",
@@ -181,6 +183,36 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   sample.check("fingerprint", "known fault_hits",
                "now, known, record, next_consumer, fault_hits, fingerprint", state.now, state.known[0],
                state.record[0], state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+}
+
+TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {
+  Sample sample;
+  std::vector<DeliveryRow>& rows = sample.state.deliveries;
+  for (DeliveryRow& row : rows) row.client_side = ClientSide::buffered;
+  rows[0].next_buffered = 1;
+  rows[1].next_buffered = 2;
+  const auto before = sample.hashes();
+  rows[0].next_buffered = 2;
+  rows[1].next_buffered = 0;
+  CHECK_FALSE(sample.hashes().first == before.first);
+  CHECK_FALSE(sample.hashes().second == before.second);
+}
+
+TEST_CASE("the time of connecting is hashed only where a client can miss heartbeats") {
+  const auto is_hashed = [](const Board& board) {
+    Simulation simulation(board);
+    simulation.reset({});
+    const Simulation::StateHash before = simulation.state_hash();
+    simulation.state().links[1].connected_at += 1s;
+    return !(simulation.state_hash() == before);
+  };
+  BoardDraft draft = three_parts();
+  CHECK_FALSE(is_hashed(must_make(draft)));
+  FaultDraft fault = draft_fault("disconnect");
+  set(fault, "link", std::string_view("broker->payments"));
+  set(fault, "at", Duration{1s});
+  draft.faults.push_back(fault);
+  CHECK(is_hashed(must_make(draft)));
 }
 
 TEST_CASE("each field of a pending event changes the hashes, except its cause") {

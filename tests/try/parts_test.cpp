@@ -97,6 +97,25 @@ TEST_CASE("the provider has the rules of the board's") {
   CHECK_FALSE(provider_rules_of(read.scenario->variants.front().board).knows_keys);
 }
 
+TEST_CASE("the provider replays an error only if the board's product does") {
+  const auto retry_status = [](const std::string& product) {
+    const ackboard::ReadResult read = ackboard::read_scenario(R"({"version": 1, "name": "shop",
+      "board": {"shop": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker"},
+                "bank": {"kind": "payment_provider", "product": ")" +
+                                                                  product + R"("}},
+      "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "bank", "protocol": "amqp"}]})",
+                                                              {});
+    REQUIRE(read.scenario.has_value());
+    ProviderBook provider(provider_rules_of(read.scenario->variants.front().board));
+    const ProviderRequest charge{"POST", "/v1/charges", R"({"amount": 999})", "payment-1"};
+    CHECK(provider.fail(charge).status == 503);
+    CHECK(provider.answer({"POST", "/v1/charges", R"({"amount": 999})", "payment-2"}).is_new);
+    return provider.answer(charge).status;
+  };
+  CHECK(retry_status("stripe") == 503);
+  CHECK(retry_status("paypal") == 200);
+}
+
 TEST_CASE("the provider can fail where it is asked, and there alone") {
   std::vector<std::string> names;
   for (const TrialFault& fault :

@@ -218,7 +218,7 @@ ProviderRules provider_rules_of(const Board& board) {
   for (const Part& part : board.parts) {
     const auto* const rules = std::any_cast<ConsumerParams>(&part.params);
     if (rules != nullptr && rules->is_provider)
-      return {rules->idempotency_keys, rules->requires_key, rules->compares_amount};
+      return {rules->idempotency_keys, rules->requires_key, rules->compares_amount, rules->remembers_errors};
   }
   return {};
 }

@@ -81,6 +81,8 @@ class MockProvider : public Service, private ServiceContext {
     recorder.trace(run,
                    answer.status == 200
                        ? "The provider recognizes the idempotency key and does not charge again."
+                   : answer.status == 503
+                       ? "The provider recognizes the idempotency key and replays its error."
                        : "The provider rejects the request: its idempotency key is missing or was used for a "
                          "different request.",
                    StoryLine::Kind::note, here);
@@ -101,11 +103,12 @@ class MockProvider : public Service, private ServiceContext {
     const std::string detail = writes ? charge_detail(sight) : "";
     const bool may_arrive = co_await injector.at(sight.kind, job, connection, &sight, detail);
     if (!may_arrive) co_return std::nullopt;
-    if (const auto error = std::exchange(connection->error, {}))
-      co_return error == FaultAction::busy ? ProviderBook::busy() : ProviderBook::error();
     // A relay may send a payment of an earlier run, whose book knows its key.
     const std::size_t run = job != nullptr ? job->run : connection->consumer->run->index;
-    const ProviderAnswer answer = books_.try_emplace(run, empty_book_).first->second.answer(request);
+    ProviderBook& book = books_.try_emplace(run, empty_book_).first->second;
+    if (const auto error = std::exchange(connection->error, {}))
+      co_return error == FaultAction::busy ? ProviderBook::busy() : book.fail(request);
+    const ProviderAnswer answer = book.answer(request);
     if (job == nullptr || !writes) co_return answer;
     record(*job, sight.operation, answer);
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);

@@ -79,6 +79,12 @@ Fields object_at(const Fields& within, const std::string& path) {
   return {};
 }
 
+bool is_lookup(const ProviderRequest& request) { return request.method == "GET" || request.method == "HEAD"; }
+
+std::string whole_text(const ProviderRequest& request) {
+  return request.method + " " + request.path + "\n" + request.body;
+}
+
 }  // namespace
 
 bool is_preparation(const std::string& operation, const std::vector<std::string>& operations) {
@@ -118,14 +124,14 @@ ProviderAnswer ProviderBook::look_up(const ProviderRequest& request) const {
 }
 
 ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
-  if (request.method == "GET" || request.method == "HEAD") return look_up(request);
-  const std::string whole = request.method + " " + request.path + "\n" + request.body;
+  if (is_lookup(request)) return look_up(request);
+  const std::string whole = whole_text(request);
   if (rules_.requires_key && request.key.empty())
     return {400, error_body("invalid_request_error", "An Idempotency-Key is required. Nothing was done.")};
   const auto first = rules_.knows_keys ? by_key_.find(request.key) : by_key_.end();
   if (first != by_key_.end()) {
     const bool is_same = first->second.request == whole || !rules_.compares_requests;
-    if (is_same) return {200, first->second.answer};
+    if (is_same) return first->second.answer;
     return {422, error_body("idempotency_error", "This key was used for another request before.")};
   }
   Fields fields = request_fields(request.body);
@@ -137,12 +143,15 @@ ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
   fields["paid"] = true;
   const std::string body = fields.dump(-1, ' ', false, Fields::error_handler_t::replace);
   objects_[request.path + "/" + id] = body;
-  if (!request.key.empty()) by_key_[request.key] = {whole, body};
+  if (!request.key.empty()) by_key_[request.key] = {whole, {200, body}};
   return {200, body, true, id};
 }
 
-ProviderAnswer ProviderBook::error() {
-  return {503, error_body("api_error", "The provider cannot do this now. Nothing was charged.")};
+ProviderAnswer ProviderBook::fail(const ProviderRequest& request) {
+  ProviderAnswer error{503, error_body("api_error", "The provider cannot do this now. Nothing was charged.")};
+  if (rules_.replays_errors && !request.key.empty() && !is_lookup(request))
+    by_key_.try_emplace(request.key, First{whole_text(request), error});
+  return error;
 }
 
 ProviderAnswer ProviderBook::busy() {

@@ -33,6 +33,7 @@ struct ProviderRules {
   bool knows_keys = true;         // else each request is a new one
   bool requires_key = false;      // without one nothing is done: 400
   bool compares_requests = true;  // else a known key gets the first answer, whatever is asked with it
+  bool replays_errors = false;    // else a request that failed runs again
 };
 
 // Copies count on together, so that no id of a charge comes twice: people keep them, and know a charge by its
@@ -43,8 +44,8 @@ class ProviderBook {
       : rules_(rules), last_id_(std::make_shared<std::uint32_t>(last_id)) {}
 
   ProviderAnswer answer(const ProviderRequest& request);
-  // Nothing is done and no key is remembered: 503. (After a 500 Stripe would repeat that for the same key.)
-  static ProviderAnswer error();
+  // Charges nothing and returns 503. With `replays_errors`, a retry with the same key gets that error again.
+  ProviderAnswer fail(const ProviderRequest& request);
   // The first request with this key still runs: 409, as Stripe and the IETF's draft have it.
   static ProviderAnswer busy();
   // Not the provider's own answer, which was made and is remembered: 504.
@@ -55,7 +56,7 @@ class ProviderBook {
 
   struct First {
     std::string request;
-    std::string answer;
+    ProviderAnswer answer;
   };
   ProviderRules rules_;
   std::map<std::string, First> by_key_;
