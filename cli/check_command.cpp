@@ -52,6 +52,8 @@ Json file_json(const ScenarioFile& file) {
   json["scenario"] = file.scenario->name;
   Json& names = json["variants"] = Json::array();
   for (const Variant& variant : file.scenario->variants) names.push_back(variant.name);
+  if (const std::string line = hosted_provider_line(*file.scenario); !line.empty())
+    json["simplification"] = line;
   json["notes"] = notes_json(file.scenario->notes);
   return json;
 }

@@ -31,20 +31,26 @@ inline constexpr bool kIsJsonOnly = true;
 inline constexpr bool kIsJsonOnly = false;
 #endif
 
-struct RunArguments {
-  std::vector<std::string> files;  // of the command line: folders too
+// The options that `run` and `search` share.
+struct GateArguments {
+  std::vector<std::string> files;   // of the command line: folders too
+  std::optional<std::string> text;  // of the only file, if it has been read already
   ReadOptions read;
   Format format = Format::text;
-  std::vector<ReportTarget> reports{};
-  std::optional<std::string> baseline{};  // the JSON report of a run of before
-  bool fails_on_regression = false;       // and on nothing that the baseline has too
+  std::vector<ReportTarget> reports;
+  std::optional<std::string> baseline;  // an earlier JSON report of the same command
+  bool fails_on_regression = false;     // and on nothing that the baseline has too
   bool quiet = false;
-  bool check_determinism = false;
-  bool film = false;  // with Format::json: what a page shows of each variant, job by job
-  std::uint64_t seeds = 1;
-  std::string player_url;  // of a player in a browser, for links to what went wrong
 
   [[nodiscard]] bool is_text() const { return !kIsJsonOnly && format == Format::text; }
+};
+
+struct RunArguments : GateArguments {
+  bool check_determinism = false;
+  bool film = false;            // with Format::json: what a page shows of each variant, job by job
+  bool search_follows = false;  // the reports must not say that no search ran
+  std::uint64_t seeds = 1;
+  std::string player_url;  // of a player in a browser, for links to what went wrong
 };
 ExitStatus run_files(const RunArguments& arguments, Console& console);
 
@@ -56,12 +62,9 @@ using FaultKinds = std::vector<const FaultKind*>;
 // "lose,crash".
 Parsed<FaultKinds> parse_fault_kinds(std::string_view names);
 
-struct SearchArguments {
+struct SearchArguments : GateArguments {
   SearchArguments();  // all kinds, alone; of several at a time the usual ones; all processors
 
-  std::string file;
-  std::optional<std::string> text{};  // of the file, where it is known already
-  ReadOptions read;
   std::uint32_t most_faults = 2;
   FaultKinds kinds, kinds_together;  // as in SearchOptions
   std::optional<Duration> budget;
@@ -69,13 +72,16 @@ struct SearchArguments {
   std::uint32_t threads = 1;
   std::optional<Duration> restart_after;  // overrides the outage that each variant assumes
   bool keeps_faults = false;
-  Format format = Format::text;
+  bool allows_empty = false;  // it is no error if every variant is expected to fail
   std::optional<std::string> out;
   // Of a search that is divided among machines: which part of how many, from 1. It writes that part, and
   // says nothing of the goals.
   std::uint32_t part = 0, parts = 0;
   SearchParts* merged = nullptr;  // the parts of others, put together
 };
+ExitStatus search_files(const SearchArguments& arguments, Console& console);
+// Searches the only file and writes the result as JSON, or the shard. The browser build uses this, because it
+// needs no code for reports.
 ExitStatus search_file(const SearchArguments& arguments, Console& console);
 
 // ---- explain ----

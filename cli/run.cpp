@@ -124,6 +124,8 @@ class ScenarioRun {
     entry.until = variant.board.until;
     entry.conditions = conditions_of(variant.board);
     entry.replaces_faults = variant.replaces_faults;
+    entry.stated = variant.assume;
+    entry.assumed = with_defaults(variant.assume, variant.board);
     entry.faults = fault_results(variant, entry.report);
     entry.simplification = hosted_provider_line(variant.board);
     if (!kIsJsonOnly && options_.explains && verdict_of(entry) == Verdict::misses)

@@ -43,6 +43,7 @@ struct VariantResult : JudgedRun {
   std::vector<FaultResult> faults;
   bool replaces_faults = false;  // it does not meet those of the file, for it has its own
   std::string simplification;    // see hosted_provider_line()
+  Assumptions stated, assumed;   // of a search: as the file states them, and with their defaults
   // Filled in for a failing variant if RunnerOptions::explains is set.
   std::vector<std::string> causes;
   std::optional<VerifiedFix> fix;

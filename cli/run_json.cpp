@@ -1,6 +1,7 @@
 #include "cli/run_json.hpp"
 
 #include "cli/verdict.hpp"
+#include "io/scenario/search_settings.hpp"
 
 namespace ackboard {
 namespace {
@@ -47,8 +48,10 @@ Json spreads_json(const VariantResult& variant) {
 
 Json faults_json(const VariantResult& variant) {
   Json faults = Json::array();
-  for (const FaultResult& fault : variant.faults)
-    faults.push_back({{"place", fault.path}, {"hits", fault.hits}});
+  for (std::size_t at = 0; at < variant.faults.size(); ++at) {
+    faults.push_back({{"place", variant.faults[at].path}, {"hits", variant.faults[at].hits}});
+    if (at < variant.conditions.faults.size()) faults.back()["fault"] = variant.conditions.faults[at];
+  }
   return faults;
 }
 
@@ -69,6 +72,8 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
                {"faults", faults_json(variant)},
                {"same_traffic", variant.conditions.traffic == first.conditions.traffic},
                {"same_faults", variant.conditions.faults == first.conditions.faults}};
+  add_assumptions_json(json, variant);
+  if (!variant.simplification.empty()) json["simplification"] = variant.simplification;
   if (report.draws > 0) json["draws"] = report.draws;
   if (variant.seeds > 1) json["seeds"] = {{"count", variant.seeds}, {"goals", spreads_json(variant)}};
   if (variant.repeat) json["deterministic"] = verdict_of(variant) != Verdict::differs;
@@ -77,6 +82,19 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
 }
 
 }  // namespace
+
+void add_assumptions_json(Json& json, const VariantResult& variant) {
+  Json assumed = Json::object(), stated = Json::array();
+  for (const AssumptionSpec& spec : assumption_specs()) {
+    const std::optional<Duration>& duration = variant.assumed.*spec.member;
+    if (!duration) continue;
+    assumed[std::string(spec.param.name)] =
+        *duration == kEndless ? Json() : amount_json(Unit::duration, duration->count());
+    if (variant.stated.*spec.member) stated.push_back(spec.param.name);
+  }
+  json["assume"] = std::move(assumed);
+  json["assume_stated"] = std::move(stated);
+}
 
 Json scenario_json(const std::string& file, const ScenarioResult& scenario) {
   Json json = {{"schema_version", kSchemaVersion},

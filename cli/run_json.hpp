@@ -16,6 +16,10 @@ Json scenario_json(const std::string& file, const ScenarioResult& scenario);
 // Each goal with its value, and whether it was met; "implied" if nobody wrote it.
 Json goals_json(const RunReport& report);
 
+// Adds "assume", with all assumptions of a search, and "assume_stated", with the names of those that are not
+// defaults.
+void add_assumptions_json(Json& json, const VariantResult& variant);
+
 // "drained": nothing was left to happen; "until": the scenario's `until` came; "event_limit": so did the
 // limit of events; "end_of_time": there is no `until`, and time can be counted no further.
 std::string_view ending_name(Ending ending, Duration until);

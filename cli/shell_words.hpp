@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,7 @@ std::string variant_words(const std::string& name);
 // "ackboard run FILE --variant NAME --seed 1 --set PATH=VALUE". Empty where the file was standard input, or a
 // name cannot be shown as it is.
 std::string replay_command(const std::string& file, const std::string& variant, std::uint64_t seed,
-                           const std::vector<std::pair<std::string, std::string>>& set);
+                           const std::vector<std::pair<std::string, std::string>>& set,
+                           std::string_view subcommand = "run");
 
 }  // namespace ackboard

@@ -33,8 +33,11 @@ TEST_CASE("the JSON of a run says of each fault how often it hit") {
   const auto json =
       nlohmann::json::parse(ackboard_says({"run", "-", "--format", "json"}, text).out)["files"][0];
   for (const auto& variant : json["variants"]) {
-    CHECK(variant["faults"] ==
-          nlohmann::json::parse(R"([{"place": "faults.0", "hits": 1}, {"place": "faults.1", "hits": 1}])"));
+    REQUIRE(variant["faults"].size() == 2);
+    CHECK(variant["faults"][0]["hits"] == 1);
+    CHECK(variant["faults"][1] ==
+          nlohmann::json::parse(
+              R"({"place": "faults.1", "hits": 1, "fault": "crash: part payments, at 1 s"})"));
   }
   CHECK(json["notes"].empty());
   const auto with = [](const std::string& fault) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <any>
 
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/queues/products.hpp"
@@ -31,6 +33,30 @@ std::vector<std::string_view> effects_without_duplicate_goal(const Variant& vari
   for (const Goal& goal : variant.goals)
     std::erase_if(effects, [&goal](std::string_view effect) { return covers_duplicates_of(goal, effect); });
   return effects;
+}
+
+std::optional<std::string> doubt_about_uncovered_duplicates(const Variant& variant, const RunReport& report) {
+  // Only a board with several effects has a measure for each.
+  const bool has_one_effect = effect_names(variant.board).size() == 1;
+  const std::vector<std::string_view> uncovered = effects_without_duplicate_goal(variant);
+  std::vector<std::string> found;
+  std::string measure;
+  for (const std::string_view effect : uncovered) {
+    const std::string name = has_one_effect ? "duplicates" : "duplicates of " + std::string(effect);
+    const std::int64_t count = value_of(report, name).value_or(0);
+    if (count == 0) continue;
+    measure = found.empty() ? name : "duplicates";
+    found.push_back(counted(static_cast<std::size_t>(count), "duplicate") + " of " + in_quotes(effect));
+  }
+  if (found.empty()) return std::nullopt;
+  return "no goal covers its " + listed(found) + " (add " + in_quotes(measure) +
+         R"(: "none", or "any" to allow them))";
+}
+
+std::optional<std::string> doubt_about_replaced_faults(const Variant& variant) {
+  if (!variant.leaves_faults_untested) return std::nullopt;
+  return R"(its "faults" replace those of the file, and no variant keeps them (write "more_faults" to add to )"
+         "them, or remove them from the file)";
 }
 
 std::optional<std::int64_t> value_of(const RunReport& report, std::string_view measure) {

@@ -51,17 +51,25 @@ JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint
     judged.spreads.push_back({.worst_seed = first_seed});
     add_to(judged.spreads.back(), judged.report.goals[at]);
   }
+  std::optional<std::string> duplicates = doubt_about_uncovered_duplicates(variant, judged.report);
   for (std::uint64_t more = 1; more < seeds && !judged.report.interrupted; ++more) {
     const RunReport report = run(first_seed + more);
     judged.report.interrupted = report.interrupted;
     add_seed(judged, report, first_seed + more);
+    if (duplicates) continue;
+    duplicates = doubt_about_uncovered_duplicates(variant, report);
+    if (duplicates) duplicates->insert(0, "with seed " + std::to_string(first_seed + more) + ", ");
   }
-  if (!judged.report.interrupted) judged.doubts = doubts_of(variant, judged.report);
+  if (judged.report.interrupted) return judged;
+  judged.doubts = doubts_of(variant, judged.report);
+  for (const auto& doubt : {duplicates, doubt_about_replaced_faults(variant)}) {
+    if (doubt) judged.doubts.push_back(*doubt);
+  }
   return judged;
 }
 
 JudgedRun judge_run(const Variant& variant, const RunReport& report) {
-  return {variant, report, doubts_of(variant, report), 1, {}, {}};
+  return judge_runs(variant, 0, 1, [&report](std::uint64_t) { return report; });
 }
 
 Conclusion conclusion_of(const JudgedRun& run) {

@@ -97,7 +97,9 @@ class Options {
 };
 
 ExitStatus run(Options& options, Console& console) {
-  RunArguments arguments{.files = {"-"}, .read = {}, .format = Format::json};
+  RunArguments arguments;
+  arguments.files = {"-"};
+  arguments.format = Format::json;
   options.take(arguments.read);
   options.take_count("seeds", 1, 1'000'000, arguments.seeds);
   options.take("film", "true or false", arguments.film);
@@ -110,7 +112,7 @@ ExitStatus run(Options& options, Console& console) {
 
 ExitStatus search(Options& options, Console& console) {
   SearchArguments arguments;
-  arguments.file = "-";
+  arguments.files = {"-"};
   arguments.format = Format::json;
   arguments.threads = 1;
   options.take(arguments.read);

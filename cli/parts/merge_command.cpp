@@ -9,15 +9,14 @@
 #include "cli/commands.hpp"
 #include "cli/parts/part_file.hpp"
 #include "cli/problems.hpp"
+#include "cli/report/gate_options.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {
 
-struct MergeArguments {
-  std::vector<std::string> files;
-  Format format = Format::text;
+struct MergeArguments : GateArguments {
   std::optional<std::string> out;
 };
 
@@ -40,9 +39,13 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
   }
   SearchArguments search = arguments_of_part(parts.head);
   search.format = arguments.format;
+  search.reports = arguments.reports;
+  search.baseline = arguments.baseline;
+  search.fails_on_regression = arguments.fails_on_regression;
+  search.quiet = arguments.quiet;
   search.out = arguments.out;
   search.merged = &parts.states;
-  return search_file(search, console);
+  return search_files(search, console);
 }
 
 CommandAction declare_merge(CLI::App& app) {
@@ -53,6 +56,7 @@ CommandAction declare_merge(CLI::App& app) {
   add_format(app, arguments->format, {Format::text, Format::json});
   add_optional_text(app, "--out", arguments->out, "Save the first counterexample as a scenario")
       ->type_name("FILE");
+  add_gate_options(app, *arguments);
   app.footer(
       "A shard is one machine's share of a search. The output and the exit status are the\n"
       "same as for the whole search on one machine. Missing shards are searched here.\n\n"

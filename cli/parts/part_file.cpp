@@ -32,7 +32,7 @@ FaultKinds kinds_of_json(const Json& names) {
 
 // All that decides what a search finds.
 Json arguments_json(const SearchArguments& command, const std::string& text) {
-  Json arguments = {{"file", command.file},
+  Json arguments = {{"file", command.files.front()},
                     {"text", text},
                     {"set", command.read.set},
                     {"seed", command.read.seed ? Json(*command.read.seed) : Json()},
@@ -145,7 +145,7 @@ void read_part_file(std::string_view text, PartFile& parts) {
 SearchArguments arguments_of_part(const Json& head) {
   const Json& search = head["search"];
   SearchArguments command;
-  command.file = search["file"].get<std::string>();
+  command.files = {search["file"].get<std::string>()};
   command.text = search["text"].get<std::string>();
   command.read.set = search["set"].get<std::vector<std::pair<std::string, std::string>>>();
   if (!search["seed"].is_null()) command.read.seed = search["seed"].get<std::uint64_t>();

@@ -1,10 +1,12 @@
 #include "cli/report/baseline.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <filesystem>
 #include <string_view>
 
+#include "cli/report/search_changes.hpp"
+#include "cli/report/stored_values.hpp"
+#include "cli/report/weakening.hpp"
 #include "cli/verdict.hpp"
 #include "io/document/strict_json.hpp"
 #include "io/files/whole_file.hpp"
@@ -15,25 +17,6 @@
 
 namespace ackboard {
 namespace {
-
-// An element of a list by one of its members; null if there is none.
-const Json* find_by(const Json& list, const char* member, const Json& value) {
-  if (!list.is_array()) return nullptr;
-  const auto found = std::find_if(list.begin(), list.end(), [&](const Json& each) {
-    return each.is_object() && each.contains(member) && each[member] == value;
-  });
-  return found == list.end() ? nullptr : &*found;
-}
-
-// The inverse of amount_json().
-std::optional<std::int64_t> amount_of_json(Unit unit, const Json& value) {
-  if (value.is_boolean()) return value.get<bool>() ? 1 : 0;
-  if (!value.is_number()) return std::nullopt;
-  const double parts = unit == Unit::duration || unit == Unit::ratio ? 1e9
-                       : unit == Unit::money || unit == Unit::rate   ? 1e6
-                                                                     : 1;
-  return std::llround(value.get<double>() * parts);
-}
 
 std::string value_words(const MeasureKind& measure, const Json& value) {
   return measure_text(measure, amount_of_json(measure.unit, value));
@@ -77,12 +60,13 @@ class Comparing {
       if (old == nullptr) add_new(variant);
     }
     for (const Json& old : old_variants) {
-      if (!of_all_variants_ || !old.is_object() ||
-          find_by(file.json["variants"], "name", old.value("name", Json())))
-        continue;
-      where_ = file.name;
-      lose("the variant " + in_quotes(old.value("name", "")) + " was removed");
+      if (of_all_variants_ && find_by(file.json["variants"], "name", old["name"]) == nullptr)
+        add_missing_variant(old, file);
     }
+    where_ = file.name;
+    for (const std::string& how :
+         how_search_is_weaker(member_of(before, "search"), member_of(file.json, "search")))
+      lose(how);
   }
 
   void add_new_file(ReportedFile& file) {
@@ -109,6 +93,7 @@ class Comparing {
 
   Json regressions = Json::array(), moved = Json::array(), not_run = Json::array();
   std::vector<std::string> lost_checks;
+  Json margins = Json::array();  // those that shrank
 
  private:
   void regress(const std::string& what) { regressions.push_back(where_ + ": " + what); }
@@ -126,53 +111,75 @@ class Comparing {
 
   void add_new(ReportedVariant& variant) {
     for (Check& check : variant.checks) {
-      if (check.outcome != Check::Outcome::passed) regress(check, "the variant is not in the baseline");
+      if (check.outcome != Check::Outcome::passed && !check.is_unfinished)
+        regress(check, "the variant is not in the baseline");
     }
   }
 
   void add_variant(const Json& old, ReportedVariant& variant) {
-    const std::string before = old.value("verdict", ""), now(name_of(verdict_of(variant.result)));
+    const std::string before = old.value("verdict", ""), now(verdict_name(variant));
     const bool was_fine = before == name_of(Verdict::meets) || before == name_of(Verdict::misses_as_expected);
     if (before == name_of(Verdict::meets) && now == name_of(Verdict::misses_as_expected))
       lose("the variant passed in the baseline and is now expected to fail");
-    const Json old_goals = old.value("goals", Json::array());
     for (Check& check : variant.checks) {
-      if (check.outcome == Check::Outcome::passed) continue;
+      if (check.outcome == Check::Outcome::passed || check.is_unfinished) continue;
       if (was_fine) {
         regress(check, before == name_of(Verdict::meets) ? "the variant passed in the baseline"
                                                          : "the variant failed as expected in the baseline");
       } else if (check.measure != nullptr) {
-        add_missed(find_by(old_goals, "measure", std::string(check.measure->name)), variant, check);
+        add_missed(old, variant, check);
       } else if (before != now) {
         regress(check, "the verdict in the baseline was " + in_quotes(before));
       }
     }
-    for (const Json& goal : old_goals) add_changed_goal(goal, variant.result.report.goals);
+    add_search(member_of(old, "search"), variant, before == name_of(Verdict::misses));
+    const Differences differences = differences_in_demands(old, variant);
+    for (const std::string& regression : differences.regressions) lose(regression);
+    for (const std::string& change : differences.changes) moved.push_back(where_ + ": " + change);
     add_moved(old, variant);
   }
 
-  // A goal that is gone or was loosened may be all that keeps a variant from missing it.
-  void add_changed_goal(const Json& before, const std::vector<GoalResult>& goals) {
-    const std::string name = before.value("measure", ""), text = before.value("goal", "");
-    const auto now = std::find_if(goals.begin(), goals.end(), [&name](const GoalResult& result) {
-      return result.goal.measure->name == name;
-    });
-    if (now == goals.end()) return lose("the goal on " + name + " was removed");
-    if (now->goal.text != text && !(now->goal.is_implied && text.empty()))
-      moved.push_back(where_ + ": goal on " + name + " " + in_quotes(text) + ", now " +
-                      in_quotes(now->goal.text));
+  // A known failure must not hide a new one.
+  void add_search(const Json& before, const ReportedVariant& variant, bool was_failing) {
+    for (const std::string& margin : shrunk_margins(before, variant.search))
+      margins.push_back(where_ + ": " + margin);
+    const bool is_told = std::any_of(variant.checks.begin(), variant.checks.end(),
+                                     [](const Check& check) { return !check.regression.empty(); });
+    if (!was_failing || is_told) return;
+    const std::vector<std::string> unsafe = newly_unsafe_faults(before, variant.search);
+    if (!unsafe.empty()) lose("faults that were safe in the baseline now violate a goal: " + listed(unsafe));
   }
 
-  void add_missed(const Json* before, const ReportedVariant& variant, Check& check) {
+  // Marking a known failure as expected is no regression, although a search then skips the variant.
+  void add_missing_variant(const Json& old, const ReportedFile& file) {
+    const std::string name = old.value("name", ""), variant = "the variant " + in_quotes(name);
+    where_ = file.name;
+    if (has_element(member_of(file.json, "without_goals"), name))
+      return lose(variant + " has no goals any more");
+    if (!has_element(member_of(file.json, "left_out"), name)) return lose(variant + " was removed");
+    if (old.value("verdict", "") != name_of(Verdict::misses) && member_of(old, "expect") != "miss")
+      lose(variant + " is now expected to fail, and is no longer searched");
+  }
+
+  void add_missed(const Json& old, const ReportedVariant& variant, Check& check) {
     const MeasureKind& measure = *check.measure;
+    const Json* before = find_by(member_of(old, "goals"), "measure", measure.name);
     const std::vector<GoalResult>& goals = variant.result.report.goals;
     const GoalResult& result = *std::find_if(
         goals.begin(), goals.end(), [&](const GoalResult& each) { return each.goal.measure == &measure; });
     const Json old_value = before != nullptr ? before->value("value", Json()) : Json();
-    if (before == nullptr || before->value("met", false)) {
-      regress(check, before == nullptr ? "the goal is not in the baseline"
-                                       : "the baseline met the goal with " + value_words(measure, old_value));
-    } else if (is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
+    // Both are empty in a run.
+    const auto old_size = counterexample_size(member_of(old, "search"), measure.name);
+    const auto size = counterexample_size(variant.search, measure.name);
+    if (before == nullptr) {
+      regress(check, "the goal is not in the baseline");
+    } else if ((*before)["met"] != false) {
+      regress(check, size ? "the baseline has no counterexample for this goal"
+                          : "the baseline met the goal with " + value_words(measure, old_value));
+    } else if (size && old_size && *size < *old_size) {
+      regress(check, "the baseline needed " + counted(*old_size, "fault") + " for that");
+    } else if (size == old_size &&
+               is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));
     }
   }
@@ -205,11 +212,13 @@ bool is_list(const Json& object, const char* member, bool (*is_right)(const Json
 // As far as it is read here. Whoever edited it by hand is told before anything runs.
 bool is_report(const Json& report) {
   const auto is_goal = [](const Json& goal) {
-    return has_text(goal, "measure") && has_text(goal, "goal") && goal.value("met", Json()).is_boolean();
+    return has_text(goal, "measure") && has_text(goal, "goal") && goal.contains("met") &&
+           (goal["met"].is_boolean() || goal["met"].is_null());
   };
   const auto is_variant = [](const Json& variant) {
     const bool has_names = has_text(variant, "name") && has_text(variant, "verdict");
-    if (!has_names || !variant.value("measures", Json()).is_object()) return false;
+    if (has_names && member_of(variant, "search").is_object() && !variant.contains("measures")) return true;
+    if (!has_names || !member_of(variant, "measures").is_object()) return false;
     const Json& measures = variant["measures"];
     return std::all_of(measures.begin(), measures.end(), [](const Json& each) { return each.is_object(); });
   };
@@ -226,7 +235,7 @@ bool is_report(const Json& report) {
 
 }  // namespace
 
-Baseline read_baseline(const std::string& file) {
+Baseline read_baseline(const std::string& file, std::string_view command) {
   Baseline baseline{file, {}, {}};
   const std::optional<std::string> text = read_whole_file(file);
   if (!text) {
@@ -235,12 +244,18 @@ Baseline read_baseline(const std::string& file) {
   }
   baseline.report = Json::parse(strict_json(as_utf8(*text)), nullptr, false, true);
   const Json& report = baseline.report;
+  const std::string wanted = "`ackboard " + std::string(command) + "`";
   if (has_text(report, "engine") && report.value("schema_version", Json()) != kSchemaVersion) {
     baseline.fault = in_quotes(file) + " has a different schema version, from " +
                      report["engine"].get<std::string>() + "; write it again with --report json=FILE";
   } else if (!is_report(report)) {
     baseline.fault =
-        in_quotes(file) + " is not a JSON report of `ackboard run`; write one with --report json=FILE";
+        in_quotes(file) + " is not a JSON report of " + wanted + "; write one with --report json=FILE";
+  } else if (const std::string writer = has_text(report, "command") ? report["command"].get<std::string>()
+                                                                    : std::string(kRunCommand);
+             writer != command) {
+    baseline.fault = in_quotes(file) + " is a report of `ackboard " + printable(writer) + "`; " + wanted +
+                     " needs a baseline of its own, which it writes with --report json=FILE";
   }
   return baseline;
 }
@@ -262,23 +277,31 @@ Json compared_with(const Baseline& baseline, Report& report, bool of_all_variant
     if (!was_run) comparing.add_not_run(name, report);
   }
   report.lost_checks = std::move(comparing.lost_checks);
+  // Margins come first, because the terminal and the Markdown report show only the first changes.
+  report.has_shrunk_margin = !comparing.margins.empty();
+  comparing.moved.insert(comparing.moved.begin(), comparing.margins.begin(), comparing.margins.end());
   return {{"file", baseline.file},
           {"regressions", std::move(comparing.regressions)},
           {"moved", std::move(comparing.moved)},
           {"not_run", std::move(comparing.not_run)}};
 }
 
-std::string baseline_text(const Json& compared, const Style& style) {
+std::string regressions_text(const Report& report) {
+  const std::size_t count = report.baseline["regressions"].size();
+  if (count > 0) return counted(count, "regression");
+  return report.has_unfinished_search() ? "no regressions so far" : "no regressions";
+}
+
+std::string baseline_text(const Report& report, const Style& style) {
+  const Json& compared = report.baseline;
   constexpr std::size_t kMostMoved = 20;
   const std::string name = printable(compared["file"].get<std::string>());
   const std::size_t worse = compared["regressions"].size(), moved = compared["moved"].size();
-  std::string text =
-      "\n" + inked(style, worse == 0 ? Ink::green : Ink::red,
-                   paragraph("",
-                             "Compared with " + name + ": " +
-                                 (worse == 0 ? "no regressions" : counted(worse, "regression")) + ", " +
-                                 counted(moved, "value") + " changed.",
-                             style.columns));
+  std::string text = "\n" + inked(style, worse == 0 ? Ink::green : Ink::red,
+                                  paragraph("",
+                                            "Compared with " + name + ": " + regressions_text(report) + ", " +
+                                                counted(moved, "value") + " changed.",
+                                            style.columns));
   for (const Json& each : compared["regressions"])
     text += paragraph("  regression: ", printable(each.get<std::string>()) + ".", style.columns);
   for (std::size_t at = 0; at < std::min(moved, kMostMoved); ++at)
@@ -296,10 +319,11 @@ std::string baseline_text(const Json& compared, const Style& style) {
   return text;
 }
 
-ExitStatus status_since(const Json& compared, const Report& report) {
-  if (!compared["regressions"].empty()) return worse(report.status, ExitStatus::goal_missed);
+ExitStatus status_since_baseline(const Report& report) {
+  if (!report.baseline["regressions"].empty()) return worse(report.status, ExitStatus::goal_missed);
   const bool is_known = report.status == ExitStatus::goal_missed || report.status == ExitStatus::inconclusive;
-  return is_known ? ExitStatus::all_met : report.status;
+  if (!is_known) return report.status;
+  return report.has_unfinished_search() ? ExitStatus::budget_ended : ExitStatus::all_met;
 }
 
 }  // namespace ackboard

@@ -1,8 +1,8 @@
-// --baseline OLD.json: how a run differs from one of before, whose JSON report was kept.
+// --baseline OLD.json: how a run or a search differs from an earlier JSON report.
 #pragma once
 
-#include <optional>
 #include <string>
+#include <string_view>
 
 #include "cli/report/report.hpp"
 
@@ -14,20 +14,27 @@ struct Baseline {
   std::string fault;  // why it is none: a sentence; empty: it is one
 };
 
-Baseline read_baseline(const std::string& file);
+// `command` is the one that must have written the report.
+Baseline read_baseline(const std::string& file, std::string_view command);
 
 // {"file", "regressions": ["..."], "moved": ["..."], "not_run": ["..."]}: sentences.
 //
 // A regression is a goal that was met and is missed, or that was missed and is missed by more; a variant that
-// is no longer as it should be for another reason; and what is no longer judged: a goal or a variant that is
-// gone. `of_all_variants`: false where only some were to be run.
+// is no longer as it should be for another reason; a variant that is gone; and a check that demands less
+// (weakening.hpp). `of_all_variants`: false where only some were to be run.
 // Also records each regression in `report`: in the check that failed, or else in `lost_checks`.
 Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants);
 
-// For people, on the terminal.
-std::string baseline_text(const Json& compared, const Style& style);
+// The functions below need `report.baseline`.
 
-// The status of a run that may be as bad as its baseline, but no worse. What could not be judged never is.
-ExitStatus status_since(const Json& compared, const Report& report);
+// "2 regressions", "no regressions".
+std::string regressions_text(const Report& report);
+
+// For people, on the terminal.
+std::string baseline_text(const Report& report, const Style& style);
+
+// The status of a check that may be as bad as its baseline, but no worse. A baseline never excuses an error
+// or an unfinished search.
+ExitStatus status_since_baseline(const Report& report);
 
 }  // namespace ackboard

@@ -68,12 +68,14 @@ std::string json_report(const Report& report) {
 }
 
 Json report_json(const Report& report) {
-  Json json = {
-      {"schema_version", kSchemaVersion}, {"engine", kEngine}, {"status", static_cast<int>(report.status)}};
+  Json json = {{"schema_version", kSchemaVersion},
+               {"engine", kEngine},
+               {"command", report.command},
+               {"status", static_cast<int>(report.status)}};
   Json& files = json["files"] = Json::array();
   for (const ReportedFile& file : report.files) files.push_back(file.json);
   // Schema version 1 had the keys of a single file at the top level, and scripts still read them there.
-  if (report.files.size() == 1) {
+  if (report.files.size() == 1 && !report.is_search()) {
     for (const auto& [key, value] : report.files.front().json.items()) {
       if (key != "status") json[key] = value;
     }

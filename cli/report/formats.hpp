@@ -1,4 +1,4 @@
-// --report FORMAT=FILE: the results of a run, written down for other programs.
+// --report FORMAT=FILE: the results of a run or a search, written down for other programs.
 #pragma once
 
 #include <functional>
@@ -58,7 +58,7 @@ std::string junit_report(const Report& report);
 std::string markdown_report(const Report& report);
 // Commands of a GitHub workflow, which show failures at the lines of their goals.
 std::string github_report(const Report& report);
-// A row for each measure of each variant.
+// A row for each measure of each variant. A search has a row for each goal and margin instead.
 std::string csv_report(const Report& report);
 // The page of `ackboard page --single`: of several files that of the first which is not as it should be.
 std::string html_report(const Report& report);

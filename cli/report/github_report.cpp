@@ -46,6 +46,25 @@ std::string annotation_text(const FailedCheck& failed) {
   return text + escaped_for_workflow(details_of(failed.check), false) + "\n";
 }
 
+// One notice for each variant that passes a search.
+std::string margin_notices(const Report& report) {
+  std::string text;
+  std::size_t count = 0;
+  for (const ReportedFile& file : report.files) {
+    for (const ReportedVariant& variant : file.variants) {
+      std::string margins;
+      for (const std::string& margin : margin_sentences(variant))
+        margins += (margins.empty() ? "" : "\n") + printable(margin);
+      if (margins.empty() || ++count > kMostAnnotations) continue;
+      text += "::notice " +
+              (file.file == "-" ? "" : "file=" + escaped_for_workflow(file.file, true) + ",line=1,") +
+              "title=" + escaped_for_workflow("ackboard: margins of " + variant.result.title(), true) +
+              "::" + escaped_for_workflow(margins, false) + "\n";
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string github_report(const Report& report) {
@@ -69,7 +88,7 @@ std::string github_report(const Report& report) {
   if (!all_fit)
     text += "::error title=ackboard::" + std::to_string(annotations.size() - shown) +
             " more failures are not shown.\n";
-  return text;
+  return text + margin_notices(report);
 }
 
 }  // namespace ackboard

@@ -63,7 +63,7 @@ struct Totals {
 };
 
 std::string suite_text(const std::string& file, const std::string& name, const std::vector<Check>& checks,
-                       Totals& all) {
+                       Totals& all, const std::vector<std::string>& margins = {}) {
   Totals totals;
   std::string cases;
   for (const Check& check : checks) {
@@ -71,8 +71,10 @@ std::string suite_text(const std::string& file, const std::string& name, const s
     all.add(check);
     cases += case_text(check, name);
   }
-  if (!checks.empty() && !checks.front().limits.empty())
-    cases += "    <system-out>" + xml_text(checks.front().limits) + "</system-out>\n";
+  std::string output;
+  for (const std::string& margin : margins) output += printable(margin) + "\n";
+  if (!checks.empty()) output += checks.front().limits;
+  if (!output.empty()) cases += "    <system-out>" + xml_text(output) + "</system-out>\n";
   return "  <testsuite" + attribute("name", name) + totals.text() + attribute("file", file) + ">\n" + cases +
          "  </testsuite>\n";
 }
@@ -91,7 +93,8 @@ std::string junit_report(const Report& report) {
                         [&](const ReportedFile& each) { return each.scenario == file.scenario; });
       const std::string scenario = namesakes > 1 ? file.file : file.scenario;
       const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
-      suites += suite_text(file.file, name, variant.checks, all);
+      suites += suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all,
+                           margin_sentences(variant));
     }
     if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
   }

@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "cli/comparison.hpp"
+#include "cli/report/baseline.hpp"
 #include "cli/report/formats.hpp"
 #include "cli/report/summary.hpp"
 #include "cli/verdict.hpp"
@@ -16,6 +17,7 @@ namespace {
 // that a long one cannot crowd out the others. The heading is clipped, and escaping grows text ninefold at
 // most.
 constexpr std::size_t kBytesOfFailures = 26'000, kBytesOfTables = 8'000, kBytesOfTried = 10'000;
+constexpr std::size_t kBytesOfMargins = kBytesOfTables;  // a search has margins and no tables
 constexpr std::size_t kBytesOfList = 4'000;  // of removed checks, of changed values, and of limits
 constexpr std::size_t kBytesOfHeadings = 8'000;
 static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfList + kBytesOfHeadings <
@@ -123,7 +125,7 @@ std::string failures_section(const Report& report) {
     std::string section;
     for (const Failure& failure : failures_in(file))
       section += failures.take((section.empty() ? heading : "") + failure_markdown(failure));
-    if (!section.empty()) text += section + tables.take(table_of(file));
+    if (!section.empty()) text += section + (report.is_search() ? "" : tables.take(table_of(file)));
   }
   return text + failures.omitted_text("failure");
 }
@@ -140,14 +142,15 @@ std::string list_markdown(const Sentences& sentences, const std::string& prefix,
 // A regression in a check is marked where its failure is described, and is only counted here.
 std::string baseline_section(const Report& report) {
   if (report.baseline.is_null()) return {};
-  const std::size_t regressions = report.baseline["regressions"].size();
   const auto moved = report.baseline["moved"].get<std::vector<std::string>>();
   const auto not_run = report.baseline["not_run"].size();
-  std::string text = "\n### Compared with the baseline: " +
-                     (regressions == 0 ? "no regressions" : counted(regressions, "regression")) + "\n";
+  std::string text = "\n### Compared with the baseline: " + regressions_text(report) + "\n";
   if (!report.lost_checks.empty()) text += "\n" + list_markdown(report.lost_checks, "❌ ", "regression");
   if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
   if (moved.empty()) return text;
+  if (report.has_shrunk_margin)
+    return text + "\n" + counted(moved.size(), "value") + " changed:\n\n" +
+           list_markdown(moved, "In ", "value");
   return text +
          folded_markdown(counted(moved.size(), "value") + " changed", list_markdown(moved, "In ", "value"));
 }
@@ -172,12 +175,31 @@ std::string tried_section(const Report& report) {
                  : folded_markdown("What was tried in " + counted(report.files.size(), "file"), text);
 }
 
-// Only our own sentence keeps its backticks, which mark commands.
+std::string margins_section(const Report& report) {
+  Allowance allowance(kBytesOfMargins);
+  std::string text;
+  for (const ReportedFile& file : report.files) {
+    for (const ReportedVariant& variant : file.variants) {
+      std::string list;
+      for (const std::string& margin : margin_sentences(variant))
+        list += "  - " + sentence_markdown(margin) + "\n";
+      if (list.empty()) continue;
+      text += allowance.take("- " + name_markdown(file.name) + ", variant " +
+                             name_markdown(in_quotes(variant.result.title())) + "\n" + list);
+    }
+  }
+  text += allowance.omitted_text("variant");
+  return text.empty() ? text : "\n### Margins\n\n" + text;
+}
+
+// Only our own sentences keep their backticks, which mark commands.
 std::string limits_section(const Report& report) {
   Allowance allowance(kBytesOfList);
   std::string text;
   for (const std::string& limit : report_limits(report))
-    text += allowance.take("- " + (limit == kLimitOfRun ? limit : sentence_markdown(limit)) + "\n");
+    text += allowance.take(
+        "- " + (limit == kLimitOfRun || limit == kLimitOfRunBeforeSearch ? limit : sentence_markdown(limit)) +
+        "\n");
   return text.empty() ? text : "\n### Limits and assumptions\n\n" + text;
 }
 
@@ -206,7 +228,7 @@ std::string plain_markdown(std::string_view text) {
 std::string markdown_report(const Report& report) {
   return "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
          " Ackboard " + plain_markdown(report_headline(report)) + "\n" + failures_section(report) +
-         baseline_section(report) + tried_section(report) + limits_section(report);
+         baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);
 }
 
 }  // namespace ackboard

@@ -16,14 +16,6 @@ namespace {
 // With more, the trace of a run takes gigabytes, and its story minutes.
 constexpr std::uint32_t kMostToldJobs = 20'000;
 
-// That of the goal itself, else of all goals, so that whoever reads it is near.
-Place place_of_goal(const Variant& variant, std::string_view measure) {
-  const Node* goals = variant.document.find("goals");
-  if (goals == nullptr) return {};
-  const Node* goal = goals->find(measure);
-  return goal != nullptr ? goal->place : goals->place;
-}
-
 std::string cause_of_miss(const Variant& variant, const Goal& goal, std::uint64_t seed) {
   if (variant.board.jobs > kMostToldJobs) return {};
   BrokenGoal broken;
@@ -73,6 +65,64 @@ std::optional<Check> check_besides(const Variant& variant, const VariantResult& 
 
 }  // namespace
 
+Place place_of_goal(const Variant& variant, std::string_view measure) {
+  const Node* goals = variant.document.find("goals");
+  if (goals == nullptr) return {};
+  const Node* goal = goals->find(measure);
+  return goal != nullptr ? goal->place : goals->place;
+}
+
+std::vector<Goal> implied_goals_of(const Board& board) {
+  std::vector<Goal> goals;
+  add_implied_goals(goals, board);
+  return goals;
+}
+
+std::string_view verdict_name(const ReportedVariant& variant) {
+  const Verdict verdict = verdict_of(variant.result);
+  return variant.is_unfinished && verdict == Verdict::inconclusive ? "incomplete" : name_of(verdict);
+}
+
+std::vector<std::string> margin_sentences(const ReportedVariant& variant) {
+  std::vector<std::string> sentences;
+  for (const Json& margin : variant.margins) sentences.push_back(margin.value("text", ""));
+  return sentences;
+}
+
+bool Report::is_all_skipped() const {
+  return !files.empty() &&
+         std::all_of(files.begin(), files.end(), [](const ReportedFile& file) { return file.is_skipped; });
+}
+
+bool Report::has_unfinished_search() const {
+  return std::any_of(files.begin(), files.end(), [](const ReportedFile& file) {
+    return std::any_of(file.variants.begin(), file.variants.end(),
+                       [](const ReportedVariant& variant) { return variant.is_unfinished; });
+  });
+}
+
+Json file_element(Json document, ExitStatus status) {
+  document.erase("schema_version");
+  document.erase("engine");
+  Json json = {{"file", document["file"]}, {"status", static_cast<int>(status)}};
+  json.update(document);
+  return json;
+}
+
+Json failures_json(const std::vector<Check>& checks) {
+  Json failures = Json::array();
+  for (const Check& check : checks) {
+    if (check.outcome == Check::Outcome::passed) continue;
+    failures.push_back({{"check", check.name},
+                        {"message", check.message},
+                        {"cause", check.cause.empty() ? Json() : Json(check.cause)},
+                        {"line", check.place.line > 0 ? Json(check.place.line) : Json()},
+                        {"replay", check.replay.empty() ? Json() : Json(check.replay)}});
+    if (!check.faults.empty()) failures.back()["faults"] = check.faults;
+  }
+  return failures;
+}
+
 std::vector<Check> checks_of(const Variant& variant, const VariantResult& result, std::uint64_t seed,
                              const Replay& replay) {
   std::vector<Check> checks;
@@ -81,7 +131,6 @@ std::vector<Check> checks_of(const Variant& variant, const VariantResult& result
   }
   if (auto besides = check_besides(variant, result, seed)) checks.push_back(std::move(*besides));
   for (Check& check : checks) {
-    check.limits = kLimitOfRun;
     if (check.outcome != Check::Outcome::passed)
       check.replay = replay_command(replay.file, variant.name, check.seed.value_or(seed), replay.set);
   }
@@ -120,11 +169,18 @@ std::string sentence_of(const Check& check) {
   return has_end ? check.message : check.message + '.';
 }
 
+std::string counterexample_of(const Check& check) {
+  std::string text;
+  for (const std::string& fault : check.faults) text += (text.empty() ? "" : "; and ") + fault;
+  return text.empty() ? text : text + '.';
+}
+
 std::string details_of(const Check& check) {
   std::string text = printable(sentence_of(check));
   const auto add = [&text](const char* label, const std::string& value) {
     if (!value.empty()) text += std::string("\n") + label + printable(value);
   };
+  add("Counterexample: ", counterexample_of(check));
   add("Cause: ", check.cause);
   add("Fix: ", check.fix);
   add("Seed: ", check.seed ? std::to_string(*check.seed) : "");

@@ -5,9 +5,11 @@
 #include <set>
 #include <utility>
 
+#include "cli/result_text.hpp"
 #include "cli/verdict.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -21,6 +23,7 @@ std::string headline_word(ExitStatus status) {
     case ExitStatus::goal_missed:
       return "FAIL";
     case ExitStatus::inconclusive:
+    case ExitStatus::budget_ended:
       return "INCONCLUSIVE";
     case ExitStatus::interrupted:
       return "INTERRUPTED";
@@ -29,13 +32,15 @@ std::string headline_word(ExitStatus status) {
   }
 }
 
-std::string headline_of_failure(const FailedCheck& failed) {
+std::string headline_of_failure(const FailedCheck& failed, const Report& report) {
   const std::string file = cut_to_length(failed.file->name, kLongestHeadlinePart);
-  if (failed.variant == nullptr) return file + " could not be run";
+  if (failed.variant == nullptr)
+    return file + (report.is_search() ? " could not be searched" : " could not be run");
   const std::string variant = "variant " + in_quotes(failed.variant->result.title());
   const std::string message = cut_to_length(failed.check.message, kLongestHeadlinePart);
   if (failed.check.measure == nullptr) return file + ", " + variant + ": " + message;
-  return message + " in " + file + (failed.variant->result.name == "default" ? "" : ", " + variant);
+  return (report.is_search() ? "the search found " : "") + message + " in " + file +
+         (failed.variant->result.name == "default" ? "" : ", " + variant);
 }
 
 std::string headline_of_pass(const Report& report, std::size_t known_failures) {
@@ -48,9 +53,10 @@ std::string headline_of_pass(const Report& report, std::size_t known_failures) {
     }
   }
   std::string text = counted(passed, "variant") + (passed == 1 ? " passes" : " pass");
+  if (report.is_search()) text += " the search";
   if (expected > 0)
     text += ", " + std::to_string(expected) + (expected == 1 ? " fails" : " fail") + " as expected";
-  if (faults == 0) text += "; no faults were injected";
+  if (faults == 0 && !report.is_search()) text += "; no faults were injected";
   if (report.lost_checks.empty()) return text;
   return text + "; " + counted(report.lost_checks.size(), "regression") + " since the baseline";
 }
@@ -78,6 +84,7 @@ Failure failure_of_variant(const ReportedVariant& variant, ToldOnce& told) {
   for (const Check& check : variant.checks) {
     if (check.outcome == Check::Outcome::passed) continue;
     failure.what += (failure.what.empty() ? "" : " ") + sentence_of(check);
+    if (!check.faults.empty()) add_once(failure.notes, "Counterexample: " + counterexample_of(check));
     told.add("Cause: ", check.cause, failure, title);
     if (fix.empty()) fix = check.fix;
     if (failure.replay.empty()) failure.replay = check.replay;
@@ -100,6 +107,16 @@ std::string tried_seeds(const ReportedFile& file, const VariantResult& result) {
   return result.seeds == 1 ? "Seed " + first + "." : counted(result.seeds, "seed") + ", from " + first + ".";
 }
 
+std::string tried_in_search(const ReportedVariant& variant) {
+  std::vector<std::string> goals;
+  for (const GoalResult& each : variant.result.report.goals) {
+    if (each.is_shown())
+      goals.push_back(std::string(each.goal.measure->label) + " (" + goal_phrase(each.goal) + ")");
+  }
+  return "Variant " + in_quotes(variant.result.title()) + " " + variant.search_outcome +
+         ". Goals: " + listed(goals) + ".";
+}
+
 }  // namespace
 
 std::string cut_to_length(std::string_view text, std::size_t most) {
@@ -112,11 +129,13 @@ std::string cut_to_length(std::string_view text, std::size_t most) {
 std::string report_headline(const Report& report) {
   const std::vector<FailedCheck> failed = failed_checks(report);
   const std::string word = headline_word(report.status) + ": ";
+  if (report.is_all_skipped() && report.lost_checks.empty()) return word + std::string(kNothingSearched);
   if (report.status == ExitStatus::all_met) return word + headline_of_pass(report, failed.size());
   // A file that could not be run comes first, then a regression, then whatever decided the exit status.
   const auto rank = [&report](const FailedCheck& each) {
     if (each.variant == nullptr) return 0;
     if (!each.check.regression.empty()) return 1;
+    if (report.status == ExitStatus::budget_ended) return each.check.is_unfinished ? 2 : 3;
     return each.file->status == report.status ? 2 : 3;
   };
   const auto first =
@@ -127,7 +146,7 @@ std::string report_headline(const Report& report) {
   const bool names_check = first != failed.end() && (rank(*first) < 2 || report.lost_checks.empty());
   return word +
          (names_check
-              ? headline_of_failure(*first)
+              ? headline_of_failure(*first, report)
               : "regression in " + cut_to_length(report.lost_checks.front(), 2 * kLongestHeadlinePart)) +
          (count > 1 ? " (and " + std::to_string(count - 1) + " more)" : "");
 }
@@ -147,6 +166,7 @@ std::vector<Failure> failures_in(const ReportedFile& file) {
 }
 
 std::string tried_text(const ReportedFile& file, const ReportedVariant& variant) {
+  if (!variant.search.is_null()) return tried_in_search(variant);
   const Verdict verdict = verdict_of(variant.result);
   const std::string outcome = verdict == Verdict::meets                ? "passes"
                               : verdict == Verdict::misses_as_expected ? "fails as expected"
@@ -161,20 +181,38 @@ std::string tried_text(const ReportedFile& file, const ReportedVariant& variant)
          tried_seeds(file, variant.result);
 }
 
-std::vector<std::string> report_limits(const Report& report) {
-  std::set<std::string> simplifications;
-  bool has_run = false;
+std::vector<std::string> limits_of_all_files(const Report& report) {
+  std::optional<std::vector<std::string>> shared;
   for (const ReportedFile& file : report.files) {
+    if (file.variants.empty()) continue;
+    if (!shared) shared = file.limits;
+    std::erase_if(*shared, [&file](const std::string& limit) {
+      return std::find(file.limits.begin(), file.limits.end(), limit) == file.limits.end();
+    });
+  }
+  return shared.value_or(std::vector<std::string>());
+}
+
+std::vector<std::string> report_limits(const Report& report) {
+  const std::vector<std::string> shared = limits_of_all_files(report);
+  std::vector<std::string> limits = shared;
+  if (!limits.empty()) {
+    limits.emplace_back(
+        "The results describe the model in each file, with its jobs, timings and seed, and with default "
+        "values "
+        "for every setting that it omits. Your code was not run.");
+  }
+  std::set<std::string> simplifications;
+  for (const ReportedFile& file : report.files) {
+    std::string own;
+    for (const std::string& limit : file.limits) {
+      if (std::find(shared.begin(), shared.end(), limit) == shared.end()) own += " " + limit;
+    }
+    if (!own.empty()) limits.push_back(file.name + ":" + own);
     for (const ReportedVariant& variant : file.variants) {
-      has_run = true;
       if (!variant.result.simplification.empty()) simplifications.insert(variant.result.simplification);
     }
   }
-  if (!has_run) return {};
-  std::vector<std::string> limits{
-      kLimitOfRun,
-      "The results describe the model in each file, with its jobs, timings and seed, and with default values "
-      "for every setting that it omits. Your code was not run."};
   limits.insert(limits.end(), simplifications.begin(), simplifications.end());
   return limits;
 }

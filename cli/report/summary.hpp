@@ -21,7 +21,7 @@ std::string report_headline(const Report& report);
 struct Failure {
   std::string subject;             // `Variant "No key"`, "Line 3"
   std::string what;                // every check that failed
-  std::vector<std::string> notes;  // "Cause: ...", then "Fix: ..."
+  std::vector<std::string> notes;  // "Counterexample: ...", "Cause: ...", then "Fix: ..."
   std::string replay;              // a command; may be empty
 };
 
@@ -31,7 +31,10 @@ std::vector<Failure> failures_in(const ReportedFile& file);
 // The verdict of a variant, with the faults that were injected and the goals that were checked.
 std::string tried_text(const ReportedFile& file, const ReportedVariant& variant);
 
-// What the runs assumed and did not test. Empty if no file could be run.
+// The limits that every file with a result has.
+std::vector<std::string> limits_of_all_files(const Report& report);
+
+// What the command assumed and did not test. Empty if no file could be run.
 std::vector<std::string> report_limits(const Report& report);
 
 }  // namespace ackboard

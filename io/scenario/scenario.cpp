@@ -145,6 +145,10 @@ class ScenarioReader {
     ProblemOrigins origins(base, problems_of);
     const std::vector<Setting> of_variants = settings_of_variants();
     std::vector<Variant> variants;
+    // Faults that --set gives replace those of the file on purpose.
+    const bool are_faults_untested = !keep_faults_of_file(base, patches) &&
+                                     std::none_of(of_variants.begin(), of_variants.end(),
+                                                  [](const Setting& each) { return each.first == "faults"; });
     std::size_t wrong = 0;
     for (const VariantPatch& patch : patches) {
       if (wrong > kMostProblems) break;
@@ -165,6 +169,7 @@ class ScenarioReader {
       const Node* of_file = base.find("faults");
       variant->replaces_faults =
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
+      variant->leaves_faults_untested = are_faults_untested;
       notes_.add(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
     }

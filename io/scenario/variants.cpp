@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 
 #include "io/document/error_limit.hpp"
 #include "io/document/patch.hpp"
@@ -215,6 +216,33 @@ std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::
   }
   if (variants->node.members.empty()) patches.push_back(unchanged(scenario_name));
   return patches;
+}
+
+namespace {
+
+// The order of the members does not matter.
+std::set<std::string> members_as_text(const Node& fault) {
+  std::set<std::string> members;
+  for (const Member& member : fault.members) members.insert(member.name + ':' + document_text(member.value));
+  return members;
+}
+
+}  // namespace
+
+bool keep_faults_of_file(const Node& file, const std::vector<VariantPatch>& patches) {
+  const Node* faults = file.find("faults");
+  const auto inherits = [](const VariantPatch& patch) { return patch.changes.find("faults") == nullptr; };
+  if (faults == nullptr || std::any_of(patches.begin(), patches.end(), inherits)) return true;
+  std::set<std::set<std::string>> restated;
+  for (const VariantPatch& patch : patches) {
+    for (const std::string_view list : {std::string_view("faults"), kMoreFaults}) {
+      const Node* own = patch.changes.find(list);
+      if (own == nullptr) continue;
+      for (const Node& fault : own->items) restated.insert(members_as_text(fault));
+    }
+  }
+  return std::all_of(faults->items.begin(), faults->items.end(),
+                     [&restated](const Node& fault) { return restated.contains(members_as_text(fault)); });
 }
 
 void add_more_faults(Node& document) {

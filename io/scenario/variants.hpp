@@ -45,6 +45,9 @@ std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::
 // leaves them.
 void add_more_faults(Node& document);
 
+// Whether each fault of the file is injected in some variant, which inherits it or states it again.
+bool keep_faults_of_file(const Node& file, const std::vector<VariantPatch>& patches);
+
 // An object without the members that have none of these names.
 Node without_others(const Node& object, std::span<const std::string_view> names);
 

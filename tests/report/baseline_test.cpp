@@ -72,7 +72,9 @@ TEST_CASE("what is no longer judged is a regression") {
   CHECK(without_variant.status == 1);
   CHECK(says(without_variant.out, "the variant \"every-delivery\" was removed"));
   CHECK(says(right.now({"goals.completion_time=< 80 s"}).out,
-             "goal on completion_time \"< 40 s\", now \"< 80 s\""));
+             R"(the goal on completion_time was weakened from "< 40 s" to "< 80 s")"));
+  CHECK(says(right.now({"goals.completion_time=< 20 s"}).out,
+             R"(goal on completion_time "< 40 s", now "< 20 s")"));
   // A file that cannot be run is as bad as ever.
   CHECK(right.now({"board.payments.prefetch=0"}).status == 2);
 }

@@ -1,0 +1,192 @@
+#include "cli/report/gate.hpp"
+
+#include <algorithm>
+#include <new>
+#include <ostream>
+#include <utility>
+
+#include "cli/file_conflicts.hpp"
+#include "cli/problems.hpp"
+#include "cli/result_text.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// A JSON report may replace the baseline, which has been read by then: that is how a baseline is updated.
+std::string conflict_of_reports(const GateArguments& arguments) {
+  std::string conflict = report_file_conflict(arguments.reports, {});
+  if (!conflict.empty() || !arguments.baseline) return conflict;
+  std::vector<ReportTarget> others = arguments.reports;
+  std::erase_if(others, [](const ReportTarget& target) { return target.format->name == "json"; });
+  return report_file_conflict(others, {*arguments.baseline});
+}
+
+ReportedFile file_with_errors(const ScenarioFile& file, ExitStatus status) {
+  return {.file = file.file,
+          .name = file.name,
+          .status = status,
+          .problems = file.problems,
+          .json = file_element(problems_json(file.file, file.problems), status)};
+}
+
+}  // namespace
+
+Gate::Gate(std::string_view command, const GateArguments& arguments, Console& console)
+    : arguments_(arguments),
+      console_(console),
+      shown_(fill_standard_output(arguments.reports) ? console.with_text_beside() : console),
+      given_(arguments.text ? GivenFiles{arguments.files} : files_of(arguments.files)) {
+  report_.command = command;
+  if (!kIsJsonOnly && arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
+}
+
+bool Gate::wants_report() const {
+  return arguments_.format == Format::json || !arguments_.reports.empty() || arguments_.baseline.has_value();
+}
+
+bool Gate::wants_page() const {
+  return std::any_of(arguments_.reports.begin(), arguments_.reports.end(),
+                     [](const ReportTarget& target) { return target.format->kind == FileKind::page; });
+}
+
+ExitStatus Gate::refusal() {
+  const auto refuse = [this](const std::string& why) {
+    return report_bad_input(why, "", arguments_.format, console_);
+  };
+  if (!given_.empty.empty())
+    return refuse("there are no scenario files in the folder " + in_quotes(given_.empty.front()));
+  if (baseline_ && !baseline_->fault.empty()) return refuse(baseline_->fault);
+  if (arguments_.fails_on_regression && !baseline_)
+    return refuse("--fail-on regression needs a --baseline to compare with");
+  if (kIsJsonOnly) return ExitStatus::all_met;
+  if (const std::string conflict = conflict_of_reports(arguments_); !conflict.empty())
+    return refuse(conflict);
+  const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
+  if (unwritable.empty()) return ExitStatus::all_met;
+  refuse(unwritable.front());
+  return ExitStatus::internal_fault;
+}
+
+void Gate::check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check) {
+  const ScenarioFile file = arguments_.text ? scenario_of_text(path, *arguments_.text, arguments_.read)
+                                            : read_scenario_file(path, arguments_.read, shown_);
+  if (watch_ && interrupted()) {
+    report_.status = ExitStatus::interrupted;
+    return;
+  }
+  if (file.scenario && !watch_) watch_.emplace();
+  check(file);
+  shown_.out.flush();  // the next file may take long
+}
+
+void Gate::check_each(const std::function<void(const ScenarioFile&)>& check) {
+  for (const std::string& path : given_.files) {
+    try {
+      check_one(path, check);
+    } catch (const std::bad_alloc&) {
+      add_error({path, path == "-" ? "standard input" : path, {}, {}, {too_little_memory()}},
+                ExitStatus::internal_fault);
+    }
+    if (report_.status == ExitStatus::interrupted) return;
+  }
+}
+
+void Gate::add(ReportedFile file) {
+  report_.status = worse(report_.status, file.status);
+  report_.files.push_back(std::move(file));
+}
+
+void Gate::add_error(const ScenarioFile& file, ExitStatus status) {
+  add(file_with_errors(file, status));
+  if (!arguments_.is_text()) return;
+  shown_.out.flush();  // so that on a terminal both streams come in order
+  shown_.error << problems_text(file.name, file.problems, file.text, shown_.error_style);
+}
+
+// The sentence after the verdict of several files.
+std::string Gate::summary() const {
+  const std::string files = counted(given_.files.size(), "file");
+  if (files_left() > 0) return "stopped after " + std::to_string(report_.files.size()) + " of " + files + ".";
+  std::vector<std::string> wrong;
+  std::size_t skipped = 0;
+  for (const ReportedFile& file : report_.files) {
+    if (file.status != ExitStatus::all_met) wrong.push_back(printable(file.name));
+    if (file.is_skipped) ++skipped;
+  }
+  if (skipped == given_.files.size()) return std::string(kNothingSearched) + ".";
+  const std::size_t right = given_.files.size() - wrong.size() - skipped;
+  std::string text = std::to_string(right) + " of " + files + (right == 1 ? " passes" : " pass");
+  if (skipped > 0)
+    text += ", and " + std::to_string(skipped) + (skipped == 1 ? " was" : " were") + " skipped";
+  return text + (wrong.empty() ? "." : ". Not passing: " + listed(wrong) + ".");
+}
+
+// What an interrupt left out must not look as if it had never been asked for.
+void Gate::add_interrupted_files() {
+  while (files_left() > 0) {
+    const std::string& path = given_.files[report_.files.size()];
+    add(file_with_errors({path, path, {}, {}, {{{}, "", "It was not run, because of an interrupt.", ""}}},
+                         ExitStatus::interrupted));
+  }
+}
+
+void Gate::print_ending(const std::string& files_summary, ExitStatus without_baseline) {
+  const Style& style = shown_.out_style;
+  const bool is_all_skipped = report_.is_all_skipped() && report_.status != ExitStatus::all_met;
+  if (!is_single_file() && (!arguments_.quiet || is_all_skipped)) {
+    shown_.out << "\n"
+               << paragraph("", std::string(verdict_word(report_.status)) + ": " + files_summary,
+                            style.columns);
+  }
+  if (!baseline_) return;
+  if (!arguments_.quiet || !report_.baseline["regressions"].empty() || report_.has_shrunk_margin)
+    shown_.out << baseline_text(report_, style);
+  if (report_.status == without_baseline) return;
+  if (report_.status == ExitStatus::all_met)
+    shown_.out << verdict_paragraph(report_.status, "nothing is worse than in the baseline.", style);
+  if (report_.status == ExitStatus::goal_missed)
+    shown_.out << verdict_paragraph(report_.status, "a result is worse than in the baseline.", style);
+  if (report_.status == ExitStatus::budget_ended)
+    shown_.out << verdict_paragraph(report_.status, "a search did not finish.", style);
+}
+
+void Gate::write_all_reports() {
+  std::vector<ReportTarget> targets = arguments_.reports;
+  // If a failure became its own baseline, a retry of the same CI job would pass.
+  const auto replaces_baseline = [this](const ReportTarget& target) {
+    return !report_file_conflict({target}, {baseline_->file}).empty();
+  };
+  if (baseline_ && report_.status != ExitStatus::all_met && std::erase_if(targets, replaces_baseline) > 0) {
+    shown_.error
+        << "ackboard: the baseline " << printable(baseline_->file)
+        << " was not replaced, because the check did not pass. To accept this result, write the report "
+           "without --baseline.\n";
+  }
+  for (const std::string& fault : write_reports(report_, targets, console_.out)) {
+    shown_.error << "ackboard: " << printable(fault) << "\n";
+    report_.status = worse(report_.status, ExitStatus::internal_fault);
+  }
+}
+
+ExitStatus Gate::finish(Json own_json) {
+  const std::string files_summary = arguments_.is_text() ? summary() : "";
+  add_interrupted_files();
+  const ExitStatus without_baseline = report_.status;
+  if (!kIsJsonOnly && baseline_) {
+    report_.baseline = compared_with(*baseline_, report_, arguments_.read.variants.empty());
+    if (arguments_.fails_on_regression) report_.status = status_since_baseline(report_);
+    if (!own_json.is_null()) own_json["baseline"] = report_.baseline;
+  }
+  if (arguments_.is_text()) {
+    print_ending(files_summary, without_baseline);
+  } else {
+    write_json(shown_.out, own_json.is_null() ? report_json(report_) : own_json);
+  }
+  shown_.out.flush();
+  if (!kIsJsonOnly) write_all_reports();
+  return report_.status;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,22 @@
+// Finds the ways in which a check demands less than its baseline did. Each result is the end of a sentence.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/report/report.hpp"
+
+namespace ackboard {
+
+struct Differences {
+  std::vector<std::string> regressions, changes;
+};
+
+// Goals that were removed or weakened, faults that were removed, and assumptions that were lowered. `before`
+// is the variant's element in the baseline.
+Differences differences_in_demands(const Json& before, const ReportedVariant& variant);
+
+// Fewer faults in one run, or fewer kinds. The arguments are the member "search" of a file in two reports.
+std::vector<std::string> how_search_is_weaker(const Json& before, const Json& now);
+
+}  // namespace ackboard
