@@ -12,3 +12,10 @@
   language: script
   files: (^|/)scenarios/.*\.json$
   exclude: \.schema\.json$
+- id: ackboard-search
+  name: ackboard search
+  description: Injects faults at every point of scenario files and fails if one violates a goal
+  entry: package/released.cjs search --quiet --allow-empty
+  language: script
+  files: (^|/)scenarios/.*\.json$
+  exclude: \.schema\.json$

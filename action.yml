@@ -8,6 +8,15 @@ inputs:
   options:
     description: Extra arguments for `ackboard run`, one per line (an option and its value go on separate lines)
     default: ""
+  search:
+    description: Set to true to also run `ackboard search`, which injects faults at every point. Otherwise only the faults in the files are tested.
+    default: ""
+  search-options:
+    description: Extra arguments for `ackboard search`, in the same form as `options`
+    default: ""
+  search-baseline:
+    description: A JSON report of an earlier search. The search then fails only on regressions, or if it does not finish.
+    default: ""
 runs:
   using: node24
   main: package/action.cjs

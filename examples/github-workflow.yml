@@ -15,13 +15,10 @@ jobs:
           .ackboard/dev ackboard --version
           echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
       - name: Run the faults listed in each scenario
-        run: ackboard run scenarios --report github=- --report markdown="$GITHUB_STEP_SUMMARY"
+        run: ackboard run scenarios --search-follows --report github=- --report markdown="$GITHUB_STEP_SUMMARY"
       - name: Search each scenario for other faults that violate a goal
-        run: |
-          for file in scenarios/*.json; do
-            case $file in *.schema.json) continue ;; esac
-            ackboard search "$file"
-          done
+        if: ${{ !cancelled() }}
+        run: ackboard search scenarios --report github=- --report markdown="$GITHUB_STEP_SUMMARY"
 
   try:
     runs-on: ubuntu-latest

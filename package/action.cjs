@@ -1,7 +1,52 @@
-// The GitHub action of action.yml: runs scenarios, shows what was missed at the lines of its goals, and writes the job's summary.
+// The GitHub action of action.yml: runs and searches scenarios, annotates the violated goals, and writes the job's summary.
+const {mkdtempSync, readFileSync, rmSync, writeFileSync} = require('node:fs');
+const {tmpdir} = require('node:os');
+const {join} = require('node:path');
 const {run} = require('./released.cjs');
 
 const words = name => (process.env[`INPUT_${name}`] ?? '').split(/\r?\n/).map(word => word.trim()).filter(Boolean);
 const summary = process.env.GITHUB_STEP_SUMMARY;
-process.exitCode = run(['run', ...words('FILES'), ...words('OPTIONS'), '--report', 'github=-',
-                        ...(summary ? ['--report', `markdown=${summary}`] : [])]);
+
+// Returns the exit status. `markdown` is the file for the summary, if there is one.
+const check = (command, options, markdown) =>
+  run([command, ...words('FILES'), ...options, '--report', 'github=-', ...(markdown ? ['--report', `markdown=${markdown}`] : [])]);
+
+// The order of `ackboard --help`, the most serious first. An unknown status comes before all of them.
+const rank = status => [130, 141, 4, 2, 1, 5, 3, 0].indexOf(status);
+
+function runAndSearch() {
+  const baseline = words('SEARCH-BASELINE').flatMap(file => ['--baseline', file, '--fail-on', 'regression']);
+  const commands = {run: [...words('OPTIONS'), '--search-follows'], search: [...words('SEARCH-OPTIONS'), ...baseline]};
+  const folder = mkdtempSync(join(tmpdir(), 'ackboard-'));
+  try {
+    const results = Object.entries(commands).map(([command, options]) => {
+      const markdown = join(folder, `${command}.md`);
+      writeFileSync(markdown, '');
+      const status = check(command, options, markdown);
+      return {status, text: readFileSync(markdown, 'utf8') ||
+                            `## ❌ Ackboard ERROR: \`ackboard ${command}\` exited with status ${status} and wrote no report; see the log\n`};
+    });
+    // The summary must not begin with a pass if the job fails.
+    results.sort((one, other) => rank(one.status) - rank(other.status));
+    if (summary) writeFileSync(summary, results.map(result => result.text).join('\n'));
+    return results[0].status;
+  } finally {
+    rmSync(folder, {recursive: true, force: true});
+  }
+}
+
+function refuse(message) {
+  console.log(`::error title=ackboard::${message}`);
+  return 2;
+}
+
+function main() {
+  const search = words('SEARCH').join(' ').toLowerCase();
+  if (search === 'true') return runAndSearch();
+  if (search !== 'false' && search !== '') return refuse('The input "search" must be true or false.');
+  if (search === '' && words('SEARCH-OPTIONS').length + words('SEARCH-BASELINE').length > 0)
+    return refuse('The inputs "search-options" and "search-baseline" need "search: true".');
+  return check('run', words('OPTIONS'), summary);
+}
+
+process.exitCode = main();

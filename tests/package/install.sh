@@ -46,6 +46,11 @@ INPUT_FILES=scenarios/mini-board.json INPUT_OPTIONS=$'--set\nvariants.every-deli
 grep '^::error file=scenarios/mini-board.json,line=' "$folder/annotations" >/dev/null
 grep 'Duplicates' "$folder/summary" >/dev/null
 package/released.cjs check scenarios/mini-board.json
+status=0
+INPUT_FILES=tests/data/findings/search/key-from-message-id.json INPUT_SEARCH=true GITHUB_STEP_SUMMARY="$folder/summary" \
+  env INPUT_SEARCH-OPTIONS=$'--faults\n1\n--variant\npayment-id' node package/action.cjs >/dev/null || status=$?
+((status == 1))
+grep 'FAIL: the search found Duplicates' "$folder/summary" >/dev/null
 
 dpkg-deb -x build/packages/ackboard_*.deb "$folder/debian"
 cd "$folder/debian/usr"
