@@ -47,13 +47,13 @@ TEST_CASE("a duplicate that no goal covers makes a run inconclusive") {
 
 TEST_CASE("duplicates on a later seed count, and the CSV shows the worst value") {
   // No acknowledgment is lost with the first seed.
-  const Words uncovered{"seed=2", kNoKey, kRareLoss, "faults.0.optional=true",
+  const Words uncovered{"seed=3", kNoKey, kRareLoss, "faults.0.optional=true",
                         R"(goals={"lost_writes": "none"})"};
   REQUIRE(run_says("gate-baseline", uncovered).status == 0);
   CHECK(run_says("gate-baseline", uncovered, {"--seeds", "30"}).status == 3);
 
   const auto report = [](const std::string& format) {
-    return run_says("gate-baseline", {"seed=2", kNoKey, kRareLoss},
+    return run_says("gate-baseline", {"seed=3", kNoKey, kRareLoss},
                     {"--seeds", "30", "--report", format + "=-"})
         .out;
   };
