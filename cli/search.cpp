@@ -28,10 +28,11 @@ void find_fixes(ScenarioSearch& search, const SearchLimit& limit) {
   for (VariantSearch& each : search.variants) {
     if (each.broken.empty()) continue;
     // Failures under the fewest faults are the ones to fix first.
+    options = options_for(*each.variant, options);
     options.most_faults = kMostFaults;
     for (const BrokenGoal& broken : each.broken)
       options.most_faults =
-          std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.faults.size()));
+          std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.fault_count()));
     each.fix = fix_for_search(*each.variant, options);
   }
 }
@@ -96,7 +97,7 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
   bool all_known = true;
   for (const Variant& variant : variants) {
     const std::string name = printable(variant.name);
-    if (const auto single_faults = count_faults(variant.board, options)) {
+    if (const auto single_faults = count_faults(variant.board, options_for(variant, options))) {
       console.error << paragraph("", announced_text(name, *single_faults, options.most_faults),
                                  console.error_style.columns);
       expected += expected_schedules(*single_faults, options.most_faults);
@@ -115,7 +116,8 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
 
 VariantSearch search_variant(const Variant& variant, const SearchOptions& options) {
   VariantSearch one{judge_search(variant, options), &variant};
-  for (const Break& found : one.result.breaks) one.broken.push_back(broken_goal(variant, options, found));
+  one.variant = &searched_variant(one, variant);
+  for (const Break& found : one.result.breaks) one.broken.push_back(broken_goal(*one.variant, options, found));
   return one;
 }
 

@@ -86,6 +86,35 @@ Json places_json(const SearchResult& result) {
   return rows;
 }
 
+Json seconds_json(std::optional<Duration> duration) {
+  return !duration || *duration == kEndless ? Json() : amount_json(Unit::duration, duration->count());
+}
+
+Json assumptions_json(const Assumptions& assumed) {
+  return {{"outage", seconds_json(assumed.outage)},
+          {"pause", seconds_json(assumed.pause)},
+          {"retry_within", seconds_json(assumed.retry_within)},
+          {"redrive_within", seconds_json(assumed.redrive_within)}};
+}
+
+Json margins_json(const VariantSearch& search, const SearchOptions& options) {
+  Json margins = Json::array();
+  for (const ExplainedMargin& margin : search.margins) {
+    const std::vector<Injection>& beyond = margin.limit.faults;
+    Json faults = Json::array();
+    for (std::size_t at = 0; at < beyond.size(); ++at)
+      faults.push_back(Json::parse(document_text(exact_fault(search.variant->board, options, beyond, at))));
+    margins.push_back({{"assumption", assumption_name(margin.assumption)},
+                       {"where", margin.where.empty() ? Json() : Json(margin.where)},
+                       {"safe_up_to", seconds_json(margin.safe_up_to)},
+                       {"breaks_at", beyond.empty() ? Json() : seconds_json(beyond.back().amount)},
+                       {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
+                       {"text", margin_sentence(margin)},
+                       {"faults", std::move(faults)}});
+  }
+  return margins;
+}
+
 Json variant_json(const VariantSearch& search, const SearchOptions& options) {
   const bool is_known = search.result.exhausted || !search.broken.empty();
   Json breaks = Json::array();
@@ -99,7 +128,11 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
                {"inconclusive_because", search.doubts},
                {"depths", depths_json(search.result)},
                {"breaks", std::move(breaks)},
-               {"places", places_json(search.result)}};
+               {"places", places_json(search.result)},
+               {"timings", {{"schedules", search.result.timings.safe + search.result.timings.broken}, {"broken", search.result.timings.broken}}},
+               {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
+               {"margins", margins_json(search, options)}};
+  if (search.with_more_jobs != nullptr) json["jobs_at_once"] = search.with_more_jobs->board.jobs;
   if (search.result.endless) json["endless"] = true;
   if (!search.result.fault.empty()) json["fault"] = search.result.fault;
   return json;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "cli/product_terms.hpp"
 #include "cli/result_text.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -17,53 +16,38 @@ std::string names_of_kinds(const std::vector<const FaultKind*>& kinds) {
   return listed(names);
 }
 
+bool is_tried(const SearchOptions& options, std::initializer_list<std::string_view> names) {
+  return std::any_of(options.kinds.begin(), options.kinds.end(), [names](const FaultKind* kind) {
+    return std::find(names.begin(), names.end(), kind->name) != names.end();
+  });
+}
+
 std::string scope_of_search(const SearchOptions& options) {
   const std::string most = std::to_string(options.most_faults);
   std::string text = "Fault kinds: " + names_of_kinds(options.kinds);
   if (options.most_faults == 1) return text + ", one at a time. --faults 2 tries pairs.";
   if (options.kinds_together.empty()) return text + ", up to " + most + " in one run.";
   return text + ". Only " + names_of_kinds(options.kinds_together) + " were combined, up to " + most +
-         " in one run.";
+         " in one run" + (is_tried(options, {"slow"}) ? ", and slow was paired with crash." : ".");
 }
 
-// The delay that a search gives to faults of this kind; empty if it does not try them.
-std::string searched_delay(const SearchOptions& options, std::string_view name) {
-  const auto kind = std::find_if(options.kinds.begin(), options.kinds.end(),
-                                 [name](const FaultKind* each) { return each->name == name; });
-  return kind == options.kinds.end() ? "" : exact_text((*kind)->searched_amounts(Board()).front());
-}
-
-std::string timing_of_search(const ScenarioSearch& search) {
-  const SearchOptions& options = search.options;
-  const Board* holding = nullptr;
-  bool deduplicates = false;
-  for (const VariantSearch& each : search.variants) {
-    const Board& board = each.variant->board;
-    if (board.longest_hold > Duration::zero()) holding = &board;
-    deduplicates = deduplicates || board.longest_memory > Duration::zero();
-  }
+std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
+  const Assumptions assumed = options_for(*search.variant, options).assumed(search.variant->board);
+  const auto text = [](std::optional<Duration> duration) { return exact_text(duration.value_or(Duration())); };
   std::vector<std::string> clauses;
-  if (std::any_of(options.kinds.begin(), options.kinds.end(),
-                  [](const FaultKind* kind) { return kind->is_crash; })) {
-    clauses.push_back(options.restart_after == kEndless
-                          ? "a crashed component stays down"
-                          : "a crashed component restarts after " + exact_text(options.restart_after));
-  }
-  if (const std::string pause = searched_delay(options, "repeat"); !pause.empty()) {
-    clauses.push_back("a client retries after " + pause +
-                      (deduplicates ? ", or after the broker's deduplication window" : ""));
-  }
-  if (const std::string more = searched_delay(options, "slow"); !more.empty()) {
-    clauses.push_back("slow adds " + more);
-    if (holding != nullptr) {
-      clauses.back() +=
-          in_terms(holding->positions > 0 ? " plus the longest <poll timeout>" : " plus the longest <lease>",
-                   terms_of(*holding));
-    }
-  }
-  std::string text;
-  for (const std::string& clause : clauses) text += (text.empty() ? "Timing: " : "; ") + clause;
-  return text.empty() ? text : text + ".";
+  if (is_tried(options, {"crash", "disconnect"}))
+    clauses.push_back(assumed.outage == kEndless ? "a crashed component stays down" : "outages of up to " + text(assumed.outage));
+  if (is_tried(options, {"slow", "freeze", "disconnect"})) clauses.push_back("pauses of up to " + text(assumed.pause));
+  if (is_tried(options, {"repeat"})) clauses.push_back("client retries within " + text(assumed.retry_within));
+  if (is_tried(options, {"redrive"})) clauses.push_back("redrives within " + text(assumed.redrive_within));
+  if (clauses.empty()) return {};
+  return "Assumed: " + listed(clauses) + ". Change this with \"search\": {\"assume\": ...}.";
+}
+
+std::string added_jobs_of_search(const VariantSearch& search) {
+  if (search.with_more_jobs == nullptr || search.variant == search.with_more_jobs.get()) return {};
+  return "The file's jobs never fill a batch or reuse a counter, so the search was repeated with " +
+         counted(search.with_more_jobs->board.jobs, "job") + " at once.";
 }
 
 std::string seed_of_search(const ScenarioSearch& search) {
@@ -88,7 +72,9 @@ std::string skipped_variants(const std::vector<std::string>& names, const std::s
 
 std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   std::vector<std::string> limits{scope_of_search(search.options)};
-  add_once(limits, timing_of_search(search));
+  for (const VariantSearch& each : search.variants) add_once(limits, assumptions_of_search(each, search.options));
+  add_once(limits, "Races, faults between injection points and margins were tried at a few jobs, one fault at a time.");
+  for (const VariantSearch& each : search.variants) add_once(limits, added_jobs_of_search(each));
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));
   if (!search.left_out.empty()) {

@@ -8,6 +8,7 @@
 #include "cli/product_terms.hpp"
 #include "cli/result_text.hpp"
 #include "cli/search_limits.hpp"
+#include "cli/search_margins.hpp"
 #include "cli/search_table.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
@@ -56,7 +57,7 @@ std::string no_more_faults(const ScenarioSearch& whole) {
 
 std::size_t fewest_faults(const VariantSearch& search) {
   std::size_t fewest = SIZE_MAX;
-  for (const BrokenGoal& broken : search.broken) fewest = std::min(fewest, broken.found.faults.size());
+  for (const BrokenGoal& broken : search.broken) fewest = std::min(fewest, broken.found.fault_count());
   return fewest;
 }
 
@@ -100,12 +101,16 @@ std::string missed_words(const BrokenGoal& broken, const Board& board, const Sce
            (broken.is_counted ? measure_text(*broken.goal, broken.value) : "violated, final value unknown") +
            " (goal: " + goal_phrase(*broken.goal) + ")";
   }
-  const std::size_t faults = broken.found.faults.size();
+  const std::size_t faults = broken.found.fault_count();
   if (faults == 0) return text + ", even without " + no_more_faults(whole) + ".";
   return text + (faults == 1 ? " after one fault:" : " after " + std::to_string(faults) + " faults:");
 }
 
 namespace {
+
+std::string timings_text(const SearchResult& result) {
+  return number_text(result.timings.safe + result.timings.broken) + " races and other timings";
+}
 
 // "70 of 141 single faults violate a goal."
 std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& whole) {
@@ -115,6 +120,10 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
     const std::size_t fewest = fewest_faults(search);
     if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
     const SearchDepth& depth = result.depths.at(fewest);
+    if (depth.broken == 0) {
+      return "a single fault violates a goal in " + number_text(result.timings.broken) + " of " +
+             timings_text(result) + ".";
+    }
     return number_text(depth.broken) + " of " + schedules_text(depth.schedules, fewest) +
            (depth.broken == 1 ? " violates" : " violate") + " a goal." +
            (fewest == 1   ? ""
@@ -124,7 +133,8 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
   const std::string tried = tried_schedules_text(result);
   if (result.depths.empty()) return "not even the run without faults finished.";
   if (tried.empty()) return "only the run without faults was tried.";
-  return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + ".";
+  const std::string timings = result.timings.safe == 0 ? "" : ", nor in " + timings_text(result);
+  return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + timings + ".";
 }
 
 // "It is also violated by 29 other single faults and 7,000 pairs."
@@ -133,7 +143,7 @@ std::string others_words(const BrokenGoal& broken) {
   for (std::size_t faults = 1; faults < broken.found.also_broken.size(); ++faults) {
     const std::uint64_t count = broken.found.also_broken[faults];
     if (count == 0) continue;
-    const bool is_size_of_found = faults == broken.found.faults.size();
+    const bool is_size_of_found = faults == broken.found.fault_count();
     parts.push_back(number_text(count) + (is_size_of_found ? " other " : " ") + noun_words(count, faults));
   }
   return parts.empty() ? "" : "It is also violated by " + listed(parts) + ".";
@@ -213,10 +223,14 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   std::string text;
   if (!search.result.exhausted)
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
+  if (search.variant == search.with_more_jobs.get()) {
+    text += paragraph("", "The file's own jobs pass, but they never fill a batch or reuse a counter. This result is for " + counted(search.variant->board.jobs, "job") + " at once.", style.columns);
+  }
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);
   text += counterexamples_text(search, whole, style);
+  text += margins_text(search.margins, style);
   if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
   for (const BrokenGoal& broken : search.broken) {
     if (!broken.goal) continue;
@@ -225,6 +239,7 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   }
   // If the run without faults already fails, so does nearly every row of the table.
   if (search.broken.empty() || fewest_faults(search) == 0) return text;
+  if (search.result.depths.at(fewest_faults(search)).broken == 0) return text;  // the table has no timings
   return text + failing_faults_text(search.result, terms_of(search.variant->board), definitions, style);
 }
 

@@ -95,8 +95,10 @@ class FixFinder {
     events = std::max<std::uint64_t>(events, 1);
     options.most_schedules = std::max<std::uint64_t>(kEventsOfOneCheck / events / (is_original ? 4 : 1), 1);
     options.event_limit = events * 20 + 100'000;
+    // A change that fails anyway needs no other timings.
+    if (!is_original && options.timings == Timings::all) options.timings = Timings::until_violation;
     const SearchResult result = search(board, variant_.goals, options);
-    events_ += result.schedules() * events;
+    events_ += (result.schedules() + result.timings.safe + result.timings.broken) * events;
     if ((!result.exhausted && !result.reached_limit) || !result.fault.empty()) return std::nullopt;
     FixOutcome outcome{0, tried_schedules_text(result)};
     if (outcome.tried.empty()) return std::nullopt;

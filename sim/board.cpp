@@ -273,7 +273,7 @@ class BoardMaker {
   // For minutes, or nobody knows how long.
   [[nodiscard]] bool makes_anything_last() const {
     return std::any_of(board_.faults.begin(), board_.faults.end(),
-                       [](const Fault& fault) { return fault.factor > 1 || fault.amount > 1min; });
+                       [](const Fault& fault) { return fault.factor > 1 || fault.amount > kLongFault; });
   }
 
   static void check_window(const Selector& select, std::vector<FaultKind::Complaint>& complaints) {
@@ -290,7 +290,7 @@ class BoardMaker {
     std::string points(fault.kind->name);
     if (is_of_link(fault.question)) points += ' ' + std::string(name_of(Crossing{fault.what}));
     if (fault.question == Question::event_handled) points += ' ' + std::string(name_of(Handled{fault.what}));
-    if (fault.question == Question::step_boundary) {
+    if (fault.question == Question::step_boundary || fault.question == Question::pausing) {
       points += (fault.after ? " after " : " before ") + std::string(step_kinds()[fault.what]->name);
     }
     points += ' ' + place_name(fault) + ' ' + fault.select.points();

@@ -105,6 +105,8 @@ std::span<const EventKind> event_kinds() {
        "{1} closed the connection {2}"},
       {What::unrouted, "unrouted", "had no queue for it, and nobody will get it", warning},
       {What::redriven, "redriven", "had it moved out of its dead-letter queue", warning},
+      {What::frozen, "frozen", "froze", warning, false, "{1} froze {2}"},
+      {What::thawed, "thawed", "ran again", connection},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
   static const std::vector<EventKind> kinds = [] {

@@ -86,6 +86,8 @@ enum class What : std::uint8_t {
   given_up_on = 71,      // the broker closes a connection; `detail`: its link
   unrouted = 72,         // no queue takes this publish
   redriven = 73,         // somebody has moved this message out of the dead-letter queue
+  frozen = 74,           // the process stops running, but keeps its memory and its connections
+  thawed = 75,
   end_of_built_in,       // not an event; stays last
 };
 

@@ -48,6 +48,9 @@ enum class Signal : std::uint8_t {
   rebalance,        // a broker: the same
   link_mended,      // the client of a link: what crosses it arrives again
   silence_noticed,  // the client of a link: no heartbeat came for too long
+  freeze,           // subject is a fault of the board
+  thaw,
+  heartbeats_missed,  // the server of a link: its client has been frozen or cut off for too long
 };
 
 struct Event {

@@ -87,6 +87,9 @@ class EventQueue {
     return static_cast<std::uint64_t>(first_key() >> 64U) <= bits_of(at);
   }
 
+  // No event happens before this time. It may be that of an event that was cancelled.
+  [[nodiscard]] Time earliest() const { return empty() ? kNever : time_of(first_key()); }
+
   // Whether something is pending at `at` or earlier.
   [[nodiscard]] bool has_until(Time at) {
     if (empty() || !may_have_until(at)) return false;
@@ -100,13 +103,19 @@ class EventQueue {
     return time_of(keys_[kRoot]);
   }
 
+  // The first event that will happen. Precondition: not empty().
+  [[nodiscard]] const Payload& next() {
+    settle();
+    return slots_[slot_of(keys_[kRoot])].payload;
+  }
+
   // Removes and returns the first event that will happen. Precondition: not empty().
   Taken take() {
     settle();
     return take_first();
   }
 
-  // The same, when next_time() was asked and nothing was cancelled since.
+  // The same, when next_time() was asked and nothing was cancelled since. The next push() reuses its slot.
   Taken take_first() {
     const Slot slot = slot_of(keys_[kRoot]);
     const Taken taken{time_of(keys_[kRoot]), slots_[slot].payload};

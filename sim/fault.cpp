@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "sim/search/assumptions.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -28,14 +30,14 @@ What loss_of(Crossing what) {
   return kLosses[static_cast<std::size_t>(what)];
 }
 
-std::vector<Duration> searched_amounts(const Board& board, Question question, Duration restart_after) {
+std::vector<Duration> searched_amounts(const Board& board, Question question, const Assumptions& assumed) {
   for (const FaultKind* kind : fault_kinds()) {
     const bool hits = (kind->questions & only(question)) != 0;
     if (!hits || kind->is_crash) continue;
     if (kind->searched_amounts == nullptr) return {Duration::zero()};
-    return kind->searched_amounts(board);
+    return kind->searched_amounts(board, assumed);
   }
-  return {restart_after};
+  return {assumed.outage.value_or(kUsualRestart)};
 }
 
 std::string_view name_of(Handled handled) {

@@ -24,6 +24,7 @@
 namespace ackboard {
 
 class Board;
+struct Assumptions;
 struct FaultKind;
 
 enum class Question : std::uint8_t {
@@ -38,8 +39,9 @@ enum class Question : std::uint8_t {
   asking_again,   // does the user ask for this job once more?
   moment,         // what happens at a moment that the scenario names: compiled, never asked in the loop
   routing,        // is there a queue for this publish? Asked only where a fault of the board looks
+  pausing,        // does the handler pause before this step?
 };
-inline constexpr std::size_t kQuestions = static_cast<std::size_t>(Question::routing) + 1;
+inline constexpr std::size_t kQuestions = static_cast<std::size_t>(Question::pausing) + 1;
 // A set of questions has a bit for each.
 using Questions = std::uint16_t;
 constexpr Questions only(Question question) {
@@ -94,7 +96,33 @@ inline constexpr Duration kUsualRestart = 1s;
 struct Injection {
   FaultPoint point;
   Duration amount = kUsualRestart;  // as in Fault
+  // With Question::moment, the time of the fault; point.what is then its Signal, and point.after makes a
+  // disconnect silent. With other questions, the fault hits every delivery of the job until this time.
+  Time at = kNever;
+
+  [[nodiscard]] bool hits(FaultPoint asked, Time now) const {
+    if (at == kNever) return asked == point;
+    asked.number = point.number;
+    asked.place = point.place;  // whichever consumer has the delivery
+    return asked == point && now < at;
+  }
 };
+
+// A fault of that signal at a component or a link, at a fixed time.
+constexpr Injection fault_at_moment(Signal signal, std::size_t place, Time at, Duration amount) {
+  FaultPoint point{};
+  point.question = Question::moment;
+  point.what = static_cast<std::uint8_t>(signal);
+  point.place = static_cast<std::uint16_t>(place);
+  point.job = kNoJob;
+  return {point, amount, at};
+}
+constexpr bool is_moment_of(const FaultPoint& point, Signal signal) {
+  return point.question == Question::moment && Signal{point.what} == signal;
+}
+
+// A fault that lasts longer than this can exceed a broker's acknowledgment timeout.
+inline constexpr Duration kLongFault = 1min;
 
 // Which of the points of its kind a fault hits. All that is stated must hold.
 struct Selector {
@@ -166,8 +194,9 @@ struct FaultKind {
   Questions questions = 0;  // at whose points a search may try it; no two kinds share one
   // Fault::amount of what a search tries at each point, one after the other, but for crashes; nullptr: it has
   // none.
-  std::vector<Duration> (*searched_amounts)(const Board&) = nullptr;
+  std::vector<Duration> (*searched_amounts)(const Board&, const Assumptions&) = nullptr;
   bool is_crash = false;             // what it hits goes down, and comes up again after a while or never
+  bool pairs_with_crash = false;     // a search that combines crashes also pairs them with this kind
   Signal at_moment = Signal::crash;  // what comes where it names a moment
   bool is_of_link = false;           // and that comes to a link; else to a part
 };
@@ -175,9 +204,11 @@ struct FaultKind {
 std::span<const FaultKind* const> fault_kinds();
 std::span<const FaultKind* const> searched_fault_kinds();
 const FaultKind* find_fault_kind(std::string_view name);
+// Precondition: a search can inject a fault at this point.
+const FaultKind& kind_of(const Board& board, const FaultPoint& point);
 
-// Fault::amount of what a search tries at points of that question: each of them alone. `restart_after`: of
-// what it crashes.
-std::vector<Duration> searched_amounts(const Board&, Question question, Duration restart_after);
+// Fault::amount of what a search tries at points of that question: each of them alone. `assumed` has its
+// defaults.
+std::vector<Duration> searched_amounts(const Board&, Question question, const Assumptions& assumed);
 
 }  // namespace ackboard

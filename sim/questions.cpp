@@ -74,8 +74,16 @@ void Simulation::mark_only_jobs() {
 void Simulation::remark() {
   asked_ = asked_of_board_;
   mark_only_jobs();
-  for (const Injection& injection : injections_)
-    asked_[place_of(injection.point)] |= only(injection.point.question);
+  for (const Injection& injection : injections_) {
+    const FaultPoint& point = injection.point;
+    if (is_moment_of(point, Signal::disconnect)) {
+      for (std::size_t what = 0; what < kCrossings; ++what) asked_[point.place * kCrossings + what] |= only(Question::moment);
+    } else if (point.question != Question::moment && injection.at != kNever) {
+      for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);
+    } else {
+      asked_[place_of(point)] |= only(point.question);
+    }
+  }
   if (watched_ == nullptr) return;
   constexpr Questions kOfLinks =
       only(Question::crossing) | only(Question::connection) | only(Question::membership);
@@ -98,6 +106,15 @@ void Simulation::inject(std::span<const Injection> injections) {
   injections_hit_ = 0;
   points_at_last_hit_ = 0;
   remark();
+  if (state_.counters.events > 0) return;
+  for (std::size_t at = 0; at < injections.size(); ++at) {
+    const Injection& injection = injections[at];
+    has_long_faults_ = has_long_faults_ || injection.amount > kLongFault;
+    if (injection.point.question != Question::moment) continue;
+    const Signal signal{injection.point.what};
+    state_.fault_hits.resize(board_.faults.size() + injections.size());
+    schedule_moment(signal, signal == Signal::disconnect, injection.point.place, injection.at, board_.faults.size() + at);
+  }
 }
 
 void Simulation::watch(std::vector<FaultPoint>* points, Questions questions) {
@@ -143,7 +160,7 @@ std::uint32_t Simulation::hits_of(std::size_t fault) const {
 // What else tells a point from others at which one fault looks. Links by their names and steps by their
 // kinds, not by their places in the file or the handler: what is added there moves no draw.
 std::uint32_t Simulation::index_of_draw(const FaultPoint& point) const {
-  if (point.question == Question::step_boundary || point.question == Question::answering) {
+  if (point.question == Question::step_boundary || point.question == Question::answering || point.question == Question::pausing) {
     const std::vector<BoardStep>& steps = board_.parts[point.place].steps;
     const auto end = steps.begin() + std::min<std::ptrdiff_t>(point.step, std::ssize(steps));
     return static_cast<std::uint32_t>(std::count_if(
@@ -249,6 +266,8 @@ bool Simulation::names_a_point(const Event& event, FaultPoint& point) {
 }
 
 void Simulation::handle_and_ask(const Event& event) {
+  if (defers_while_frozen(event)) return;
+  if (!asks(Question::event_handled, event.part)) return handle(event);
   FaultPoint point{};
   bool is_named = names_a_point(event, point);
   const std::size_t sent = state_.deliveries.size();

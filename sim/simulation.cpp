@@ -73,6 +73,7 @@ void Simulation::reset(const RunOptions& options) {
     remark();
   }
   keep_ = options.keep;
+  has_long_faults_ = options.has_long_faults;
   ended_ = false;
   event_limit_ = options.event_limit != 0 ? options.event_limit : default_event_limit(board_);
   if (options.seed != seed_ || !seeded_) seed(options.seed);
@@ -111,12 +112,19 @@ inline bool Simulation::take_a_step() {
   const auto taken = state_.queue.take_first();
   state_.now = taken.at;
   ++state_.counters.events;
-  if (asks(Question::event_handled, taken.payload.part)) {
+  if ((asked_at(taken.payload.part) & (only(Question::event_handled) | only(Question::moment))) != 0) {
     handle_and_ask(taken.payload);
   } else {
     handle(taken.payload);
   }
   return true;
+}
+
+bool Simulation::run_to_arrival() {
+  while (!is_at_arrival()) {
+    if (!step()) return false;
+  }
+  return !ended_;
 }
 
 bool Simulation::end(Ending ending) {
@@ -141,6 +149,13 @@ void Simulation::handle_for_any_part(const Event& event) {
       return on_disconnect(event);
     case Signal::rebalance:
       return on_rebalance(event);
+    case Signal::freeze:
+      return on_freeze(event);
+    case Signal::thaw:
+      if (state_.parts[index(event.part)].crashes == event.number) note(What::thawed, event.part, kNoJob, kNoMessage, 0, event.cause);
+      return;
+    case Signal::heartbeats_missed:
+      return on_heartbeats_missed(event);
     case Signal::link_mended:
       return on_mended(event);
     case Signal::silence_noticed:
@@ -190,6 +205,12 @@ void Simulation::save(Snapshot& snapshot) const {
   snapshot.entries = entries_.size();
   snapshot.ended = ended_;
   snapshot.ending = ending_;
+}
+
+void Simulation::continue_from(const Simulation& other) {
+  state_ = other.state_;
+  ended_ = other.ended_;
+  ending_ = other.ending_;
 }
 
 void Simulation::restore(const Snapshot& snapshot) {

@@ -36,6 +36,7 @@ struct RunOptions {
   std::uint64_t seed = 1;
   Keep keep = Keep::tally;
   std::uint64_t event_limit = 0;  // 0: default_event_limit(board)
+  bool has_long_faults = false;   // a fault longer than kLongFault may be injected after the start
 };
 
 // The limits of events, for all commands. A run that comes to the first never settles: 10 million, and 100
@@ -111,6 +112,7 @@ class Simulation {
   void save(Snapshot& snapshot) const;
   // Only into the simulation that it was saved from, or one that ran the same board and options up to there.
   void restore(const Snapshot& snapshot);
+  void continue_from(const Simulation& other);  // restore(), from the present state of `other`
   // 128 bits of what decides the future of the run and its verdict; not of how it came there.
   struct StateHash {
     std::uint64_t low, high;
@@ -128,7 +130,13 @@ class Simulation {
   // Until reset(). A run that its limit of events had ended goes on if this one is higher.
   void set_event_limit(std::uint64_t limit);
 
+  // Runs until the next event is the arrival of a job. Returns false if the run ends first.
+  bool run_to_arrival();
+  // Whether the next event is the arrival of a job.
+  [[nodiscard]] bool is_at_arrival() { return !state_.queue.empty() && state_.queue.next().signal == Signal::job_due; }
+
   // Faults at exactly these points, besides those of the board, until reset(). The span must outlive the run.
+  // Faults at a moment must be injected once, before the first event.
   void inject(std::span<const Injection> injections);
   // Appends every point of these questions that the run comes to, until reset() or watch(nullptr).
   void watch(std::vector<FaultPoint>* points, Questions questions = kAllQuestions);
@@ -148,6 +156,7 @@ class Simulation {
   }
 
   State& state() { return state_; }
+  [[nodiscard]] bool has_long_faults() const { return has_long_faults_; }
   template <class T>
   T& part_state(PartId part) {
     return *reinterpret_cast<T*>(state_.part_bytes.data() + part_at_[index(part)]);
@@ -198,6 +207,8 @@ class Simulation {
   // What a client says besides, and no fault looks for: it wants more time, or has room. It crosses the link
   // all the same: a silent one holds it up or loses it.
   void tell_server(Event event);
+  // Sends a message between a consumer and its group, which a silent link delays.
+  void send_group_news(const Event& event);
   [[nodiscard]] Passage passage_of(const DeliveryRow& delivery) const;
   [[nodiscard]] Passage passage_of(const CallRow& call) const;
 
@@ -289,6 +300,11 @@ class Simulation {
   void on_disconnect(const Event& event);
   void on_mended(const Event& event);
   void on_rebalance(const Event& event);
+  void on_freeze(const Event& event);
+  void on_heartbeats_missed(const Event& event);
+  bool defers_while_frozen(const Event& event);
+  void miss_heartbeats(LinkId link, Time until, EntryId cause);
+  [[nodiscard]] Verdict fault_of_moment(const Event& event) const;
   EntryId take_for_dead(LinkId link, EntryId cause);
   void fall_silent(LinkId link, Duration lasts, EntryId cause);
   Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
@@ -341,6 +357,7 @@ class Simulation {
   void count_deliveries();
   void connect_if_both_up(LinkId link, EntryId cause);
   void schedule_moments();
+  void schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at, std::size_t fault);
 
   const Board& board_;
   State state_;
@@ -369,6 +386,7 @@ class Simulation {
   Time deadline_ = kNever;  // what would happen then or later does not: the board's `until`
   Keep keep_ = Keep::tally;
   bool seeded_ = false;
+  bool has_long_faults_ = false;
   bool ended_ = false;
   Ending ending_ = Ending::drained;
 };
@@ -384,7 +402,7 @@ void Simulation::for_each_hit(const FaultPoint& point, Visit visit) {
   }
   if (watched_ != nullptr && (watched_questions_ & only(point.question)) != 0) watched_->push_back(point);
   for (const Injection& injection : injections_) {
-    if (injection.point != point) continue;
+    if (!injection.hits(point, state_.now)) continue;
     ++injections_hit_;
     points_at_last_hit_ = watched_ != nullptr ? watched_->size() : 0;
     visit(Verdict{true, injection.amount, 1, 0});

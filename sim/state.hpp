@@ -197,6 +197,7 @@ enum class AttemptPhase : std::uint8_t {
   idle,          // the worker has no delivery, or is between two deliveries of a batch
   running,       // a step takes its time, or waits for a key, a response or a retry
   reconnecting,  // the next request waits for a new connection to its store
+  paused,        // a fault holds the handler before its next step
   failing,       // the handler has failed; it cleans up and pauses before it settles the delivery
 };
 
@@ -280,7 +281,10 @@ struct KeptRow {  // a key that will be forgotten, in the order in which they we
   std::uint32_t next = kNone;  // of the same part
   std::uint32_t delivery = kNone;
   EntryId entry = kNoEntry;
-  void hash(StateHasher& to) const { to.add(key, at); }
+  void hash(StateHasher& to) const {
+    to.add(key);
+    to.add_exact(at);  // RunJudge works out when a key's expiry ends a loop
+  }
 };
 static_assert(sizeof(KeptRow) == 32);
 
@@ -345,12 +349,14 @@ struct PartRow {
   std::uint32_t crashes = 0;
   std::uint32_t oldest_key = kNone, newest_key = kNone;  // of State::kept
   std::uint32_t sent = 0;  // of a database: its outbox knows all rows before this one as sent
-  void hash(StateHasher& to) const { to.add(up, crashes, sent); }
+  Time frozen_until{};
+  void hash(StateHasher& to) const { to.add(up, crashes, sent, std::max(frozen_until, to.now())); }
 };
-static_assert(sizeof(PartRow) == 20);
+static_assert(sizeof(PartRow) == 32);
 
 struct State {
   Time now{};
+  Duration skipped{};  // in rounds of a loop that a search did not simulate; it only ages keys
   EventQueue<Event> queue;
   std::vector<JobRow> jobs;
   std::vector<SubmissionRow> submissions;  // the first of each job, then the others as they come

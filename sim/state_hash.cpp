@@ -82,7 +82,7 @@ bool StateHasher::limits_tries(PartId broker) const {
 Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t first_delivery) const {
   // A new member of State does not compile until it is named here. Four are not hashed: `places`, `ready` and
   // `unsettled` follow from the messages, and a row of `calls` is hashed wherever something refers to it.
-  const auto& [now, queue, jobs, submissions, effects, relayed, known, outbox, messages, places, deliveries,
+  const auto& [now, skipped, queue, jobs, submissions, effects, relayed, known, outbox, messages, places, deliveries,
                attempts, transactions, waiting, calls, record, keys, kept, store_rows, ready, unsettled,
                staged, next_consumer, partitions, members, positions, links, parts, part_bytes, fault_hits,
                counters, fingerprint, failed_check] = state_;
@@ -93,7 +93,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   std::sort(hashed_events_.begin(), hashed_events_.end(), is_before);
 
   StateHasher hash(*this, kind);
-  hash.add_exact(now - kStart, failed_check != nullptr);
+  hash.add_exact(now - kStart, skipped, failed_check != nullptr);
   hash_tables(hash, jobs, submissions, effects, relayed, outbox, messages, attempts, transactions, waiting,
               keys, kept, store_rows, staged, partitions, members, positions, links, parts,
               std::span(deliveries).subspan(first_delivery));
@@ -101,7 +101,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   for (const Time first : known) hash.add_exact(first);
   for (const std::uint32_t value : record) hash.add(value);
   for (const std::uint32_t next : next_consumer) hash.add(next);
-  for (std::size_t at = 0; at < fault_hits.size(); ++at) {
+  for (std::size_t at = 0; at < board_.faults.size(); ++at) {
     if (board_.faults[at].select.nth) hash.add_exact(fault_hits[at]);  // no other selector looks back
   }
   for (std::size_t at = 0; at < parts.size(); ++at)

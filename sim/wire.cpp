@@ -6,7 +6,6 @@
 // the client subscribes; that reaches the server half a round trip later.
 #include <algorithm>
 
-#include "sim/queues/partitions.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -71,6 +70,11 @@ void Simulation::tell_server(Event event) {
   if (!is_dead(event.link)) arrive(Crossing::acknowledgment, link.way, event);
 }
 
+void Simulation::send_group_news(const Event& event) {
+  const Time leaves = std::max(state_.now, state_.links[index(event.link)].silent_until);
+  if (leaves != kNever) state_.queue.push(later(leaves, board_.links[index(event.link)].way), event);
+}
+
 // It is silent for so long that all is lost with its connection.
 bool Simulation::is_dead(LinkId link) const {
   const LinkRow& row = state_.links[index(link)];
@@ -82,7 +86,7 @@ bool Simulation::is_dead(LinkId link) const {
 void Simulation::arrive(Crossing what, Duration way, const Event& event) {
   // Only what can hold something up can change the order.
   constexpr Questions kHoldsUp = only(Question::travelling) | only(Question::moment);
-  if ((asked_of_board_[crossing_place(what, event.link)] & kHoldsUp) == 0) return void(schedule(way, event));
+  if ((asked_[crossing_place(what, event.link)] & kHoldsUp) == 0) return void(schedule(way, event));
   LinkRow& row = state_.links[index(event.link)];
   Time at = later(std::max(state_.now, row.silent_until), way);
   if (!board_.links[index(event.link)].loses_one_alone) {
@@ -164,6 +168,9 @@ EntryId Simulation::lose_connection(LinkId link_id, std::uint16_t session, Entry
                           .session = row.client_session,
                           .cause = lost});
   ++row.client_session;
+  // Traffic that is delayed on this connection does not hold up the next one.
+  row.to_client = std::min(row.to_client, state_.now);
+  row.to_server = std::min(row.to_server, state_.now);
   const PartKind* kind = board_.parts[index(link.client)].kind;
   if (state_.parts[index(link.client)].up) kind->on_connection(*this, link.client, link_id, false, lost);
   connect_if_both_up(link_id, lost);
@@ -233,6 +240,7 @@ Time Simulation::silence_noticed_at(LinkId link_id, Time last_sent) const {
 void Simulation::fall_silent(LinkId link_id, Duration lasts, EntryId cause) {
   LinkRow& row = state_.links[index(link_id)];
   row.silent_until = later(state_.now, lasts);
+  if (board_.links[index(link_id)].has_positions) miss_heartbeats(link_id, row.silent_until, cause);
   const PartId client = board_.links[index(link_id)].client;
   const Time noticed = silence_noticed_at(link_id, std::min(row.to_server, state_.now));
   row.loses_all = row.client_up && row.silent_until > noticed;
@@ -245,75 +253,12 @@ void Simulation::fall_silent(LinkId link_id, Duration lasts, EntryId cause) {
                               .cause = cause});
 }
 
-void Simulation::schedule_moments() {
-  for (std::size_t at = 0; at < board_.faults.size(); ++at) {
-    const Fault& fault = board_.faults[at];
-    if (fault.question != Question::moment) continue;
-    const bool hits_link = fault.kind->is_of_link;
-    const std::size_t places = hits_link ? board_.links.size() : board_.parts.size();
-    for (std::uint16_t place = 0; place < places; ++place) {
-      if (!looks_at(fault, hits_link ? Question::crossing : Question::moment, place)) continue;
-      state_.queue.push(fault.at, {.part = hits_link ? board_.links[place].client : PartId{place},
-                                   .signal = fault.kind->at_moment,
-                                   .link = hits_link ? LinkId{place} : kNoLink,
-                                   .subject = static_cast<std::uint32_t>(at)});
-    }
-  }
-}
-
-// What comes when all is over hits nothing.
-bool Simulation::goes_on() const {
-  bool any = state_.counters.held > 0 ||
-             std::any_of(state_.submissions.begin(), state_.submissions.end(), [](const SubmissionRow& row) {
-               return row.state == SubmissionState::waiting || row.state == SubmissionState::unconfirmed;
-             });
-  state_.queue.for_each(
-      [&](Time, std::uint64_t, const Event& pending) { any = any || pending.signal < Signal::crash; });
-  return any;
-}
-
-void Simulation::on_crash(const Event& event) {
-  if (state_.parts[index(event.part)].up && goes_on()) ++state_.fault_hits[event.subject];
-  crash(event.part, board_.faults[event.subject].amount, kNoEntry, kCrashedByTime);
-}
-
-void Simulation::on_disconnect(const Event& event) {
-  const Fault& fault = board_.faults[event.subject];
-  LinkRow& row = state_.links[index(event.link)];
-  if (row.client_up && goes_on()) ++state_.fault_hits[event.subject];
-  const bool silently = fault.how == kSilently;
-  const EntryId cut = note(silently ? What::link_silent : What::link_cut, event.part, kNoJob, kNoMessage, 0,
-                           kNoEntry, link_detail(event.link));
-  if (silently) return fall_silent(event.link, fault.amount, cut);
-  cut_link(event.link, fault.amount, lose_connection(event.link, row.client_session, cut));
-}
-
-void Simulation::on_rebalance(const Event& event) {
-  const Link& link = board_.links[index(event.link)];
-  if (!link.has_positions) return;
-  if (state_.members[index(event.link)].is_in && goes_on()) ++state_.fault_hits[event.subject];
-  take_for_dead(event.link, kNoEntry);
-}
-
-// Its group gives its partitions to others, while it works on.
-EntryId Simulation::take_for_dead(LinkId link_id, EntryId cause) {
-  const Link& link = board_.links[index(link_id)];
-  const EntryId lost =
-      note(What::heartbeats_lost, link.client, kNoJob, kNoMessage, 0, cause, link_detail(link_id));
-  schedule(link.way, {.part = link.server,
-                      .signal = Signal::member_news,
-                      .aux = static_cast<std::uint8_t>(MemberNews::is_taken_for_dead),
-                      .link = link_id,
-                      .number = state_.parts[index(link.client)].crashes,
-                      .cause = lost});
-  return cause;
-}
-
 // A crash is an open loss of every connection of the part.
 void Simulation::crash(PartId part_id, Duration restart_after, EntryId cause, std::uint8_t where) {
   PartRow& row = state_.parts[index(part_id)];
   if (!row.up) return;
   row.up = false;
+  row.frozen_until = kStart;
   ++row.crashes;
   const Part& part = board_.parts[index(part_id)];
   const EntryId crashed = note(What::crashed, part_id, kNoJob, kNoMessage, 0, cause, where);

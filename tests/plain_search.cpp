@@ -75,7 +75,7 @@ class PlainSearch {
     if (!schedule.empty()) from = std::find(asked.begin(), asked.end(), schedule.back().point) + 1;
     for (; from != asked.end(); ++from) {
       if (!may_hit(*from, schedule)) continue;
-      for (const Duration amount : searched_amounts(board_, from->question, options_.restart_after)) {
+      for (const Duration amount : searched_amounts(board_, from->question, options_.assumed(board_))) {
         next.push_back(schedule);
         next.back().push_back({*from, amount});
       }
@@ -84,7 +84,7 @@ class PlainSearch {
 
   // Of several faults each is of a kind that is tried together with others.
   [[nodiscard]] bool may_hit(const FaultPoint& point, const Faults& schedule) const {
-    const std::vector<const FaultKind*>& kinds = options_.kinds_of(schedule.size() + 1);
+    const std::vector<const FaultKind*> kinds = options_.kinds_after(board_, schedule);
     const auto is_tried = [&](const FaultPoint& each) {
       return kind_that_hits(board_, kinds, each) != nullptr;
     };

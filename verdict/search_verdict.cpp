@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
+#include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/search_doubts.hpp"
 
@@ -13,15 +14,57 @@ Variant variant_to_search(Variant variant, bool keeps_faults) {
   return for_search(std::move(variant));
 }
 
-JudgedSearch judge_search(const Variant& variant, const SearchOptions& options) {
+SearchOptions options_for(const Variant& variant, SearchOptions options) {
+  options.assume = variant.assume;
+  options.timings = Timings::all;
+  return options;
+}
+
+namespace {
+
+JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options) {
   JudgedSearch judged{search(variant.board, variant.goals, options)};
-  if (!judged.result.exhausted || !judged.result.breaks.empty()) return judged;
+  if (judged.result.endless && judged.result.breaks.empty())
+    judged.doubts.emplace_back("one run never finishes, so not all of its injection points were tried; add \"until\"");
+  if (!judged.result.exhausted || !judged.result.breaks.empty() || options.parts > 1) return judged;
   const RunReport report = run_and_judge(variant.board, options.seed, variant.goals);
   judged.draws = report.draws;
   judged.doubts = doubts_of(variant, report);
   for (std::string& each : doubts_of_search(variant, options, judged.result))
     judged.doubts.push_back(std::move(each));
   return judged;
+}
+
+SearchOptions options_for_burst(const Variant& burst, SearchOptions options) {
+  constexpr std::uint32_t kMostJobsWithPairs = 16;
+  if (burst.board.jobs > kMostJobsWithPairs) options.most_faults = std::min(options.most_faults, 1U);
+  options.given = nullptr;
+  options.learned = nullptr;
+  return options;
+}
+
+}  // namespace
+
+JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
+  const SearchOptions options = options_for(variant, given);
+  JudgedSearch judged = judge_as_it_is(variant, options);
+  if (conclusion_of(judged) != Conclusion::pass || options.parts > 1) return judged;
+  if (std::optional<Variant> burst = with_enough_jobs(variant, options.seed)) {
+    JudgedSearch again = judge_as_it_is(*burst, options_for_burst(*burst, options));
+    const bool passes = conclusion_of(again) == Conclusion::pass;
+    if (!passes) judged = std::move(again);
+    judged.with_more_jobs = std::make_shared<const Variant>(std::move(*burst));
+    if (!passes) return judged;
+  }
+  const std::optional<std::vector<Margin>> margins = find_margins(variant.board, variant.goals, options);
+  judged.result.exhausted = margins.has_value();
+  for (const Margin& margin : margins.value_or(std::vector<Margin>()))
+    judged.margins.push_back(explain_margin(variant, options.seed, margin));
+  return judged;
+}
+
+const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {
+  return search.with_more_jobs != nullptr && conclusion_of(search) != Conclusion::pass ? *search.with_more_jobs : variant;
 }
 
 JudgedSearch judge_search_with_and_without_faults(const Variant& variant, SearchOptions options) {
@@ -32,6 +75,7 @@ JudgedSearch judge_search_with_and_without_faults(const Variant& variant, Search
   remove_faults(plain);
   const JudgedSearch without = judge_search(plain, options);
   judged.doubts = without.doubts;
+  judged.margins = without.margins;
   if (conclusion_of(without) != Conclusion::pass && judged.doubts.empty())
     judged.doubts.emplace_back(
         "the search does not pass without the scenario's own faults; remove them to see why");
@@ -43,7 +87,7 @@ Conclusion conclusion_of(const JudgedSearch& search) {
   if (!result.fault.empty() || result.out_of_memory) return Conclusion::error;
   if (!result.breaks.empty()) return Conclusion::fail;
   if (!search.doubts.empty()) return Conclusion::inconclusive;
-  return result.exhausted || result.endless ? Conclusion::pass : Conclusion::incomplete;
+  return result.exhausted ? Conclusion::pass : Conclusion::incomplete;
 }
 
 }  // namespace ackboard

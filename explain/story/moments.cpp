@@ -80,6 +80,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
         return say("did not get it, for its connection was gone");
       break;
     case What::lease_ended:
+      if (entry.detail != 0) return say("its `returns_after` delay ended: it can be delivered again");
       if (was_last_try(id)) return say("the lease of the last try ended");
       break;
     case What::returned:

@@ -139,9 +139,19 @@ bool is_hit_otherwise(const Entry& entry, const FaultPoint& point) {
   if (point.question == Question::membership)
     return entry.what == What::heartbeats_lost && entry.detail == link_detail(LinkId{point.place});
   if (entry.job != point.job || index(entry.part) != point.place) return false;
-  if (point.question == Question::working) return entry.what == What::slowed;
+  if (point.question == Question::working || point.question == Question::pausing) return entry.what == What::slowed;
   if (point.question == Question::asking_again) return entry.what == What::asked_again;
   return entry.what == What::threw || entry.what == What::error_answered;
+}
+
+// A redrive is not looked for, because the story of its message tells it.
+EntryId hit_at_moment(const Chronicle& chronicle, const Injection& fault) {
+  const std::span<const Entry> trace = chronicle.trace();
+  const auto hit = std::find_if(trace.begin(), trace.end(), [&fault](const Entry& entry) {
+    return entry.at == fault.at && (entry.what == What::crashed || entry.what == What::link_cut ||
+                                    entry.what == What::link_silent || entry.what == What::frozen);
+  });
+  return hit == trace.end() ? kNoEntry : EntryId{static_cast<std::uint32_t>(hit - trace.begin() + 1)};
 }
 
 // Of several crashes at such a place the one at this job is it, if there is one.
@@ -168,7 +178,7 @@ std::vector<EntryId> untold_hits(const Chronicle& chronicle, const std::vector<I
                                  const Cause& cause) {
   std::vector<EntryId> hits;
   for (const Injection& fault : faults) {
-    const EntryId hit = hit_of(chronicle, fault.point);
+    const EntryId hit = fault.point.question == Question::moment ? hit_at_moment(chronicle, fault) : hit_of(chronicle, fault.point);
     const bool is_told = std::binary_search(cause.entries.begin(), cause.entries.end(), hit);
     if (hit != kNoEntry && !is_told) hits.push_back(hit);
   }
@@ -313,6 +323,21 @@ std::string failure_words(const Board& board, const FaultPoint& point) {
              {part.name, subject(point, false)});
 }
 
+std::string moment_fault_words(const Board& board, const Injection& fault) {
+  const FaultPoint& point = fault.point;
+  const std::string at = exact_text(fault.at - kStart), lasts = exact_text(fault.amount);
+  if (is_moment_of(point, Signal::disconnect)) {
+    const char* words = point.after               ? later("silently disconnect {1} at {2} for {3}")
+                        : fault.amount > Duration{} ? later("disconnect {1} at {2} for {3}")
+                                                    : later("disconnect {1} at {2}");
+    return say(words, {board.links[point.place].name, at, lasts});
+  }
+  const char* words = is_moment_of(point, Signal::crash)    ? later("crash {1} at {2} for {3}")
+                      : is_moment_of(point, Signal::freeze) ? later("freeze {1} at {2} for {3}")
+                                                            : later("redrive the dead letters of {1} at {2}");
+  return say(words, {board.parts[point.place].name, at, lasts});
+}
+
 }  // namespace
 
 std::string fault_words(const Board& board, const Injection& fault) {
@@ -327,14 +352,20 @@ std::string fault_words(const Board& board, const Injection& fault) {
     case Question::step_boundary:
       return step_words(board, point);
     case Question::answering:
-      return failure_words(board, point);
+      if (fault.at == kNever) return failure_words(board, point);
+      return say("let step {1} fail at every delivery of job {2} until {3}",
+                 {step_kinds()[point.what]->name, job_number(point.job), exact_text(fault.at - kStart)});
+    case Question::pausing:
+      return say("pause {1} for {2} before step {3} of {4}",
+                 {board.parts[point.place].name, exact_text(fault.amount), step_kinds()[point.what]->name, subject(point, false)});
+    case Question::moment:
+      return moment_fault_words(board, fault);
     case Question::working:
       return say("slow {1} at {2}", {board.parts[point.place].name, subject(point, false)});
     case Question::asking_again:
       return say("ask for job {1} again after {2}", {job_number(point.job), exact_text(fault.amount)});
     case Question::event_handled:
     case Question::travelling:
-    case Question::moment:
     case Question::routing:
       break;
   }

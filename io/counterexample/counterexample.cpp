@@ -61,7 +61,8 @@ std::uint32_t place_among_selected(const Board& board, const Fault& fault, std::
 Node exact_fault(const Board& board, const SearchOptions& options, const std::vector<Injection>& schedule,
                  std::size_t which) {
   const Injection& injection = schedule[which];
-  const FaultKind& kind = *kind_that_hits(board, options.kinds, injection.point);
+  const FaultKind& kind = kind_of(board, injection.point);
+  if (injection.at != kNever) return fault_node(kind, kind.exactly(board, injection, 1));
   Fault fault;
   fault.kind = &kind;
   fault.params = kind.exactly(board, injection, 1);
@@ -85,6 +86,15 @@ Node variant_file(const Variant& variant, const std::string& name, const std::st
   file.members.push_back({"seed", {}, value_from_text(std::to_string(seed))});
   for (const Member& member : variant.document.members) file.members.push_back(member);
   return file;
+}
+
+std::optional<Variant> reread(Variant variant) {
+  const ReadResult read = read_scenario(document_text(variant_file(variant, variant.name, "", 1)), {});
+  if (!read.scenario) return std::nullopt;
+  // The default goal on applied jobs depends on how many there are.
+  variant.board = read.scenario->variants.front().board;
+  variant.goals = read.scenario->variants.front().goals;
+  return variant;
 }
 
 void add_schedule(Node& file, const Variant& variant, const SearchOptions& options,

@@ -31,16 +31,6 @@ void limit_jobs(Node& users, std::uint32_t jobs) {
   if (arrivals != nullptr && arrivals->items.size() > jobs) arrivals->items.own().resize(jobs);
 }
 
-// The variant as its document now says; nothing if that is no right scenario any more.
-std::optional<Variant> read_again(Variant variant) {
-  const ReadResult read = read_scenario(document_text(variant_file(variant, variant.name, "", 1)), {});
-  if (!read.scenario) return std::nullopt;
-  // Its goals too: how many jobs are to be done depends on how many there are.
-  variant.board = read.scenario->variants.front().board;
-  variant.goals = read.scenario->variants.front().goals;
-  return variant;
-}
-
 std::optional<Variant> with_jobs(const Variant& variant, std::uint32_t jobs) {
   Variant fewer = variant;
   Node* board = fewer.document.find("board");
@@ -48,7 +38,7 @@ std::optional<Variant> with_jobs(const Variant& variant, std::uint32_t jobs) {
   for (Member& part : board->members.own()) {
     if (is_publisher(part.value)) limit_jobs(part.value, jobs);
   }
-  return read_again(std::move(fewer));
+  return reread(std::move(fewer));
 }
 
 std::optional<Variant> without_fault(const Variant& variant, std::size_t at) {
@@ -57,7 +47,7 @@ std::optional<Variant> without_fault(const Variant& variant, std::size_t at) {
   if (faults == nullptr || at >= faults->items.size()) return std::nullopt;
   std::vector<Node>& items = faults->items.own();
   items.erase(items.begin() + static_cast<std::ptrdiff_t>(at));
-  return read_again(std::move(fewer));
+  return reread(std::move(fewer));
 }
 
 std::uint32_t most_jobs(const Board& board) {
@@ -69,12 +59,14 @@ std::uint32_t most_jobs(const Board& board) {
 std::uint64_t schedules_of(const SearchResult& result) {
   std::uint64_t sum = 0;
   for (const SearchDepth& depth : result.depths) sum += depth.schedules;
-  return sum;
+  return sum + result.timings.safe + result.timings.broken;
 }
 
 std::vector<FaultPlace> places_of(const Board& board, const std::vector<Injection>& faults) {
   std::vector<FaultPlace> places;
-  for (const Injection& fault : faults) places.push_back(place_of(board, fault.point));
+  for (const Injection& fault : faults) {
+    if (fault.point.question != Question::pausing) places.push_back(place_of(board, fault.point));
+  }
   std::sort(places.begin(), places.end());
   return places;
 }
@@ -83,7 +75,7 @@ std::vector<FaultPlace> places_of(const Board& board, const std::vector<Injectio
 // missed for another reason than one that faults break.
 const Break* same_break(const SearchResult& result, const Board& board, const Break& wanted) {
   const auto found = std::find_if(result.breaks.begin(), result.breaks.end(), [&](const Break& each) {
-    return each.bit == wanted.bit && places_of(board, each.faults) == places_of(board, wanted.faults);
+    return each.bit == wanted.bit && each.fault_count() == wanted.fault_count() && places_of(board, each.faults) == places_of(board, wanted.faults);
   });
   return found == result.breaks.end() ? nullptr : &*found;
 }
@@ -91,7 +83,8 @@ const Break* same_break(const SearchResult& result, const Board& board, const Br
 // Only faults like those, at most as many.
 SearchOptions alike_only(const SearchOptions& options, const Break& found) {
   SearchOptions alike = options;
-  alike.most_faults = static_cast<std::uint32_t>(found.faults.size());
+  alike.most_faults = static_cast<std::uint32_t>(found.fault_count());
+  alike.timings = found.is_timing ? Timings::all : Timings::none;
   for (const Injection& fault : found.faults) alike.only_alike.push_back(fault.point);
   return alike;
 }
@@ -220,8 +213,10 @@ void drop_goal(Variant& variant, const MeasureKind& measure) {
 
 }  // namespace
 
-Shrunk shrink(const Variant& variant, const SearchOptions& options, const Break& found,
+Shrunk shrink(const Variant& variant, const SearchOptions& given, const Break& found,
               std::uint64_t most_schedules) {
+  SearchOptions options = given;
+  options.assume = variant.assume;
   const std::vector<Goal>& goals = variant.goals;
   // A goal that counts on the file's faults, and is missed with them and without: what a smaller board misses
   // would be another story.

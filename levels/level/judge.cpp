@@ -236,6 +236,8 @@ SearchOptions star_search(const Level& level, const JudgeOptions& options) {
   search.seed = level.seed;
   search.most_faults = 1;
   search.kinds = level.lesson.fault_kinds;
+  search.assume = level.untouched.assume;
+  search.timings = Timings::until_violation;
   search.threads = options.threads;
   search.stop = options.stop;
   search.progress = options.progress;

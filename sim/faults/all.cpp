@@ -1,4 +1,5 @@
 // The list of all kinds of faults. To add one: its file in this folder, and one line here.
+#include <algorithm>
 #include <vector>
 
 #include "sim/fault.hpp"
@@ -13,7 +14,8 @@
   X(rebalance_fault)       \
   X(repeat_fault)          \
   X(unroute_fault)         \
-  X(redrive_fault)
+  X(redrive_fault)         \
+  X(freeze_fault)
 
 namespace ackboard {
 
@@ -35,6 +37,11 @@ std::span<const FaultKind* const> searched_fault_kinds() {
     return kinds;
   }();
   return all;
+}
+
+const FaultKind& kind_of(const Board& board, const FaultPoint& point) {
+  const std::span<const FaultKind* const> kinds = searched_fault_kinds();
+  return **std::find_if(kinds.begin(), kinds.end(), [&](const FaultKind* kind) { return kind->can_hit(board, point); });
 }
 
 const FaultKind* find_fault_kind(std::string_view name) { return find_kind(fault_kinds(), name); }

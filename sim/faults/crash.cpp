@@ -183,6 +183,7 @@ void compile_crash(const Board& board, Fault& fault, std::vector<FaultKind::Comp
 // is enough.
 bool can_crash(const Board& board, const FaultPoint& point) {
   if (point.question == Question::step_boundary) return point.after || point.step == 0;
+  if (is_moment_of(point, Signal::crash)) return true;
   return point.question == Question::event_handled && board.parts[point.place].kind->can_crash;
 }
 
@@ -191,6 +192,10 @@ std::any crash_exactly(const Board& board, const Injection& injection, std::uint
   CrashParams params;
   params.part = board.parts[point.place].name;
   params.restart_after = injection.amount;
+  if (point.question == Question::moment) {
+    params.at = injection.at - kStart;
+    return params;
+  }
   const std::string_view name =
       (point.question == Question::event_handled ? handled_names() : step_names())[point.what];
   if (point.question == Question::step_boundary && !point.after) {

@@ -101,8 +101,13 @@ void compile_disconnect(const Board& board, Fault& fault, std::vector<FaultKind:
 std::any disconnect_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
   DisconnectParams params;
   params.link = board.links[injection.point.place].name;
-  params.with = injection.point.what;
   params.lasts = injection.amount;
+  if (injection.point.question == Question::moment) {
+    params.at = injection.at - kStart;
+    params.silent = injection.point.after;
+    return params;
+  }
+  params.with = injection.point.what;
   params.name_exactly(injection.point);
   if (nth > 1) params.nth = nth;
   return params;
@@ -119,6 +124,7 @@ const FaultKind disconnect_fault{
     .compile = compile_disconnect,
     .can_hit =
         [](const Board& board, const FaultPoint& point) {
+          if (is_moment_of(point, Signal::disconnect)) return true;
           return point.question == Question::connection && board.links[point.place].loses_one_alone;
         },
     .telling = [](const FaultPoint&) { return std::uint8_t{7}; },

@@ -80,6 +80,12 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
   if (!is_called(board, point.place)) params.step = point.what;
   params.after_work = point.after;
   params.name_exactly(point);
+  if (injection.at != kNever) {
+    params.part = board.parts[point.place].drafted;
+    params.delivery = Selector::kAny;
+    params.to = injection.at - kStart;
+    return params;
+  }
   if (nth > 1) params.nth = nth;
   return params;
 }

@@ -65,6 +65,13 @@ const FaultKind redrive_fault{
     .params = redrive_params,
     .defaults = [] { return std::any(RedriveParams{}); },
     .compile = compile_redrive,
+    .can_hit = [](const Board&,
+                  const FaultPoint& point) { return is_moment_of(point, Signal::dead_letters_back); },
+    .telling = [](const FaultPoint&) { return std::uint8_t{9}; },
+    .exactly =
+        [](const Board& board, const Injection& injection, std::uint32_t) {
+          return std::any(RedriveParams{board.parts[injection.point.place].name, injection.at - kStart});
+        },
     .at_moment = Signal::dead_letters_back,
 };
 

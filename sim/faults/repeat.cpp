@@ -4,6 +4,7 @@
 
 #include "sim/board.hpp"
 #include "sim/fault.hpp"
+#include "sim/search/assumptions.hpp"
 #include "sim/selector_params.hpp"
 
 namespace ackboard {
@@ -57,12 +58,12 @@ void compile_repeat(const Board&, Fault& fault, std::vector<FaultKind::Complaint
     complaints.push_back({"delivery", "does not apply: a user repeats a job, not a delivery"});
 }
 
-// A second click; and one that comes when every queue has forgotten the first, or a search would call a board
-// safe on which nobody ever asks late.
-std::vector<Duration> searched_pauses(const Board& board) {
-  std::vector<Duration> pauses{1s};
-  if (board.longest_memory > Duration::zero())
-    pauses.push_back(std::min(sum_of(board.longest_memory, 1s), kLongestDuration));
+// A second click, and a retry just after the brokers' deduplication window if users retry that late.
+std::vector<Duration> searched_pauses(const Board& board, const Assumptions& assumed) {
+  const Duration latest = assumed.retry_within.value_or(kLongestDuration);
+  std::vector<Duration> pauses{std::min<Duration>(1s, latest)};
+  if (board.longest_memory > Duration::zero() && board.longest_memory <= latest && latest > 1s)
+    pauses.push_back(std::min(sum_of(board.longest_memory, 1s), latest));
   return pauses;
 }
 

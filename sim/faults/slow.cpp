@@ -4,20 +4,16 @@
 
 #include "sim/board.hpp"
 #include "sim/fault.hpp"
+#include "sim/search/assumptions.hpp"
 #include "sim/selector_params.hpp"
 
 namespace ackboard {
 namespace {
 
-// Longer than a call waits for its answer (10 s), and shorter than all its requests; and so much longer than
-// a queue leaves a message with somebody, or a search would call a board safe on which nobody ever hangs.
-std::vector<Duration> searched_slowness(const Board& board) {
-  return {std::min(sum_of(board.longest_hold, 15s), kLongestDuration)};
-}
-
 struct SlowParams : Selector {
   std::string part, link;
   std::optional<std::int64_t> what;  // a Crossing
+  std::optional<std::int64_t> before;  // an index into step_kinds()
   std::int64_t factor = 1;
   Duration by{};
 };
@@ -55,6 +51,13 @@ std::span<const ParamSpec> slow_params() {
                                             .source = "no slowdown"}),
     };
     add_selector_params<SlowParams>(all);
+    all.push_back(param<SlowParams, &SlowParams::before>(
+        {.name = "before",
+         .type = ParamType::choice,
+         .meaning = "Pauses a consumer's handler just before this step, for the time in `by`.",
+         .unset = "not set",
+         .choices = step_names(),
+         .in_vain = has_no_such_step}));
     return all;
   }();
   return specs;
@@ -65,17 +68,23 @@ void compile_place(const Board& board, const SlowParams& params, Fault& fault,
   if (params.part.empty() == params.link.empty())
     return complaints.push_back({"", "needs exactly one of part and link"});
   if (params.link.empty()) {
-    fault.question = Question::working;
+    fault.question = params.before ? Question::pausing : Question::working;
+    fault.what = static_cast<std::uint8_t>(params.before.value_or(0));
     if (params.what) complaints.push_back({"what", "applies only to a link, but this fault names a part"});
     if (!board.place_at_part(fault, params.part))
       return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
     const Role role = board.parts[fault.place].role;
+    if (params.before && role != Role::consumer)
+      return complaints.push_back({"before", {"names a step, but `{1}` has no handler", {params.part}}});
+    if (params.before && params.factor > 1)
+      complaints.push_back({"factor", "does not apply to a pause; set \"by\" instead"});
     if (role == Role::publisher || role == Role::broker)
       complaints.push_back(
           {"part", {"is `{1}`, whose work takes no time; slow one of its links instead", {params.part}}});
     return;
   }
   fault.question = Question::travelling;
+  if (params.before) complaints.push_back({"before", "applies only to a part, but this fault names a link"});
   if (!board.place_at_link(fault, params.link))
     return complaints.push_back({"link", {"is not a link of this board: `{1}`", {params.link}}});
   if (!params.what) return complaints.push_back({"what", "is missing: name what the link delays"});
@@ -102,6 +111,7 @@ std::any slow_exactly(const Board& board, const Injection& injection, std::uint3
   SlowParams params;
   params.part = board.parts[injection.point.place].name;
   params.by = injection.amount;
+  if (injection.point.question == Question::pausing) params.before = injection.point.what;
   params.name_exactly(injection.point);
   if (nth > 1) params.nth = nth;
   return params;
@@ -116,11 +126,12 @@ const FaultKind slow_fault{
     .params = slow_params,
     .defaults = [] { return std::any(SlowParams{}); },
     .compile = compile_slow,
-    .can_hit = [](const Board&, const FaultPoint& point) { return point.question == Question::working; },
+    .can_hit = [](const Board&, const FaultPoint& point) { return point.question == Question::working || point.question == Question::pausing; },
     .telling = [](const FaultPoint&) { return std::uint8_t{6}; },
     .exactly = slow_exactly,
     .questions = only(Question::working),
-    .searched_amounts = searched_slowness,
+    .searched_amounts = [](const Board&, const Assumptions& assumed) { return std::vector{assumed.pause.value_or(15s)}; },
+    .pairs_with_crash = true,
 };
 
 }  // namespace ackboard

@@ -63,9 +63,20 @@ void Attempt::advance() {
   end();
 }
 
-// Returns whether a fault crashes the part before the current step. Also decides whether the step will throw.
+bool Attempt::pauses() {
+  if ((asked_ & only(Question::pausing)) == 0 || std::exchange(has_paused_, false)) return false;
+  const auto verdict = simulation_.hit(point_at(Question::pausing));
+  if (!verdict.hits) return false;
+  note(What::slowed, row_);
+  row_.phase = AttemptPhase::paused;
+  schedule(verdict.amount, Signal::pause_over);
+  return true;
+}
+
+// Returns whether a fault pauses the handler or crashes the part before the current step. Also decides whether the
+// step will throw.
 bool Attempt::is_hit_before() {
-  if (crashes_at(false)) return true;
+  if (pauses() || crashes_at(false)) return true;
   row_.throws =
       (asked_ & only(Question::answering)) != 0 && simulation_.hit(point_at(Question::answering)).hits;
   return false;
@@ -201,6 +212,11 @@ void Attempt::on_timer(Signal signal) {
     if (!closes_at_confirm_timeout(simulation_.board(), link)) return ask_again();
     // The attempt retries when it learns that the connection is gone.
     return close_at_confirm_timeout(simulation_, link, simulation_.state().calls[row_.call].entry);
+  }
+  if (row_.phase == AttemptPhase::paused) {
+    row_.phase = AttemptPhase::running;
+    has_paused_ = true;
+    return advance();
   }
   row_.phase == AttemptPhase::failing ? end_failed() : ask();
 }

@@ -1,6 +1,6 @@
 // One run of the handler for one delivery. Its phase (AttemptPhase) changes only in this class:
 //
-//   idle -> running -> idle        running <-> reconnecting        running -> failing -> idle
+//   idle -> running -> idle        running <-> reconnecting, paused        running -> failing -> idle
 //
 // A lost connection can fail or stop an attempt in any phase, even inside one of its own sends.
 #pragma once
@@ -26,6 +26,7 @@ class Attempt : ConsumerContext {
   // Steps (attempt.cpp). complete_step() and finish_step() return whether the next step can run now.
   void advance();
   bool is_hit_before();
+  bool pauses();
   Duration begin_work(const BoardStep& step);
   bool complete_step(const BoardStep& step, const Errand& errand);
   bool finish_step(const BoardStep& step, StepResult result);
@@ -71,6 +72,7 @@ class Attempt : ConsumerContext {
   Consumer& consumer_;
   AttemptRow& row_;
   const std::uint32_t id_;
+  bool has_paused_ = false;  // before the current step
 };
 
 }  // namespace ackboard

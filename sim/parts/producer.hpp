@@ -16,11 +16,7 @@ inline bool closes_at_confirm_timeout(const Board& board, LinkId id) {
 }
 
 inline void close_at_confirm_timeout(Simulation& simulation, LinkId link, EntryId publish) {
-  LinkRow& row = simulation.state().links[index(link)];
-  // Traffic that is delayed on this connection does not hold up the next one.
-  row.to_client = std::min(row.to_client, simulation.now());
-  row.to_server = std::min(row.to_server, simulation.now());
-  simulation.lose_connection(link, row.client_session, publish);
+  simulation.lose_connection(link, simulation.state().links[index(link)].client_session, publish);
 }
 
 }  // namespace ackboard

@@ -154,7 +154,7 @@ void Subscription::on_poll_overdue(const Event& event) {
 }
 
 void Subscription::tell_group(MemberNews news, EntryId cause) {
-  simulation_.schedule(link_.way, {.part = link_.server,
+  simulation_.send_group_news({.part = link_.server,
                                    .signal = Signal::member_news,
                                    .aux = static_cast<std::uint8_t>(news),
                                    .link = link_id_,

@@ -159,7 +159,7 @@ class Group {
 
   // That what it reads changes hands.
   void tell(LinkId link, EntryId cause) {
-    simulation_.schedule(link_of(link).way, {.part = link_of(link).client,
+    simulation_.send_group_news({.part = link_of(link).client,
                                              .signal = Signal::partitions_move,
                                              .link = link,
                                              .number = member(link).process,

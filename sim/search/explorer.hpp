@@ -8,15 +8,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/search/episodes.hpp"
+#include "sim/search/fault_menu.hpp"
+#include "sim/search/run_judge.hpp"
 #include "sim/search/search.hpp"
 #include "sim/search/state_table.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
-
-// A run that does not come to an end, and does not end at `until` either: it comes to new points without end.
-// Such a schedule is kUnsettled too.
-inline constexpr MissedGoals kEndlessRun = MissedGoals{1} << kMostSearchedGoals;
 
 // Some of the children of a schedule, by their ordinals. The run gets to them without a copy of its state:
 // `event` and `first` are Child::event of child `from`, and the first child of that event.
@@ -28,7 +27,8 @@ struct ChildRange {
 
 class Explorer {
  public:
-  Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options);
+  // `episodes` may be null.
+  Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options, Episodes* episodes = nullptr);
 
   // A schedule and one fault more.
   struct Child {
@@ -55,6 +55,7 @@ class Explorer {
   bool for_each_child(const Task& task, bool goes_on, StateTable& known, Visit visit) {
     schedule_ = task.faults;
     schedule_.push_back({});
+    if (episodes_ != nullptr && look_up_children(task, visit)) return !judge_.was_stopped();
     bool goes = true;
     for_each_fault(task, true, [&](const Injection& fault, std::uint8_t telling, std::uint32_t ordinal) {
       if (ordinal < task.range.from) return true;
@@ -65,7 +66,7 @@ class Explorer {
       visit(child);
       return true;
     });
-    return goes && !stopped_;
+    return goes && !judge_.was_stopped();
   }
 
   // Child::event of each child; some are missing if the search was stopped.
@@ -91,14 +92,33 @@ class Explorer {
   [[nodiscard]] std::uint64_t trunk_events() const { return trunk_.state().counters.events; }
 
   // Nothing if the search was stopped within a long run.
-  std::optional<MissedGoals> judge(const std::vector<Injection>& faults);
-  [[nodiscard]] bool was_stopped() const { return stopped_; }
+  std::optional<MissedGoals> judge(const std::vector<Injection>& faults) { return judge_.judge(faults); }
+  [[nodiscard]] bool was_stopped() const { return judge_.was_stopped(); }
 
   // A broken invariant of the engine that a run showed; empty: none.
-  [[nodiscard]] const std::string& fault() const { return fault_; }
+  [[nodiscard]] const std::string& fault() const { return judge_.fault(); }
 
  private:
   void begin(const Task& task);
+
+  // for_each_child() from the tables of episodes. Returns false, before any visit, if they cannot answer.
+  template <class Visit>
+  bool look_up_children(const Task& task, Visit& visit) {
+    std::uint32_t next = 0;
+    return episodes_->for_each_fault(task.faults, task.event, judge_, [&](const Episodes::Found& found) {
+      const std::uint32_t ordinal = next++;
+      if (ordinal < task.range.from) return true;
+      if (ordinal >= task.range.to) return false;
+      std::optional<MissedGoals> missed = found.missed;
+      if (!missed) {
+        schedule_.back() = found.fault;
+        missed = judge_.judge(schedule_);
+      }
+      if (!missed || ((++judged_ >= 4096 || !found.missed) && stops_now())) return false;
+      visit(Child{found.fault, found.telling, ordinal, found.event, {ordinal, ordinal}, *missed});
+      return true;
+    });
+  }
 
   // Runs the schedule and gives each fault that can hit after its last one to `visit`, until that returns
   // false. If asked to, keeps the state before the event of the point.
@@ -107,19 +127,19 @@ class Explorer {
     begin(task);
     std::uint32_t ordinal = task.range.first;
     std::uint64_t last_event = UINT64_MAX;
-    while (!stopped_) {
+    while (!judge_.was_stopped()) {
       if (keeps_state) keep_state();
       event_ = trunk_.state().counters.events;
       const std::size_t asked_before = points_.size();
       if (trunk_.state().counters.events >= last_event || !trunk_.step()) return;
-      if (trunk_.state().counters.events % kEventsUnasked == 0) ask_to_stop();
+      if (trunk_.state().counters.events % RunJudge::kEventsBetweenPolls == 0) judge_.ask_to_stop();
       if (trunk_.injections_hit() < task.faults.size()) continue;
-      if (task.is_endless) last_event = std::min(last_event, trunk_.state().counters.events + stretch());
+      if (task.is_endless) last_event = std::min(last_event, trunk_.state().counters.events + usual_run_length(board_));
       for (std::size_t at = std::max(asked_before, trunk_.points_at_last_hit()); at < points_.size(); ++at) {
         const FaultPoint point = points_[at];
-        const FaultKind* kind = kind_at(point);
+        const FaultKind* kind = menu_.kind_at(point);
         if (kind == nullptr) continue;
-        for (const Duration amount : amounts_[static_cast<std::size_t>(point.question)]) {
+        for (const Duration amount : menu_.amounts_at(point)) {
           if (!visit(Injection{point, amount}, kind->telling(point), ordinal++)) return;
         }
       }
@@ -132,45 +152,31 @@ class Explorer {
     copied_bytes_ += trunk_.state().bytes();
     if (copied_bytes_ < kBytesUnasked) return;
     copied_bytes_ = 0;
-    ask_to_stop();
+    judge_.ask_to_stop();
   }
 
-  [[nodiscard]] const FaultKind* kind_at(const FaultPoint& point) const;
   // False if the search was stopped meanwhile.
   bool judge_child(Child& child, bool goes_on, StateTable& known);
   void add_later_points(StateTable::Hash& state) const;
-  std::optional<MissedGoals> run_to_the_end();
-  void run_branch();
-  bool goes_on_in_circles();
-  bool recurs_within(std::uint64_t most_events);
-  // As many events as a run usually takes, and more.
-  [[nodiscard]] std::uint64_t stretch() const { return 1000 + std::uint64_t{board_.jobs} * 50; }
-  [[nodiscard]] RunOptions run_options() const;
   bool stops();
-  // Within long runs.
-  void ask_to_stop() { stopped_ = stopped_ || (options_.stop && options_.stop()); }
-  static constexpr std::uint64_t kEventsUnasked = 100'000;
+  bool stops_now();
   static constexpr std::size_t kBytesUnasked = std::size_t{256} << 20U;
 
   const Board& board_;
-  const std::vector<Goal>& goals_;
   const SearchOptions& options_;
-  std::uint64_t event_limit_;
-  bool may_recur_;           // a recurrence of the state would mean that it never ends
-  Questions questions_ = 0;  // at whose points it tries a fault
-  std::array<std::vector<Duration>, kQuestions> amounts_;  // of those, by question
-  std::size_t faults_ = 1;                                 // of the schedules that it judges
-  bool judges_settled_;                                    // a goal says whether a run must settle
-  Simulation trunk_;                                       // runs the schedule that is forked
-  Simulation branch_;                                      // runs the forks
+  Episodes* episodes_;
+  FaultMenu menu_;
+  Questions questions_;     // at whose points it tries any fault
+  std::size_t faults_ = 1;  // of the schedules that it judges
+  Simulation trunk_;        // runs the schedule that is forked
+  RunJudge judge_;          // runs the forks
+  Simulation& branch_;      // the judge's
   Simulation::Snapshot before_;           // the trunk before the event that it has just handled
   std::uint64_t event_ = 0;               // how many events it had handled before that
   std::size_t copied_bytes_ = 0;          // since it asked whether to stop
   std::vector<FaultPoint> points_;        // that the trunk came to
   std::vector<FaultPoint> later_points_;  // that the branch came to in the event of its last fault
   std::vector<Injection> schedule_;
-  std::string fault_;
-  bool stopped_ = false;  // within a run
   std::uint64_t judged_ = 0,
                 events_ = 0;  // schedules, and the events of their runs, since it asked whether to stop
 };

@@ -3,6 +3,11 @@
 namespace ackboard {
 
 FaultPlace place_of(const Board& board, const FaultPoint& point) {
+  if (point.question == Question::moment) {
+    const FaultKind& kind = kind_of(board, point);
+    return {(point.after ? "silent " : "") + std::string(kind.name),
+            kind.is_of_link ? board.links[point.place].name : board.parts[point.place].name};
+  }
   const std::string& place =
       is_of_link(point.question) ? board.links[point.place].name : board.parts[point.place].name;
   const auto step = [&point] { return std::string(step_kinds()[point.what]->name); };
@@ -20,6 +25,8 @@ FaultPlace place_of(const Board& board, const FaultPoint& point) {
       return {point.after ? "fail after the work" : "fail", place};
     case Question::working:
       return {"slow", place};
+    case Question::pausing:
+      return {"pause before " + step(), place};
     case Question::asking_again:
       return {"repeat", place};
     case Question::event_handled:

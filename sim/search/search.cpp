@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <bit>
 #include <memory>
 #include <new>
 #include <optional>
@@ -13,16 +14,9 @@
 #include "sim/search/next_nodes.hpp"
 #include "sim/search/run_on_threads.hpp"
 #include "sim/search/search_node.hpp"
+#include "sim/search/timings.hpp"
 
 namespace ackboard {
-
-const FaultKind* kind_that_hits(const Board& board, const std::vector<const FaultKind*>& kinds,
-                                const FaultPoint& point) {
-  const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const FaultKind* kind) {
-    return kind->can_hit != nullptr && kind->can_hit(board, point);
-  });
-  return found == kinds.end() ? nullptr : *found;
-}
 
 namespace {
 
@@ -30,6 +24,7 @@ namespace {
 struct Reported {
   std::vector<Injection> faults;
   std::vector<std::uint64_t> broken;  // schedules that miss the goal, by number of faults
+  bool is_timing = false;
 };
 
 // How many events may go by to count what was not tried: a fraction of a second.
@@ -39,10 +34,13 @@ class Search {
  public:
   Search(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
       : board_(board), goals_(goals), options_(options), reported_(goals.size() + 1) {
-    explorers_.push_back(std::make_unique<Explorer>(board, goals, options));
+    if (options.reuses_episodes) cycle_ = JobCycle::of(board, goals, RunJudge(board, goals, options).run_options());
+    if (cycle_ != nullptr && options.most_faults <= 2 && options.only_alike.empty())
+      episodes_ = std::make_unique<Episodes>(board, *cycle_, options);
+    explorers_.push_back(std::make_unique<Explorer>(board, goals, options, episodes_.get()));
     try {
       for (std::uint32_t i = 1; i < options.threads; ++i)
-        explorers_.push_back(std::make_unique<Explorer>(board, goals, options));
+        explorers_.push_back(std::make_unique<Explorer>(board, goals, options, episodes_.get()));
     } catch (const std::bad_alloc&) {
       // Fewer threads find the same.
     }
@@ -54,7 +52,7 @@ class Search {
     for (std::uint32_t depth = 1; depth <= options_.most_faults && complete; ++depth) {
       for (const SearchNode& node : frontier) result_.endless = result_.endless || node.is_endless;
       try {
-        complete = search_depth(frontier, depth);
+        complete = search_depth(frontier, depth) && (depth > 1 || add_timings());
       } catch (const std::bad_alloc&) {
         complete = false;
         result_.out_of_memory = true;
@@ -80,11 +78,26 @@ class Search {
     const bool was_added = add_depth(frontier, depth, known, goes_on ? &next : nullptr);
     result_.reached_limit = was_added && !fits;
     const bool complete = was_added && fits;
-    result_.depths.back().states = known.size();
+    const std::uint64_t simulated = known.size() + (episodes_ != nullptr ? episodes_->simulated(depth) : 0);
+    result_.depths.back().states = std::min(simulated, result_.depths.back().schedules);
     if (options_.learned != nullptr && depth == options_.most_faults) *options_.learned = known.rows();
     result_.depths.back().total = complete ? judged_total() : counted_total(frontier);
     if (complete) frontier = next.take();
     return complete;
+  }
+
+  // Returns false if the search was stopped. A shard leaves the timings to the merge.
+  bool add_timings() {
+    if (options_.timings == Timings::none || options_.parts > 1 || result_.depths.front().broken > 0) return true;
+    if (options_.timings == Timings::until_violation && result_.depths.back().broken > 0) return true;
+    const TimingResult found = search_timings(board_, goals_, options_, cycle_.get());
+    result_.timings = {found.schedules - found.broken, found.broken};
+    result_.fault = found.fault;
+    for (const TimingResult::Missed& missed : found.missed) {
+      Reported& reported = reported_[std::min(static_cast<std::size_t>(std::countr_zero(missed.bit)), goals_.size())];
+      if (reported.broken.empty()) reported = {missed.simplest, {0, 1}, true};
+    }
+    return found.is_complete;
   }
 
   // Leaves to each node only those children that options.most_schedules allows, in the order of the ranks, so
@@ -224,15 +237,20 @@ class Search {
   bool add_slice(Explorer& explorer, const SearchNode& node, const Slice& slice, StateTable& known,
                  NextNodes* next, DepthSum& sum) const {
     Expansion expansion(goals_.size());
-    const std::vector<const FaultKind*>& together = options_.kinds_of(2);
     const bool complete = explorer.for_each_child(
         task_of(node, slice.range), next != nullptr, known, [&](const Explorer::Child& child) {
           expansion.add(child);
-          if (next != nullptr && kind_that_hits(board_, together, child.fault.point) != nullptr)
-            next->add(node, child);
+          if (next != nullptr) add_node(node, child, *next);
         });
     sum.add(node, expansion);
     return complete;
+  }
+
+  // Schedules with the same state share a node only if the same kinds of faults may follow them.
+  void add_node(const SearchNode& node, Explorer::Child child, NextNodes& next) const {
+    const std::vector<const FaultKind*> kinds = options_.kinds_after(board_, node.faults_with(child));
+    for (const FaultKind* kind : kinds) child.state.low += hash_name(kind->name);
+    if (!kinds.empty()) next.add(node, child);
   }
 
   void add_sums(const DepthSum& sums) {
@@ -285,14 +303,16 @@ class Search {
     for (std::size_t at = 0; at < reported_.size(); ++at) {
       Reported& reported = reported_[at];
       if (reported.broken.empty()) continue;
-      --reported.broken[reported.faults.size()];
-      result_.breaks.push_back({bits.bit_of(at), std::move(reported.faults), std::move(reported.broken)});
+      --reported.broken[reported.is_timing ? 1 : reported.faults.size()];
+      result_.breaks.push_back({bits.bit_of(at), std::move(reported.faults), std::move(reported.broken), reported.is_timing});
     }
   }
 
   const Board& board_;
   const std::vector<Goal>& goals_;
   const SearchOptions& options_;
+  std::unique_ptr<JobCycle> cycle_;     // null unless all jobs are alike
+  std::unique_ptr<Episodes> episodes_;  // the same
   std::vector<std::unique_ptr<Explorer>> explorers_;
   std::vector<Reported> reported_;  // by goal, and at the end for not settling
   SearchResult result_;
@@ -306,7 +326,7 @@ SearchResult search(const Board& board, const std::vector<Goal>& goals, const Se
 
 MissedGoals judge_schedule(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                            const std::vector<Injection>& faults) {
-  return Explorer(board, goals, options).judge(faults).value_or(0) & ~kEndlessRun;
+  return RunJudge(board, goals, options).judge(faults).value_or(0) & ~kEndlessRun;
 }
 
 std::optional<std::uint64_t> count_single_faults(const Board& board, const SearchOptions& options) {

@@ -9,6 +9,9 @@
 // after that fault was met before, with as many faults left to add, the rest can only go alike and is not run
 // again.
 //
+// After the single faults, it tries some of them in other timings (timings.hpp). On a board whose jobs are all alike,
+// it simulates each fault at one job only (episodes.hpp).
+//
 // A run that goes round in circles is recognised early (its recurrence_hash() comes again) and judged there;
 // any other run that does not settle is followed to the limit of events, the same as that of a single run.
 //
@@ -25,6 +28,7 @@
 
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
+#include "sim/search/assumptions.hpp"
 
 namespace ackboard {
 
@@ -38,6 +42,13 @@ inline constexpr std::size_t kMostSearchedGoals = 62;
 inline constexpr MissedGoals kUnsettled = MissedGoals{1} << 63U;
 inline constexpr std::uint32_t kMostFaults = 8;  // at a time
 
+// Whether a search also tries races and other timings of single faults.
+enum class Timings : std::uint8_t {
+  none,
+  until_violation,  // enough to tell pass from fail
+  all,
+};
+
 struct SearchOptions {
   std::uint64_t seed = 1;
   std::uint32_t most_faults = 2;
@@ -46,7 +57,10 @@ struct SearchOptions {
   std::vector<const FaultKind*> kinds_together;
   std::vector<FaultPoint> only_alike;  // not empty: only faults at the places of these, of their kinds
   std::uint32_t threads = 1;
-  Duration restart_after = 1s;    // of crashes
+  Duration restart_after = 1s;    // of crashes, unless `assume` has an outage
+  Assumptions assume{};
+  Timings timings = Timings::none;
+  bool reuses_episodes = true;  // false simulates every schedule, with the same results
   std::uint64_t event_limit = 0;  // of a run; 0: default_event_limit(board)
   // At most so many are judged, the run without a fault included. Always the same ones.
   std::uint64_t most_schedules = UINT64_MAX;
@@ -60,6 +74,11 @@ struct SearchOptions {
   // Told now and then, from any thread, how many schedules are judged.
   std::function<void(std::uint64_t)> progress;
 
+  // `assume`, with its defaults on that board.
+  [[nodiscard]] Assumptions assumed(const Board& board) const;
+  [[nodiscard]] bool allows(const FaultPoint& point) const;  // by `only_alike`
+  // The kinds of faults that may be added to these.
+  [[nodiscard]] std::vector<const FaultKind*> kinds_after(const Board& board, std::span<const Injection> faults) const;
   // Of schedules of so many faults.
   [[nodiscard]] const std::vector<const FaultKind*>& kinds_of(std::size_t faults) const {
     return faults > 1 && !kinds_together.empty() ? kinds_together : kinds;
@@ -69,6 +88,11 @@ struct SearchOptions {
 // The one of these kinds that can hit there; nullptr: none.
 const FaultKind* kind_that_hits(const Board& board, const std::vector<const FaultKind*>& kinds,
                                 const FaultPoint& point);
+
+// Whether the measure counts something that went wrong with a job, such as a duplicate.
+bool counts_harm(const MeasureKind& measure);
+// Whether the goal depends only on what became of each job, and not on how long that took.
+bool depends_only_on_outcomes(const Goal& goal);
 
 // Where a fault hits, for people: its kind and what, and the link or part.
 struct FaultPlace {
@@ -103,11 +127,15 @@ struct Break {
   MissedGoals bit = 0;
   std::vector<Injection> faults;           // empty: the goal is missed without any fault
   std::vector<std::uint64_t> also_broken;  // other schedules that miss it, by number of faults
+  bool is_timing = false;  // one fault, and whatever pauses or redrive complete its timing
+
+  [[nodiscard]] std::size_t fault_count() const { return is_timing ? 1 : faults.size(); }
 };
 
 struct SearchResult {
   std::vector<SearchDepth> depths;  // [0]: the run without a fault; empty: stopped within that
   std::vector<Break> breaks;        // one for each goal that some schedule misses, in the order of goals
+  SafeAndBroken timings;            // single faults in other timings
   bool exhausted = false;           // every schedule of up to most_faults faults was judged
   bool out_of_memory = false;       // not exhausted, because what is known already took all memory
   bool endless = false;             // not exhausted, because some run comes to new points without end

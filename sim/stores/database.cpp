@@ -167,7 +167,7 @@ void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uin
   const auto id = static_cast<std::uint32_t>(state.kept.size());
   (part.newest_key == kNone ? part.oldest_key : state.kept[part.newest_key].next) = id;
   part.newest_key = id;
-  state.kept.push_back({key, state.now, kNone, delivery, entry});
+  state.kept.push_back({key, later(state.now, state.skipped), kNone, delivery, entry});
 }
 
 std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration kept_for, bool is_unique) {
@@ -176,7 +176,7 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
   std::uint32_t forgotten = 0;
   for (; part.oldest_key != kNone; ++forgotten) {
     const KeptRow& oldest = state.kept[part.oldest_key];
-    if (state.now < later(oldest.at, kept_for)) return forgotten;
+    if (later(state.now, state.skipped) < later(oldest.at, kept_for)) return forgotten;
     const bool is_there_again =
         !is_unique && std::any_of(state.kept.begin() + part.oldest_key + 1, state.kept.end(),
                                   [&oldest](const KeptRow& row) { return row.key == oldest.key; });

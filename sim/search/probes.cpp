@@ -1,0 +1,216 @@
+#include "sim/search/probes.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/broker.hpp"
+#include "sim/search/fault_menu.hpp"
+#include "sim/search/timers.hpp"
+
+namespace ackboard {
+namespace {
+
+// Bounds for a job that is retried without end, and for timers that belong to no job, such as lease renewals.
+constexpr std::size_t kMostEventsPerJob = 100, kMostEventsWithoutJob = 20;
+
+bool is_searched_kind(const SearchOptions& options, std::string_view name) {
+  return std::find(options.kinds.begin(), options.kinds.end(), find_fault_kind(name)) != options.kinds.end();
+}
+
+class ProbeFinder {
+ public:
+  ProbeFinder(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs)
+      : board_(board),
+        options_(options),
+        jobs_(jobs),
+        assumed_(options.assumed(board)),
+        menu_(board, options, {}),
+        events_(jobs.size()),
+        is_involved_(board.parts.size()),
+        simulation_(board) {}
+
+  std::vector<Probe> find(std::span<const Injection> before) {
+    simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
+    simulation_.inject(before);
+    simulation_.watch(&points_);
+    EventQueue<Event>& queue = simulation_.state().queue;
+    while (!queue.empty()) {
+      const Event event = queue.next();
+      points_.clear();
+      if (!simulation_.step()) break;
+      if (simulation_.injections_hit() == before.size() && add_points(event)) involve(event);
+      if (!queue.empty() && queue.next_time() == simulation_.now()) continue;
+      add_moments(round_time_between(simulation_.now(), queue.empty() ? kNever : queue.next_time()));
+    }
+    return std::move(probes_);
+  }
+
+ private:
+  // Returns whether the event that just happened is one to probe after.
+  bool add_points(const Event& event) {
+    bool has_job = false, is_probed = false;
+    for (const FaultPoint& point : points_) {
+      has_job = has_job || point.job != kNoJob;
+      const auto job = static_cast<std::size_t>(std::find(jobs_.begin(), jobs_.end(), point.job) - jobs_.begin());
+      if (job == jobs_.size() || events_[job] >= kMostEventsPerJob) continue;
+      events_[job] += is_probed ? 0 : 1;
+      is_probed = true;
+      if (menu_.kind_at(point) == nullptr) continue;
+      const bool is_pause = point.question == Question::pausing;
+      const Duration amount = is_pause ? assumed_.pause.value_or(0s) : menu_.amounts_at(point).front();
+      probes_.push_back({{point, amount}, simulation_.now(), !is_pause});
+    }
+    const bool is_timer = !has_job && board_.parts[index(event.part)].role != Role::publisher;
+    return is_probed || (is_timer && events_without_job_++ < kMostEventsWithoutJob);
+  }
+
+  void involve(const Event& event) {
+    is_involved_[index(event.part)] = true;
+    if (event.link != kNoLink) is_involved_[index(board_.links[index(event.link)].client)] = true;
+    for (const FaultPoint& point : points_) {
+      if (is_of_link(point.question)) is_involved_[index(board_.links[point.place].client)] = true;
+      if (point.question == Question::event_handled && Handled{point.what} == Handled::work)
+        involve_clients_of(event.part);
+    }
+  }
+
+  void involve_clients_of(PartId server) {
+    for (const LinkId link : board_.parts[index(server)].links) {
+      const Part& client = board_.parts[index(board_.links[index(link)].client)];
+      const auto first = simulation_.state().attempts.begin() + client.first_worker;
+      if (std::any_of(first, first + client.workers, [](const AttemptRow& row) { return row.is_active(); }))
+        is_involved_[index(board_.links[index(link)].client)] = true;
+    }
+  }
+
+  // A server's crash affects all its clients. A fault of one client only differs once that client has moved on.
+  void add_moments(Time at) {
+    if (std::find(is_involved_.begin(), is_involved_.end(), true) == is_involved_.end()) return;
+    const Duration outage = assumed_.outage.value_or(0s), pause = assumed_.pause.value_or(0s);
+    for (std::size_t part = 0; part < board_.parts.size(); ++part) {
+      const Role role = board_.parts[part].role;
+      const bool is_process = role == Role::consumer || role == Role::relay;
+      if (!board_.parts[part].kind->can_crash || (is_process && !is_involved_[part])) continue;
+      if (outage != kEndless) add(fault_at_moment(Signal::crash, part, at, outage));
+      if (is_process && pause > 0s) add(fault_at_moment(Signal::freeze, part, at, pause));
+    }
+    for (std::size_t link = 0; link < board_.links.size(); ++link) {
+      const PartId client = board_.links[link].client;
+      if (!is_involved_[index(client)]) continue;
+      Injection cut = fault_at_moment(Signal::disconnect, link, at, outage == kEndless ? 0s : outage);
+      add(cut);
+      if (board_.parts[index(client)].role != Role::consumer || pause == 0s) continue;
+      cut.point.after = true;
+      cut.amount = pause;
+      add(cut);
+    }
+    std::fill(is_involved_.begin(), is_involved_.end(), false);
+  }
+
+  void add(const Injection& fault) {
+    if (fault.at < later(kStart, board_.until) && menu_.kind_at(fault.point) != nullptr)
+      probes_.push_back({fault, fault.at, false});
+  }
+
+  const Board& board_;
+  const SearchOptions& options_;
+  const std::vector<JobId>& jobs_;
+  Assumptions assumed_;
+  FaultMenu menu_;
+  std::vector<std::size_t> events_;  // probed so far, for each of the jobs
+  std::size_t events_without_job_ = 0;
+  std::vector<bool> is_involved_;  // by component, at the present instant
+  Simulation simulation_;
+  std::vector<FaultPoint> points_;
+  std::vector<Probe> probes_;
+};
+
+// When the job's message has been dead-lettered and nothing of it runs any more, rounded up to a second.
+std::optional<Time> time_of_dead_letter(Simulation& simulation, const SearchOptions& options, Injection failure) {
+  failure.at = kNever - 1ns;
+  simulation.reset({.seed = options.seed, .event_limit = 100 * usual_run_length(simulation.board())});
+  simulation.inject({&failure, 1});
+  while (simulation.step() && simulation.state().counters.dead_lettered == 0) {
+  }
+  if (simulation.state().counters.dead_lettered == 0) return std::nullopt;
+  return later(simulation.now(), 1s - (simulation.now() - kStart) % 1s);
+}
+
+}  // namespace
+
+Assumption assumption_of(const Injection& fault) {
+  const FaultPoint& point = fault.point;
+  if (is_moment_of(point, Signal::dead_letters_back)) return &Assumptions::redrive_within;
+  switch (point.question) {
+    case Question::moment:
+      return point.after || is_moment_of(point, Signal::freeze) ? &Assumptions::pause : &Assumptions::outage;
+    case Question::step_boundary:
+    case Question::event_handled:
+      return &Assumptions::outage;
+    case Question::working:
+    case Question::pausing:
+      return &Assumptions::pause;
+    case Question::asking_again:
+      return &Assumptions::retry_within;
+    default:
+      return nullptr;
+  }
+}
+
+std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
+                             std::span<const Injection> before) {
+  return ProbeFinder(board, options, jobs).find(before);
+}
+
+std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options) {
+  std::vector<Schedule> schedules;
+  if (!is_searched_kind(options, "redrive")) return schedules;
+  SearchOptions failures;
+  failures.seed = options.seed;
+  failures.kinds = {find_fault_kind("fail")};
+  Simulation simulation(board);
+  for (const Probe& probe : probes_at(board, failures, first_jobs(board, 1))) {
+    Injection failure = probe.fault;
+    const Part& part = board.parts[failure.point.place];
+    if (part.role != Role::consumer || failure.point.number != 1) continue;
+    const PartId broker = board.links[index(part.links.front())].server;
+    const Injection redrive = fault_at_moment(Signal::dead_letters_back, index(broker), kStart, 0s);
+    if (!board.params<BrokerParams>(broker).dead_letter_queue || !options.allows(redrive.point)) continue;
+    if (options.stop && options.stop()) break;
+    const std::optional<Time> at = time_of_dead_letter(simulation, options, failure);
+    if (!at) continue;
+    failure.at = *at;
+    schedules.push_back(with_duration({failure, redrive}, options.assumed(board).redrive_within.value_or(0s)));
+  }
+  return schedules;
+}
+
+Schedule with_duration(Schedule schedule, Duration duration) {
+  Injection& last = schedule.back();
+  last.amount = duration;
+  if (is_moment_of(last.point, Signal::dead_letters_back))
+    last.at = std::min(later(schedule.front().at, duration), kStart + kLongestDuration);
+  return schedule;
+}
+
+std::vector<JobId> first_jobs(const Board& board, std::uint32_t count) {
+  std::vector<JobId> jobs;
+  for (const Part& part : board.parts) {
+    for (std::uint32_t at = 0; at < std::min(part.jobs, count); ++at)
+      jobs.push_back(JobId{static_cast<std::uint32_t>(part.first_job) + at});
+  }
+  return jobs;
+}
+
+MissedGoals goals_on_harm(const std::vector<Goal>& goals, Ending ending) {
+  // Work that `until` cuts off is not lost.
+  const bool is_cut = ending == Ending::until;
+  MissedGoals bits = is_cut ? 0 : kUnsettled;
+  for (std::size_t at = 0; at < goals.size(); ++at) {
+    const MeasureKind& measure = *goals[at].measure;
+    const bool needs_end = measure.name == "applied" || measure.name == "settled" || measure.name.starts_with("effects");
+    if (needs_end ? !is_cut : counts_harm(measure)) bits |= MissedGoals{1} << at;
+  }
+  return bits;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,43 @@
+// The faults whose timing a search varies. One job is much like another, so it takes them from only a few jobs.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "sim/search/run_judge.hpp"
+
+namespace ackboard {
+
+using Schedule = std::vector<Injection>;
+
+// Which assumption limits how long the fault lasts. Null if it has no duration.
+using Assumption = std::optional<Duration> Assumptions::*;
+Assumption assumption_of(const Injection& fault);
+
+struct Probe {
+  Injection fault;           // with its assumed duration, or for a repeat its usual delay
+  Time at{};                 // when it hits
+  bool is_searched = false;  // the search of single faults has judged exactly this
+};
+
+// Runs the board with the faults in `before`, and returns the faults that the options allow after them at these jobs:
+// those at injection points, pauses before steps, and crashes, disconnects and freezes between any two events.
+std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
+                             std::span<const Injection> before = {});
+
+// A handler step fails at every delivery of a job until the message is dead-lettered, and an operator redrives it.
+// Each schedule has that failure, and then a redrive whose `amount` is its delay.
+std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options);
+
+// Returns the schedule with another duration for its last fault.
+Schedule with_duration(Schedule schedule, Duration duration);
+
+// The first `count` jobs of each producer.
+std::vector<JobId> first_jobs(const Board& board, std::uint32_t count);
+
+// The goals that still count when the search has chosen a delay, which says nothing about speed or traffic.
+MissedGoals goals_on_harm(const std::vector<Goal>& goals, Ending ending);
+
+}  // namespace ackboard

@@ -1,0 +1,143 @@
+#include "sim/search/races.hpp"
+
+#include <algorithm>
+
+#include "sim/search/job_cycle.hpp"
+#include "sim/search/timers.hpp"
+
+namespace ackboard {
+namespace {
+
+// A fault can redeliver many jobs, and one job many times. The first few stand for the others.
+constexpr std::size_t kMostRacedJobs = 2, kMostRacedAttempts = 3, kMostSightings = 2'000;
+
+bool is_same_attempt(const FaultPoint& one, const FaultPoint& other) {
+  return one.job == other.job && one.copy == other.copy && one.number == other.number && one.queue == other.queue;
+}
+
+bool is_rival(const FaultPoint& one, const FaultPoint& other) {
+  return one.job == other.job && !is_same_attempt(one, other);
+}
+
+bool has_keyed_step(const Part& part) {
+  return std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) { return step.key != KeyOf::none; });
+}
+
+Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) {
+  schedule.push_back({point, pause});
+  return schedule;
+}
+
+}  // namespace
+
+Races::Races(const Board& board, const SearchOptions& options, const JobCycle* cycle)
+    : board_(board),
+      options_(options),
+      cycle_(cycle),
+      longest_pause_(options.assumed(board).pause.value_or(0s)),
+      can_race_(board.workers > 1 && longest_pause_ > 0s &&
+                std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step)),
+      simulation_(board) {}
+
+// A commit publishes the key that its transaction recorded.
+bool Races::uses_key(const FaultPoint& point) const {
+  const Part& part = board_.parts[point.place];
+  const BoardStep& step = part.steps[point.step];
+  return step.key != KeyOf::none || (step.role == StepRole::closes && has_keyed_step(part));
+}
+
+bool Races::has_rival_finished(const Sighting& held) const {
+  const State& state = simulation_.state();
+  return std::count_if(state.attempts.begin(), state.attempts.end(), [&](const AttemptRow& row) {
+           return row.is_active() && state.messages[index(state.deliveries[row.delivery].message)].job == held.point.job;
+         }) < 2;
+}
+
+// Without `held`, returns what all attempts do after the schedule's fault. With it, returns what one other attempt
+// of that job does while the schedule's last fault holds this one.
+std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held) {
+  simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
+  simulation_.inject(schedule);
+  simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
+  const Injection& last = schedule.back();
+  const bool is_timed = last.point.question == Question::moment;
+  EventQueue<Event>& queue = simulation_.state().queue;
+  std::vector<Sighting> seen;
+  std::size_t placed = 0;
+  for (points_.clear(); seen.size() < kMostSightings && simulation_.step(); points_.clear()) {
+    const Time now = simulation_.now();
+    if (held != nullptr ? now < held->at : is_timed ? now < last.at : simulation_.injections_hit() == 0) continue;
+    if (held != nullptr && now >= later(held->at, last.amount)) break;
+    for (const FaultPoint& point : points_) {
+      if ((point.question == Question::step_boundary && !point.after) || !uses_key(point)) continue;
+      const bool is_wanted = held == nullptr || (is_rival(point, held->point) &&
+                                                 (seen.empty() || is_same_attempt(point, seen.front().point)));
+      if (is_wanted) seen.push_back({point, now, now});
+    }
+    if (!queue.empty() && queue.next_time() == now) continue;
+    for (; placed < seen.size(); ++placed)
+      seen[placed].just_after = round_time_between(now, queue.empty() ? kNever : queue.next_time());
+    if (held != nullptr && !seen.empty() && has_rival_finished(*held)) break;
+    if (held == nullptr && cycle_ != nullptr && simulation_.is_at_arrival() && is_idle(simulation_)) break;
+  }
+  return seen;
+}
+
+void Races::for_each_race(const Probe& probe, const std::function<bool(const Schedule&)>& visit) {
+  if (!can_race_) return;
+  if (probe.fault.point.question == Question::asking_again && !place_repeat(probe, visit)) return;
+  const Schedule schedule{probe.fault};
+  const std::vector<Sighting> seen = observe(schedule, nullptr);
+  std::vector<JobId> jobs;
+  std::vector<FaultPoint> attempts;
+  for (auto first = seen.begin(); first != seen.end(); ++first) {
+    const FaultPoint& point = first->point;
+    if (point.question != Question::pausing) continue;
+    if (std::none_of(first, seen.end(), [&](const Sighting& each) { return is_rival(each.point, point); })) continue;
+    const auto is_own = [&](const FaultPoint& each) { return is_same_attempt(each, point); };
+    if (std::none_of(attempts.begin(), attempts.end(), is_own)) {
+      if (std::find(jobs.begin(), jobs.end(), point.job) == jobs.end()) jobs.push_back(point.job);
+      const auto of_job = std::count_if(attempts.begin(), attempts.end(),
+                                        [&](const FaultPoint& each) { return each.job == point.job; });
+      const auto rank = static_cast<std::size_t>(std::find(jobs.begin(), jobs.end(), point.job) - jobs.begin());
+      if (rank >= kMostRacedJobs || static_cast<std::size_t>(of_job) >= kMostRacedAttempts) continue;
+      attempts.push_back(point);
+    }
+    if (!pause_at(schedule, *first, visit)) return;
+  }
+}
+
+// The second copy follows the first by as long as the first takes to reach each of its steps.
+bool Races::place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit) {
+  const Schedule schedule{probe.fault};
+  std::optional<Sighting> first;
+  std::optional<Duration> last;
+  for (const Sighting& each : observe(schedule, nullptr)) {
+    if (each.point.job != probe.fault.point.job) continue;
+    if (!first) first = each;
+    const Duration delay = each.at - first->at;
+    if (!is_same_attempt(each.point, first->point) || delay == last) continue;
+    last = delay;
+    if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay))) return false;
+  }
+  return true;
+}
+
+bool Races::pause_at(const Schedule& schedule, const Sighting& first, const std::function<bool(const Schedule&)>& visit) {
+  Time judged = kNever;
+  for (const Sighting& second : observe(with_pause(schedule, first.point, longest_pause_), &first)) {
+    if (second.just_after <= first.at) continue;
+    const Schedule once = with_pause(schedule, first.point, second.just_after - first.at);
+    if (std::exchange(judged, second.just_after) != second.just_after && !visit(once)) return false;
+    if (second.point.question != Question::pausing) continue;
+    Time resumed = kNever;
+    for (const Sighting& third : observe(with_pause(once, second.point, longest_pause_), &second)) {
+      if (third.point.question == Question::pausing || third.just_after <= second.at) continue;
+      if (std::exchange(resumed, third.just_after) == third.just_after) continue;
+      if (!visit(with_pause(once, second.point, third.just_after - second.at))) return false;
+    }
+  }
+  return true;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,49 @@
+// Finds the interleavings of two attempts that handle the same job at once.
+//
+// This is delay-bounded scheduling (Emmi, Qadeer and Rakamarić, POPL 2011) with two delays. One attempt pauses before
+// a step until the other reaches each of its own steps, and that one then pauses until the first has passed each of
+// its remaining steps. Only steps that read or write a key count, since all others commute. The delays are ordinary
+// `slow` faults, whose durations are read off a run in which the attempt is held for as long as a pause may last.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "sim/search/probes.hpp"
+
+namespace ackboard {
+
+class JobCycle;
+
+// Each thread of a search has its own.
+class Races {
+ public:
+  // `cycle` may be null.
+  Races(const Board& board, const SearchOptions& options, const JobCycle* cycle);
+
+  // Visits schedules that have the probe's fault in another timing, or with pauses after it, until `visit` returns false.
+  void for_each_race(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
+
+ private:
+  // An attempt is about to run a step that uses a key, or has just run one.
+  struct Sighting {
+    FaultPoint point;
+    Time at;
+    Time just_after;  // before the next event
+  };
+  std::vector<Sighting> observe(const Schedule& schedule, const Sighting* held);
+  [[nodiscard]] bool uses_key(const FaultPoint& point) const;
+  [[nodiscard]] bool has_rival_finished(const Sighting& held) const;
+  bool place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
+  bool pause_at(const Schedule& schedule, const Sighting& first, const std::function<bool(const Schedule&)>& visit);
+
+  const Board& board_;
+  const SearchOptions& options_;
+  const JobCycle* cycle_;
+  Duration longest_pause_;
+  bool can_race_;
+  Simulation simulation_;
+  std::vector<FaultPoint> points_;
+};
+
+}  // namespace ackboard

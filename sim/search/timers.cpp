@@ -1,0 +1,78 @@
+#include "sim/search/timers.hpp"
+
+#include <algorithm>
+
+namespace ackboard {
+namespace {
+
+Duration duration_named(const Part& part, std::string_view name) {
+  for (const ParamSpec& spec : part.kind->params()) {
+    if (spec.name != name) continue;
+    const Value value = spec.get(part.params);
+    if (const auto* duration = std::get_if<Duration>(&value)) return *duration;
+  }
+  return kEndless;
+}
+
+void add_timers(const Board& board, std::size_t at, std::vector<Duration>& timers) {
+  const Part& part = board.parts[at];
+  for (const ParamSpec& spec : part.kind->params()) {
+    if (spec.type != ParamType::duration && spec.type != ParamType::durations) continue;
+    if (spec.in_vain != nullptr && !spec.in_vain(board, at).empty()) continue;
+    const Value value = spec.get(part.params);
+    if (const auto* one = std::get_if<Duration>(&value)) timers.push_back(*one);
+    if (const auto* list = std::get_if<SharedList<Duration>>(&value))
+      timers.insert(timers.end(), list->begin(), list->end());
+  }
+  for (const BoardStep& step : part.steps) {
+    if (step.link != kNoLink && !board.links[index(step.link)].to_store) timers.push_back(step.timeout);
+    const std::span<const ParamSpec> options = step.kind->options();
+    for (std::size_t option = 0; option < options.size(); ++option) {
+      if (options[option].type == ParamType::duration) timers.emplace_back(step.options.at(option));
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<Duration> timers_of(const Board& board) {
+  std::vector<Duration> timers;
+  for (std::size_t at = 0; at < board.parts.size(); ++at) {
+    if (board.parts[at].first_replica == at) add_timers(board, at, timers);
+  }
+  // A broker gives up on a connection at most three heartbeat intervals after its last traffic.
+  for (const Link& link : board.links) timers.push_back(std::min(link.heartbeat, kLongestDuration / 3) * 3);
+  std::erase_if(timers, [](Duration timer) { return timer == Duration::zero() || timer >= kLongestDuration; });
+  std::sort(timers.begin(), timers.end());
+  timers.erase(std::unique(timers.begin(), timers.end()), timers.end());
+  return timers;
+}
+
+std::vector<Duration> just_past(const std::vector<Duration>& timers, Duration shortest, Duration longest) {
+  std::vector<Duration> past;
+  for (const Duration timer : timers) {
+    const Duration duration = timer + std::min<Duration>(timer / 10, 1s);
+    if (duration > shortest && duration < longest) past.push_back(duration);
+  }
+  return past;
+}
+
+Duration key_lifetime(const Part& part) {
+  return duration_named(part, part.role == Role::called ? "keys_kept_for" : "record_kept_for");
+}
+
+Duration shortest_time_to_live(const Board& board) {
+  Duration shortest = kEndless;
+  for (const Part& part : board.parts) shortest = std::min(shortest, duration_named(part, "time_to_live"));
+  return shortest;
+}
+
+Time round_time_between(Time after, Time before) {
+  for (Duration unit = 1ms; unit > Duration::zero(); unit /= 10) {
+    const Time next = later(after, unit - (after - kStart) % unit);
+    if (next < before) return next;
+  }
+  return after;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,163 @@
+#include "sim/search/timings.hpp"
+
+#include <algorithm>
+#include <atomic>
+
+#include "sim/parts/consumer.hpp"
+#include "sim/search/races.hpp"
+#include "sim/search/run_on_threads.hpp"
+#include "sim/search/timers.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::uint32_t kProbedJobs = 2, kMostJobsSharingAcks = 16;
+
+// Whether acknowledging one message can settle another that is still being handled.
+bool shares_acknowledgments(const Board& board, std::size_t at) {
+  const Part& part = board.parts[at];
+  if (part.role != Role::consumer || part.workers < 2) return false;
+  return board.links[index(part.links.front())].has_positions ||
+         board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(at)}).ack_every > 1;
+}
+
+// One unit of work: a fault, and what comes before it.
+struct TimingTask {
+  Schedule before;
+  Probe probe;
+};
+
+void add_crashes_during_pause(const Board& board, SearchOptions options, const Probe& pause,
+                              std::vector<TimingTask>& tasks) {
+  std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash && !kind->is_of_link; });
+  const auto& consumer = board.params<ConsumerParams>(PartId{pause.fault.point.place});
+  const auto jobs = static_cast<std::uint32_t>(
+      std::min<std::int64_t>((board.partitions + consumer.ack_every) * consumer.batch, kMostJobsSharingAcks));
+  for (const Probe& probe : probes_at(board, options, first_jobs(board, jobs), {&pause.fault, 1})) {
+    if (probe.fault.at < later(pause.at, pause.fault.amount) && !probe.fault.point.after)
+      tasks.push_back({{pause.fault}, probe});
+  }
+}
+
+std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& options, bool are_jobs_alike) {
+  std::vector<JobId> jobs = first_jobs(board, kProbedJobs);
+  // Only the last job's copies may meet if there is a backlog.
+  if (!are_jobs_alike && job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
+  std::vector<TimingTask> tasks;
+  for (const Probe& probe : probes_at(board, options, jobs)) tasks.push_back({{}, probe});
+  for (const Schedule& redrive : redrive_probes(board, options)) tasks.push_back({{redrive.front()}, {redrive.back()}});
+  SearchOptions pauses;
+  pauses.seed = options.seed;
+  pauses.assume = options.assume;
+  pauses.kinds = {find_fault_kind("slow")};
+  for (const Probe& probe : probes_at(board, pauses, first_jobs(board, 1))) {
+    const FaultPoint& point = probe.fault.point;
+    if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
+      add_crashes_during_pause(board, options, probe, tasks);
+  }
+  return tasks;
+}
+
+void add_missed(TimingResult& result, const TimingResult::Missed& more) {
+  const auto known = std::find_if(result.missed.begin(), result.missed.end(),
+                                  [&more](const TimingResult::Missed& each) { return each.bit == more.bit; });
+  if (known == result.missed.end()) return result.missed.push_back(more);
+  known->schedules += more.schedules;
+  if (more.simplest.size() < known->simplest.size()) known->simplest = more.simplest;
+}
+
+class TimingSearcher {
+ public:
+  TimingSearcher(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                 const JobCycle* cycle)
+      : goals_(goals),
+        assumed_(options.assumed(board)),
+        timers_(timers_of(board)),
+        judge_(board, goals, options, cycle),
+        races_(board, options, cycle) {}
+
+  TimingResult search(const TimingTask& task) {
+    result_ = {};
+    Schedule schedule = task.before;
+    schedule.push_back(task.probe.fault);
+    const Assumption assumption = assumption_of(schedule.back());
+    if (!task.probe.is_searched) judge(schedule, task.before.empty());
+    if (assumption != nullptr && (task.before.empty() || assumption == &Assumptions::redrive_within))
+      try_durations(schedule, assumption);
+    if (task.before.empty()) {
+      Probe probe = task.probe;
+      // Attempts overlap most when the connection is back at once.
+      if (assumption == &Assumptions::outage) probe.fault.amount = 0s;
+      races_.for_each_race(probe, [this](const Schedule& race) { return judge(race, false); });
+    }
+    result_.is_complete = !judge_.ask_to_stop();
+    result_.fault = judge_.fault();
+    return std::move(result_);
+  }
+
+ private:
+  void try_durations(const Schedule& schedule, Assumption assumption) {
+    const Duration longest = (assumed_.*assumption).value_or(0s);
+    std::vector<Duration> durations = just_past(timers_, 0s, longest);
+    if (assumption != &Assumptions::pause) durations.insert(durations.begin(), 0s);
+    if (assumption == &Assumptions::outage && longest > kUsualRestart) durations.push_back(kUsualRestart);
+    durations.push_back(longest);
+    const bool is_disruption = assumption == &Assumptions::outage || assumption == &Assumptions::pause;
+    for (const Duration duration : durations) {
+      if (duration != schedule.back().amount && duration != kEndless)
+        judge(with_duration(schedule, duration), is_disruption);
+    }
+  }
+
+  // Returns false once the search has been stopped.
+  bool judge(const Schedule& schedule, bool counts_all_goals) {
+    if (judge_.ask_to_stop()) return false;
+    const std::optional<MissedGoals> judged = judge_.judge(schedule);
+    if (!judged) return false;
+    const MissedGoals missed = *judged & (counts_all_goals ? ~kEndlessRun : goals_on_harm(goals_, judge_.last_ending()));
+    ++result_.schedules;
+    result_.broken += missed != 0 ? 1 : 0;
+    for (MissedGoals left = missed; left != 0; left &= left - 1) add_missed(result_, {left & ~(left - 1), 1, schedule});
+    return true;
+  }
+
+  const std::vector<Goal>& goals_;
+  Assumptions assumed_;
+  std::vector<Duration> timers_;
+  RunJudge judge_;
+  Races races_;
+  TimingResult result_;
+};
+
+}  // namespace
+
+TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                            const JobCycle* cycle) {
+  const std::vector<TimingTask> tasks = timing_tasks(board, options, cycle != nullptr);
+  std::vector<TimingResult> results(tasks.size());
+  std::atomic<std::size_t> next{0};
+  std::atomic<bool> is_over{false};
+  run_on_threads(std::clamp<std::size_t>(tasks.size() / 64, 1, options.threads), [&](std::size_t /*thread*/) {
+    TimingSearcher searcher(board, goals, options, cycle);
+    while (!is_over) {
+      const std::size_t at = next++;
+      if (at >= tasks.size()) return;
+      results[at] = searcher.search(tasks[at]);
+      if (!results[at].is_complete || (options.timings == Timings::until_violation && results[at].broken > 0))
+        is_over = true;
+    }
+  });
+  TimingResult all;
+  for (const TimingResult& result : results) {
+    all.schedules += result.schedules;
+    all.broken += result.broken;
+    all.is_complete = all.is_complete && result.is_complete;
+    if (all.fault.empty()) all.fault = result.fault;
+    for (const TimingResult::Missed& missed : result.missed) add_missed(all, missed);
+    if (options.timings == Timings::until_violation && all.broken > 0) break;
+  }
+  all.is_complete = all.is_complete && !(options.stop && options.stop());
+  return all;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,33 @@
+// Tries single faults in other timings than the one in which the search enumerates them:
+//
+// - between any two events, where no injection point is (probes.hpp);
+// - with shorter durations than assumed, just past each timer (timers.hpp), and with a late retry or redrive;
+// - in the interleavings of two attempts of one job (races.hpp);
+// - while an attempt is paused whose message a later acknowledgment or offset commit covers.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/search/probes.hpp"
+
+namespace ackboard {
+
+struct TimingResult {
+  struct Missed {
+    MissedGoals bit = 0;
+    std::uint64_t schedules = 0;
+    Schedule simplest;
+  };
+  std::uint64_t schedules = 0, broken = 0;
+  std::vector<Missed> missed;  // one for each violated goal
+  bool is_complete = true;
+  std::string fault;  // a violated invariant of the engine
+};
+
+// The result does not depend on options.threads. `cycle` may be null.
+TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                            const JobCycle* cycle);
+
+}  // namespace ackboard

@@ -1,0 +1,105 @@
+#include "verdict/margin_words.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+
+#include "io/scenario/search_settings.hpp"
+#include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/simulation.hpp"
+
+namespace ackboard {
+namespace {
+
+const char* condition_words(Assumption assumption) {
+  if (assumption == &Assumptions::outage) return later("{1} is down for up to");
+  if (assumption == &Assumptions::pause) return later("{1} stalls for up to");
+  return assumption == &Assumptions::retry_within ? later("a client retries within") : later("dead letters are redriven within");
+}
+
+// Events that show a timer running out, from the most to the least telling. {1} is the component.
+struct GivingWay {
+  What what;
+  const char* reason;
+  bool is_protection = false;  // the event is missing beyond the margin
+};
+constexpr GivingWay kGivingWay[] = {
+    {What::expired, later("the message expires at {1}")},
+    {What::overflowed, later("the queue at {1} overflows")},
+    {What::refused, later("{1} is full")},
+    {What::dead_lettered, later("the delivery attempts run out")},
+    {What::dropped, later("the delivery attempts run out")},
+    {What::told_failed, later("{1} gives up publishing")},
+    {What::key_forgotten, later("{1} has forgotten the idempotency key")},
+    {What::ignored, later("the deduplication window of {1} has passed"), true},
+    {What::member_gone, later("the consumer group reassigns its partitions")},
+    {What::given_up_on, later("{1} closes the connection")},
+    {What::lease_ended, later("the lease expires")},
+    {What::failed, later("the handler fails")},
+};
+
+using EventCounts = std::map<What, std::pair<std::uint64_t, PartId>>;  // with the component of the last one
+
+EventCounts count_events(const Board& board, std::uint64_t seed, const Schedule& schedule) {
+  Simulation simulation(board);
+  simulation.reset({.seed = seed, .keep = Keep::trace, .event_limit = 50'000 + 4 * usual_run_length(board)});
+  simulation.inject(schedule);
+  while (simulation.step()) {
+  }
+  EventCounts counts;
+  for (const Entry& entry : simulation.trace()) counts[entry.what] = {counts[entry.what].first + 1, entry.part};
+  return counts;
+}
+
+std::string harm_of_goal(const Variant& variant, MissedGoals bit, EventCounts& events) {
+  const auto at = static_cast<std::size_t>(std::countr_zero(bit));
+  if (at >= variant.goals.size() || variant.goals[at].measure->name == "settled") return later("the run never finishes");
+  const MeasureKind& measure = *variant.goals[at].measure;
+  if (measure.told_by == ToldBy::duplicate && counts_harm(measure)) return later("duplicate");
+  if (measure.told_by == ToldBy::lost_write) return later("lost write");
+  const bool is_unfinished = measure.name == "applied" || measure.told_by == ToldBy::half_done;
+  if ((is_unfinished || measure.told_by == ToldBy::dead_letter) && events[What::dead_lettered].first > 0)
+    return later("dead letter");
+  return is_unfinished ? later("job not applied") : std::string(measure.label);
+}
+
+}  // namespace
+
+ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const Margin& margin) {
+  ExplainedMargin explained{margin};
+  if (margin.limit.faults.empty()) return explained;
+  EventCounts within = count_events(variant.board, seed, with_duration(margin.limit.faults, margin.safe_up_to));
+  EventCounts beyond = count_events(variant.board, seed, margin.limit.faults);
+  explained.harm = harm_of_goal(variant, margin.limit.bit, beyond);
+  for (const GivingWay& each : kGivingWay) {
+    const auto& [more, part] = (each.is_protection ? within : beyond)[each.what];
+    if (more <= (each.is_protection ? beyond : within)[each.what].first) continue;
+    explained.reason = each.reason;
+    explained.culprit = variant.board.parts[index(part)].drafted;
+    break;
+  }
+  return explained;
+}
+
+std::string_view assumption_name(Assumption assumption) {
+  for (const AssumptionSpec& spec : assumption_specs()) {
+    if (spec.member == assumption) return spec.param.name;
+  }
+  return {};
+}
+
+std::string margin_condition(const Margin& margin) { return say(condition_words(margin.assumption), {margin.where}); }
+
+std::string margin_beyond(const ExplainedMargin& margin) {
+  if (margin.harm.empty())
+    return margin.safe_up_to == kLongestMargin ? say("no limit was found") : say("longer ones were not simulated");
+  if (margin.reason.empty()) return say("then a goal is violated ({1})", {say(margin.harm)});
+  return say("then {1} ({2})", {say(margin.reason, {margin.culprit}), say(margin.harm)});
+}
+
+std::string margin_sentence(const ExplainedMargin& margin) {
+  return say("Safe while {1} {2}; {3}.", {margin_condition(margin), exact_text(margin.safe_up_to), margin_beyond(margin)});
+}
+
+}  // namespace ackboard

@@ -1,0 +1,30 @@
+// Explains a margin: what may last how long, and what happens beyond that.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "io/scenario/scenario.hpp"
+#include "sim/search/margins.hpp"
+
+namespace ackboard {
+
+// `reason` and `harm` are untranslated, so that a browser's Worker can send them to the page.
+struct ExplainedMargin : Margin {
+  std::string reason{};  // what gives way; {1} is `culprit`. Empty if the trace shows no such thing.
+  std::string culprit{};
+  std::string harm{};  // the violated goal
+};
+
+ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const Margin& margin);
+
+std::string_view assumption_name(Assumption assumption);  // as in a scenario: "retry_within"
+
+// "postgres is down for up to"; the margin's duration follows.
+std::string margin_condition(const Margin& margin);
+// "then bank has forgotten the idempotency key (duplicate)", or that no limit was found.
+std::string margin_beyond(const ExplainedMargin& margin);
+// Both as one sentence: "Safe while postgres is down for up to 37 s; then ...".
+std::string margin_sentence(const ExplainedMargin& margin);
+
+}  // namespace ackboard
