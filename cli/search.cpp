@@ -117,7 +117,8 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
 VariantSearch search_variant(const Variant& variant, const SearchOptions& options) {
   VariantSearch one{judge_search(variant, options), &variant};
   one.variant = &searched_variant(one, variant);
-  for (const Break& found : one.result.breaks) one.broken.push_back(broken_goal(*one.variant, options, found));
+  for (const Break& found : one.result.breaks)
+    one.broken.push_back(broken_goal(*one.variant, options, found));
   return one;
 }
 

@@ -121,17 +121,20 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
   for (const BrokenGoal& broken : search.broken) {
     breaks.push_back(break_json(broken, *search.variant, options));
   }
-  Json json = {{"name", search.variant->name},
-               {"label", search.variant->label},
-               {"holds", is_known ? Json(search.broken.empty()) : Json()},
-               {"exhausted", search.result.exhausted},
-               {"inconclusive_because", search.doubts},
-               {"depths", depths_json(search.result)},
-               {"breaks", std::move(breaks)},
-               {"places", places_json(search.result)},
-               {"timings", {{"schedules", search.result.timings.safe + search.result.timings.broken}, {"broken", search.result.timings.broken}}},
-               {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
-               {"margins", margins_json(search, options)}};
+  Json json = {
+      {"name", search.variant->name},
+      {"label", search.variant->label},
+      {"holds", is_known ? Json(search.broken.empty()) : Json()},
+      {"exhausted", search.result.exhausted},
+      {"inconclusive_because", search.doubts},
+      {"depths", depths_json(search.result)},
+      {"breaks", std::move(breaks)},
+      {"places", places_json(search.result)},
+      {"timings",
+       {{"schedules", search.result.timings.safe + search.result.timings.broken},
+        {"broken", search.result.timings.broken}}},
+      {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
+      {"margins", margins_json(search, options)}};
   if (search.with_more_jobs != nullptr) json["jobs_at_once"] = search.with_more_jobs->board.jobs;
   if (search.result.endless) json["endless"] = true;
   if (!search.result.fault.empty()) json["fault"] = search.result.fault;

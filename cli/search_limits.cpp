@@ -33,11 +33,15 @@ std::string scope_of_search(const SearchOptions& options) {
 
 std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
   const Assumptions assumed = options_for(*search.variant, options).assumed(search.variant->board);
-  const auto text = [](std::optional<Duration> duration) { return exact_text(duration.value_or(Duration())); };
+  const auto text = [](std::optional<Duration> duration) {
+    return exact_text(duration.value_or(Duration()));
+  };
   std::vector<std::string> clauses;
   if (is_tried(options, {"crash", "disconnect"}))
-    clauses.push_back(assumed.outage == kEndless ? "a crashed component stays down" : "outages of up to " + text(assumed.outage));
-  if (is_tried(options, {"slow", "freeze", "disconnect"})) clauses.push_back("pauses of up to " + text(assumed.pause));
+    clauses.push_back(assumed.outage == kEndless ? "a crashed component stays down"
+                                                 : "outages of up to " + text(assumed.outage));
+  if (is_tried(options, {"slow", "freeze", "disconnect"}))
+    clauses.push_back("pauses of up to " + text(assumed.pause));
   if (is_tried(options, {"repeat"})) clauses.push_back("client retries within " + text(assumed.retry_within));
   if (is_tried(options, {"redrive"})) clauses.push_back("redrives within " + text(assumed.redrive_within));
   if (clauses.empty()) return {};
@@ -72,8 +76,11 @@ std::string skipped_variants(const std::vector<std::string>& names, const std::s
 
 std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   std::vector<std::string> limits{scope_of_search(search.options)};
-  for (const VariantSearch& each : search.variants) add_once(limits, assumptions_of_search(each, search.options));
-  add_once(limits, "Races, faults between injection points and margins were tried at a few jobs, one fault at a time.");
+  for (const VariantSearch& each : search.variants)
+    add_once(limits, assumptions_of_search(each, search.options));
+  add_once(
+      limits,
+      "Races, faults between injection points and margins were tried at a few jobs, one fault at a time.");
   for (const VariantSearch& each : search.variants) add_once(limits, added_jobs_of_search(each));
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));

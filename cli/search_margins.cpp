@@ -20,7 +20,8 @@ std::string margins_text(const std::vector<ExplainedMargin>& margins, const Styl
     const std::string head = head_of(margin), beyond = printable(margin_beyond(margin));
     text += width > kWidestAlignedHead || width + 24 > style.columns
                 ? paragraph("  - ", std::string(head).append("; ").append(beyond), style.columns)
-                : paragraph("  " + head + std::string(width - display_width(head) + 2, ' '), beyond, style.columns);
+                : paragraph("  " + head + std::string(width - display_width(head) + 2, ' '), beyond,
+                            style.columns);
   }
   return text;
 }

@@ -224,7 +224,11 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   if (!search.result.exhausted)
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
   if (search.variant == search.with_more_jobs.get()) {
-    text += paragraph("", "The file's own jobs pass, but they never fill a batch or reuse a counter. This result is for " + counted(search.variant->board.jobs, "job") + " at once.", style.columns);
+    text += paragraph(
+        "",
+        "The file's own jobs pass, but they never fill a batch or reuse a counter. This result is for " +
+            counted(search.variant->board.jobs, "job") + " at once.",
+        style.columns);
   }
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);

@@ -88,7 +88,7 @@ enum class What : std::uint8_t {
   redriven = 73,         // somebody has moved this message out of the dead-letter queue
   frozen = 74,           // the process stops running, but keeps its memory and its connections
   thawed = 75,
-  end_of_built_in,       // not an event; stays last
+  end_of_built_in,  // not an event; stays last
 };
 
 // Decides how a view shows an event for which it has no special case. Job timelines, the player's log and

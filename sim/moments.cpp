@@ -21,7 +21,8 @@ void Simulation::schedule_moments() {
 }
 
 // `fault` counts the faults of the board, and then the injections.
-void Simulation::schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at, std::size_t fault) {
+void Simulation::schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at,
+                                 std::size_t fault) {
   state_.queue.push(at, {.part = hits_link ? board_.links[place].client : PartId{place},
                          .signal = signal,
                          .link = hits_link ? LinkId{place} : kNoLink,
@@ -95,12 +96,14 @@ void Simulation::on_freeze(const Event& event) {
   if (goes_on()) ++state_.fault_hits[event.subject];
   row.frozen_until = later(state_.now, fault_of_moment(event).amount);
   const EntryId frozen = note(What::frozen, event.part, kNoJob, kNoMessage, 0, kNoEntry);
-  state_.queue.push(row.frozen_until, {.part = event.part, .signal = Signal::thaw, .number = row.crashes, .cause = frozen});
-  for (const LinkId link : board_.parts[index(event.part)].links) miss_heartbeats(link, row.frozen_until, frozen);
+  state_.queue.push(row.frozen_until,
+                    {.part = event.part, .signal = Signal::thaw, .number = row.crashes, .cause = frozen});
+  for (const LinkId link : board_.parts[index(event.part)].links)
+    miss_heartbeats(link, row.frozen_until, frozen);
 }
 
-// Whatever reaches a frozen process waits, in order, until it runs again. The event keeps its slot, so that its owner
-// can still cancel it.
+// Whatever reaches a frozen process waits, in order, until it runs again. The event keeps its slot, so that
+// its owner can still cancel it.
 bool Simulation::defers_while_frozen(const Event& event) {
   const Time until = state_.parts[index(event.part)].frozen_until;
   const bool comes_from_outside = event.signal >= Signal::crash && event.signal != Signal::silence_noticed;
@@ -109,14 +112,15 @@ bool Simulation::defers_while_frozen(const Event& event) {
   return true;
 }
 
-// The client of the link sends no heartbeats before `until`. A consumer group gives up on it after the session
-// timeout, and a connection broker after two heartbeats. Other servers do not notice.
+// The client of the link sends no heartbeats before `until`. A consumer group gives up on it after the
+// session timeout, and a connection broker after two heartbeats. Other servers do not notice.
 void Simulation::miss_heartbeats(LinkId id, Time until, EntryId cause) {
   const Link& link = board_.links[index(id)];
   const QueueKind* queues = board_.parts[index(link.server)].queue_kind;
   if (!link.has_positions && (queues == nullptr || !queues->lives_by_connections())) return;
-  const Time noticed = link.has_positions ? later(state_.now, params<BrokerParams>(link.server).session_timeout)
-                                          : silence_noticed_at(id, kStart);
+  const Time noticed = link.has_positions
+                           ? later(state_.now, params<BrokerParams>(link.server).session_timeout)
+                           : silence_noticed_at(id, kStart);
   if (noticed >= until || !state_.links[index(id)].client_up) return;
   state_.queue.push(noticed, {.part = link.server,
                               .signal = Signal::heartbeats_missed,

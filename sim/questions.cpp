@@ -77,7 +77,8 @@ void Simulation::remark() {
   for (const Injection& injection : injections_) {
     const FaultPoint& point = injection.point;
     if (is_moment_of(point, Signal::disconnect)) {
-      for (std::size_t what = 0; what < kCrossings; ++what) asked_[point.place * kCrossings + what] |= only(Question::moment);
+      for (std::size_t what = 0; what < kCrossings; ++what)
+        asked_[point.place * kCrossings + what] |= only(Question::moment);
     } else if (point.question != Question::moment && injection.at != kNever) {
       for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);
     } else {
@@ -113,7 +114,8 @@ void Simulation::inject(std::span<const Injection> injections) {
     if (injection.point.question != Question::moment) continue;
     const Signal signal{injection.point.what};
     state_.fault_hits.resize(board_.faults.size() + injections.size());
-    schedule_moment(signal, signal == Signal::disconnect, injection.point.place, injection.at, board_.faults.size() + at);
+    schedule_moment(signal, signal == Signal::disconnect, injection.point.place, injection.at,
+                    board_.faults.size() + at);
   }
 }
 
@@ -160,7 +162,8 @@ std::uint32_t Simulation::hits_of(std::size_t fault) const {
 // What else tells a point from others at which one fault looks. Links by their names and steps by their
 // kinds, not by their places in the file or the handler: what is added there moves no draw.
 std::uint32_t Simulation::index_of_draw(const FaultPoint& point) const {
-  if (point.question == Question::step_boundary || point.question == Question::answering || point.question == Question::pausing) {
+  if (point.question == Question::step_boundary || point.question == Question::answering ||
+      point.question == Question::pausing) {
     const std::vector<BoardStep>& steps = board_.parts[point.place].steps;
     const auto end = steps.begin() + std::min<std::ptrdiff_t>(point.step, std::ssize(steps));
     return static_cast<std::uint32_t>(std::count_if(

@@ -104,7 +104,8 @@ Sentence comes_after_the_end(const Board& board, std::size_t fault) {
 Sentence has_no_such_step(const Board& board, std::size_t fault) {
   const Fault& row = board.faults[fault];
   const Part& part = board.parts[row.place];
-  const bool names_step = row.question == Question::step_boundary || row.question == Question::answering || row.question == Question::pausing;
+  const bool names_step = row.question == Question::step_boundary || row.question == Question::answering ||
+                          row.question == Question::pausing;
   if (!names_step || part.role != Role::consumer) return {};
   const bool has = std::any_of(part.steps.begin(), part.steps.end(),
                                [&](const BoardStep& step) { return step.kind_index == row.what; });

@@ -152,7 +152,8 @@ void Simulation::handle_for_any_part(const Event& event) {
     case Signal::freeze:
       return on_freeze(event);
     case Signal::thaw:
-      if (state_.parts[index(event.part)].crashes == event.number) note(What::thawed, event.part, kNoJob, kNoMessage, 0, event.cause);
+      if (state_.parts[index(event.part)].crashes == event.number)
+        note(What::thawed, event.part, kNoJob, kNoMessage, 0, event.cause);
       return;
     case Signal::heartbeats_missed:
       return on_heartbeats_missed(event);

@@ -133,7 +133,9 @@ class Simulation {
   // Runs until the next event is the arrival of a job. Returns false if the run ends first.
   bool run_to_arrival();
   // Whether the next event is the arrival of a job.
-  [[nodiscard]] bool is_at_arrival() { return !state_.queue.empty() && state_.queue.next().signal == Signal::job_due; }
+  [[nodiscard]] bool is_at_arrival() {
+    return !state_.queue.empty() && state_.queue.next().signal == Signal::job_due;
+  }
 
   // Faults at exactly these points, besides those of the board, until reset(). The span must outlive the run.
   // Faults at a moment must be injected once, before the first event.

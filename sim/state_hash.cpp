@@ -82,10 +82,10 @@ bool StateHasher::limits_tries(PartId broker) const {
 Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t first_delivery) const {
   // A new member of State does not compile until it is named here. Four are not hashed: `places`, `ready` and
   // `unsettled` follow from the messages, and a row of `calls` is hashed wherever something refers to it.
-  const auto& [now, skipped, queue, jobs, submissions, effects, relayed, known, outbox, messages, places, deliveries,
-               attempts, transactions, waiting, calls, record, keys, kept, store_rows, ready, unsettled,
-               staged, next_consumer, partitions, members, positions, links, parts, part_bytes, fault_hits,
-               counters, fingerprint, failed_check] = state_;
+  const auto& [now, skipped, queue, jobs, submissions, effects, relayed, known, outbox, messages, places,
+               deliveries, attempts, transactions, waiting, calls, record, keys, kept, store_rows, ready,
+               unsettled, staged, next_consumer, partitions, members, positions, links, parts, part_bytes,
+               fault_hits, counters, fingerprint, failed_check] = state_;
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
     hashed_events_.push_back({at, sequence, event});

@@ -11,7 +11,9 @@
 namespace ackboard {
 namespace {
 
-bool is_order_goal(const Goal& goal) { return goal.measure->told_by == ToldBy::out_of_order && !goal.is_any(); }
+bool is_order_goal(const Goal& goal) {
+  return goal.measure->told_by == ToldBy::out_of_order && !goal.is_any();
+}
 
 std::uint32_t jobs_needed_at_once(const Variant& variant) {
   const Board& board = variant.board;
@@ -26,9 +28,11 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
     const Link& link = board.links[index(part.links.front())];
     const BrokerQueue& queue = board.queues[index(link.queue)];
     // With this many, some consumer or partition gets a second message.
-    const auto second = static_cast<std::int64_t>(link.has_positions ? queue.partitions : queue.consumers.size()) + 1;
+    const auto second =
+        static_cast<std::int64_t>(link.has_positions ? queue.partitions : queue.consumers.size()) + 1;
     const bool shares_offset = link.has_positions && (part.workers > 1 || !consumer.handler_commits());
-    needed = std::max({needed, consumer.batch, consumer.ack_every, board.has_tag_keys || shares_offset ? second : 1});
+    needed = std::max(
+        {needed, consumer.batch, consumer.ack_every, board.has_tag_keys || shares_offset ? second : 1});
   }
   return static_cast<std::uint32_t>(std::min<std::int64_t>(needed, kMostAddedJobs));
 }
@@ -55,7 +59,8 @@ std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t se
   const std::uint32_t needed = jobs_needed_at_once(variant);
   if (needed == 1 || !variant.board.faults.empty()) return std::nullopt;
   Simulation simulation(variant.board);
-  if (simulation.run({.seed = seed}).counters.held_peak >= needed * variant.board.queues.size()) return std::nullopt;
+  if (simulation.run({.seed = seed}).counters.held_peak >= needed * variant.board.queues.size())
+    return std::nullopt;
   Variant burst = variant;
   Node* parts = burst.document.find("board");
   for (const Part& part : variant.board.parts) {

@@ -15,7 +15,8 @@ namespace {
 const char* condition_words(Assumption assumption) {
   if (assumption == &Assumptions::outage) return later("{1} is down for up to");
   if (assumption == &Assumptions::pause) return later("{1} stalls for up to");
-  return assumption == &Assumptions::retry_within ? later("a client retries within") : later("dead letters are redriven within");
+  return assumption == &Assumptions::retry_within ? later("a client retries within")
+                                                  : later("dead letters are redriven within");
 }
 
 // Events that show a timer running out, from the most to the least telling. {1} is the component.
@@ -48,13 +49,15 @@ EventCounts count_events(const Board& board, std::uint64_t seed, const Schedule&
   while (simulation.step()) {
   }
   EventCounts counts;
-  for (const Entry& entry : simulation.trace()) counts[entry.what] = {counts[entry.what].first + 1, entry.part};
+  for (const Entry& entry : simulation.trace())
+    counts[entry.what] = {counts[entry.what].first + 1, entry.part};
   return counts;
 }
 
 std::string harm_of_goal(const Variant& variant, MissedGoals bit, EventCounts& events) {
   const auto at = static_cast<std::size_t>(std::countr_zero(bit));
-  if (at >= variant.goals.size() || variant.goals[at].measure->name == "settled") return later("the run never finishes");
+  if (at >= variant.goals.size() || variant.goals[at].measure->name == "settled")
+    return later("the run never finishes");
   const MeasureKind& measure = *variant.goals[at].measure;
   if (measure.told_by == ToldBy::duplicate && counts_harm(measure)) return later("duplicate");
   if (measure.told_by == ToldBy::lost_write) return later("lost write");
@@ -69,7 +72,8 @@ std::string harm_of_goal(const Variant& variant, MissedGoals bit, EventCounts& e
 ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const Margin& margin) {
   ExplainedMargin explained{margin};
   if (margin.limit.faults.empty()) return explained;
-  EventCounts within = count_events(variant.board, seed, with_duration(margin.limit.faults, margin.safe_up_to));
+  EventCounts within =
+      count_events(variant.board, seed, with_duration(margin.limit.faults, margin.safe_up_to));
   EventCounts beyond = count_events(variant.board, seed, margin.limit.faults);
   explained.harm = harm_of_goal(variant, margin.limit.bit, beyond);
   for (const GivingWay& each : kGivingWay) {
@@ -89,17 +93,21 @@ std::string_view assumption_name(Assumption assumption) {
   return {};
 }
 
-std::string margin_condition(const Margin& margin) { return say(condition_words(margin.assumption), {margin.where}); }
+std::string margin_condition(const Margin& margin) {
+  return say(condition_words(margin.assumption), {margin.where});
+}
 
 std::string margin_beyond(const ExplainedMargin& margin) {
   if (margin.harm.empty())
-    return margin.safe_up_to == kLongestMargin ? say("no limit was found") : say("longer ones were not simulated");
+    return margin.safe_up_to == kLongestMargin ? say("no limit was found")
+                                               : say("longer ones were not simulated");
   if (margin.reason.empty()) return say("then a goal is violated ({1})", {say(margin.harm)});
   return say("then {1} ({2})", {say(margin.reason, {margin.culprit}), say(margin.harm)});
 }
 
 std::string margin_sentence(const ExplainedMargin& margin) {
-  return say("Safe while {1} {2}; {3}.", {margin_condition(margin), exact_text(margin.safe_up_to), margin_beyond(margin)});
+  return say("Safe while {1} {2}; {3}.",
+             {margin_condition(margin), exact_text(margin.safe_up_to), margin_beyond(margin)});
 }
 
 }  // namespace ackboard

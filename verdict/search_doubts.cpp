@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <utility>
 #include <optional>
 #include <utility>
 
@@ -65,7 +64,8 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchO
                                            : "these faults cause one: " + listed(faults)) +
                      " (add \"" + name + "\": \"none\", or \"any\" to allow them)");
   }
-  if (doubts.empty() && !result.exhausted) doubts.emplace_back("the search was stopped before it had looked for duplicates");
+  if (doubts.empty() && !result.exhausted)
+    doubts.emplace_back("the search was stopped before it had looked for duplicates");
   return doubts;
 }
 

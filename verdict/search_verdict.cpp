@@ -25,7 +25,8 @@ namespace {
 JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options) {
   JudgedSearch judged{search(variant.board, variant.goals, options)};
   if (judged.result.endless && judged.result.breaks.empty())
-    judged.doubts.emplace_back("one run never finishes, so not all of its injection points were tried; add \"until\"");
+    judged.doubts.emplace_back(
+        "one run never finishes, so not all of its injection points were tried; add \"until\"");
   if (!judged.result.exhausted || !judged.result.breaks.empty() || options.parts > 1) return judged;
   const RunReport report = run_and_judge(variant.board, options.seed, variant.goals);
   judged.draws = report.draws;
@@ -64,7 +65,9 @@ JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
 }
 
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {
-  return search.with_more_jobs != nullptr && conclusion_of(search) != Conclusion::pass ? *search.with_more_jobs : variant;
+  return search.with_more_jobs != nullptr && conclusion_of(search) != Conclusion::pass
+             ? *search.with_more_jobs
+             : variant;
 }
 
 JudgedSearch judge_search_with_and_without_faults(const Variant& variant, SearchOptions options) {

@@ -19,8 +19,8 @@ struct JudgedSearch {
   std::vector<std::string> doubts{};  // why finding nothing proves nothing, each as the end of a sentence
   std::uint64_t draws = 0;            // random numbers in the run without injected faults
   std::vector<ExplainedMargin> margins{};  // of a pass
-  // Set if the variant had too few jobs at once, and was searched again with these (enough_jobs.hpp). If that search
-  // did not pass, `result` is its result.
+  // Set if the variant had too few jobs at once, and was searched again with these (enough_jobs.hpp). If that
+  // search did not pass, `result` is its result.
   std::shared_ptr<const Variant> with_more_jobs{};
 };
 
@@ -30,7 +30,8 @@ Variant variant_to_search(Variant variant, bool keeps_faults);
 // The options with which judge_search() searches the variant: with its assumptions, and with all timings.
 SearchOptions options_for(const Variant& variant, SearchOptions options);
 
-// Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of searched_variant().
+// Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of
+// searched_variant().
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& options);
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant);
 

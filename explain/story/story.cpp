@@ -139,7 +139,8 @@ bool is_hit_otherwise(const Entry& entry, const FaultPoint& point) {
   if (point.question == Question::membership)
     return entry.what == What::heartbeats_lost && entry.detail == link_detail(LinkId{point.place});
   if (entry.job != point.job || index(entry.part) != point.place) return false;
-  if (point.question == Question::working || point.question == Question::pausing) return entry.what == What::slowed;
+  if (point.question == Question::working || point.question == Question::pausing)
+    return entry.what == What::slowed;
   if (point.question == Question::asking_again) return entry.what == What::asked_again;
   return entry.what == What::threw || entry.what == What::error_answered;
 }
@@ -178,7 +179,8 @@ std::vector<EntryId> untold_hits(const Chronicle& chronicle, const std::vector<I
                                  const Cause& cause) {
   std::vector<EntryId> hits;
   for (const Injection& fault : faults) {
-    const EntryId hit = fault.point.question == Question::moment ? hit_at_moment(chronicle, fault) : hit_of(chronicle, fault.point);
+    const EntryId hit = fault.point.question == Question::moment ? hit_at_moment(chronicle, fault)
+                                                                 : hit_of(chronicle, fault.point);
     const bool is_told = std::binary_search(cause.entries.begin(), cause.entries.end(), hit);
     if (hit != kNoEntry && !is_told) hits.push_back(hit);
   }
@@ -327,7 +329,7 @@ std::string moment_fault_words(const Board& board, const Injection& fault) {
   const FaultPoint& point = fault.point;
   const std::string at = exact_text(fault.at - kStart), lasts = exact_text(fault.amount);
   if (is_moment_of(point, Signal::disconnect)) {
-    const char* words = point.after               ? later("silently disconnect {1} at {2} for {3}")
+    const char* words = point.after                 ? later("silently disconnect {1} at {2} for {3}")
                         : fault.amount > Duration{} ? later("disconnect {1} at {2} for {3}")
                                                     : later("disconnect {1} at {2}");
     return say(words, {board.links[point.place].name, at, lasts});
@@ -357,7 +359,8 @@ std::string fault_words(const Board& board, const Injection& fault) {
                  {step_kinds()[point.what]->name, job_number(point.job), exact_text(fault.at - kStart)});
     case Question::pausing:
       return say("pause {1} for {2} before step {3} of {4}",
-                 {board.parts[point.place].name, exact_text(fault.amount), step_kinds()[point.what]->name, subject(point, false)});
+                 {board.parts[point.place].name, exact_text(fault.amount), step_kinds()[point.what]->name,
+                  subject(point, false)});
     case Question::moment:
       return moment_fault_words(board, fault);
     case Question::working:

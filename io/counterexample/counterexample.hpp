@@ -21,7 +21,8 @@ Node exact_fault(const Board& board, const SearchOptions& options, const std::ve
 Node variant_file(const Variant& variant, const std::string& name, const std::string& summary,
                   std::uint64_t seed);
 
-// Rebuilds the board and the goals from the variant's document. Nothing if that is no longer a valid scenario.
+// Rebuilds the board and the goals from the variant's document. Nothing if that is no longer a valid
+// scenario.
 std::optional<Variant> reread(Variant variant);
 
 // Adds the schedule to the faults of the variant's file.

@@ -75,7 +75,8 @@ std::vector<FaultPlace> places_of(const Board& board, const std::vector<Injectio
 // missed for another reason than one that faults break.
 const Break* same_break(const SearchResult& result, const Board& board, const Break& wanted) {
   const auto found = std::find_if(result.breaks.begin(), result.breaks.end(), [&](const Break& each) {
-    return each.bit == wanted.bit && each.fault_count() == wanted.fault_count() && places_of(board, each.faults) == places_of(board, wanted.faults);
+    return each.bit == wanted.bit && each.fault_count() == wanted.fault_count() &&
+           places_of(board, each.faults) == places_of(board, wanted.faults);
   });
   return found == result.breaks.end() ? nullptr : &*found;
 }

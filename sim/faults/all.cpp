@@ -41,7 +41,8 @@ std::span<const FaultKind* const> searched_fault_kinds() {
 
 const FaultKind& kind_of(const Board& board, const FaultPoint& point) {
   const std::span<const FaultKind* const> kinds = searched_fault_kinds();
-  return **std::find_if(kinds.begin(), kinds.end(), [&](const FaultKind* kind) { return kind->can_hit(board, point); });
+  return **std::find_if(kinds.begin(), kinds.end(),
+                        [&](const FaultKind* kind) { return kind->can_hit(board, point); });
 }
 
 const FaultKind* find_fault_kind(std::string_view name) { return find_kind(fault_kinds(), name); }

@@ -40,7 +40,8 @@ std::span<const ParamSpec> freeze_params() {
           {.name = "optional",
            .type = ParamType::boolean,
            .standard = false,
-           .meaning = "If true, the fault may hit nothing. If false, a variant that it never hits proves nothing.",
+           .meaning =
+               "If true, the fault may hit nothing. If false, a variant that it never hits proves nothing.",
            .source = "a fault that never happens tests nothing"}),
   };
   return specs;
@@ -70,8 +71,9 @@ std::any freeze_exactly(const Board& board, const Injection& injection, std::uin
 extern const FaultKind freeze_fault;
 const FaultKind freeze_fault{
     .name = "freeze",
-    .meaning = "A process stops running for a while, as in a long garbage collection; it keeps its connections and "
-               "open transactions, but sends no heartbeats or lease renewals.",
+    .meaning =
+        "A process stops running for a while, as in a long garbage collection; it keeps its connections and "
+        "open transactions, but sends no heartbeats or lease renewals.",
     .params = freeze_params,
     .defaults = [] { return std::any(FreezeParams{}); },
     .compile = compile_freeze,

@@ -12,7 +12,7 @@ namespace {
 
 struct SlowParams : Selector {
   std::string part, link;
-  std::optional<std::int64_t> what;  // a Crossing
+  std::optional<std::int64_t> what;    // a Crossing
   std::optional<std::int64_t> before;  // an index into step_kinds()
   std::int64_t factor = 1;
   Duration by{};
@@ -126,11 +126,15 @@ const FaultKind slow_fault{
     .params = slow_params,
     .defaults = [] { return std::any(SlowParams{}); },
     .compile = compile_slow,
-    .can_hit = [](const Board&, const FaultPoint& point) { return point.question == Question::working || point.question == Question::pausing; },
+    .can_hit =
+        [](const Board&, const FaultPoint& point) {
+          return point.question == Question::working || point.question == Question::pausing;
+        },
     .telling = [](const FaultPoint&) { return std::uint8_t{6}; },
     .exactly = slow_exactly,
     .questions = only(Question::working),
-    .searched_amounts = [](const Board&, const Assumptions& assumed) { return std::vector{assumed.pause.value_or(15s)}; },
+    .searched_amounts = [](const Board&,
+                           const Assumptions& assumed) { return std::vector{assumed.pause.value_or(15s)}; },
     .pairs_with_crash = true,
 };
 

@@ -73,8 +73,8 @@ bool Attempt::pauses() {
   return true;
 }
 
-// Returns whether a fault pauses the handler or crashes the part before the current step. Also decides whether the
-// step will throw.
+// Returns whether a fault pauses the handler or crashes the part before the current step. Also decides
+// whether the step will throw.
 bool Attempt::is_hit_before() {
   if (pauses() || crashes_at(false)) return true;
   row_.throws =

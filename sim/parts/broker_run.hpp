@@ -31,7 +31,9 @@ class Broker {
   [[nodiscard]] const BrokerParams& params() const { return params_; }
   [[nodiscard]] const std::vector<QueueId>& queues() const { return part_.queues; }
   [[nodiscard]] bool is_up() const { return simulation_.state().parts[index(part_id_)].up; }
-  [[nodiscard]] bool may_hold_for_long() const { return part_.may_hold_for_long || simulation_.has_long_faults(); }
+  [[nodiscard]] bool may_hold_for_long() const {
+    return part_.may_hold_for_long || simulation_.has_long_faults();
+  }
   Simulation& simulation() { return simulation_; }
   BrokerState& state() { return state_; }
   LinkRow& link_row(LinkId link) { return simulation_.state().links[index(link)]; }

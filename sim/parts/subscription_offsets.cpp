@@ -155,11 +155,11 @@ void Subscription::on_poll_overdue(const Event& event) {
 
 void Subscription::tell_group(MemberNews news, EntryId cause) {
   simulation_.send_group_news({.part = link_.server,
-                                   .signal = Signal::member_news,
-                                   .aux = static_cast<std::uint8_t>(news),
-                                   .link = link_id_,
-                                   .number = process(),
-                                   .cause = cause});
+                               .signal = Signal::member_news,
+                               .aux = static_cast<std::uint8_t>(news),
+                               .link = link_id_,
+                               .number = process(),
+                               .cause = cause});
 }
 
 // Another handler failed at that record or an earlier one, and the consumer has gone back since: this one

@@ -160,10 +160,10 @@ class Group {
   // That what it reads changes hands.
   void tell(LinkId link, EntryId cause) {
     simulation_.send_group_news({.part = link_of(link).client,
-                                             .signal = Signal::partitions_move,
-                                             .link = link,
-                                             .number = member(link).process,
-                                             .cause = cause});
+                                 .signal = Signal::partitions_move,
+                                 .link = link,
+                                 .number = member(link).process,
+                                 .cause = cause});
   }
 
   // `idle`: whose consumer reads nothing, for it comes or goes.

@@ -18,7 +18,8 @@ class EpisodeSimulator {
         menu_(board, options, faults),
         first_faults_(faults),
         schedule_(faults.begin(), faults.end()),
-        // Single faults also follow other episodes, after any number of jobs. Pairs only repeat with the period.
+        // Single faults also follow other episodes, after any number of jobs. Pairs only repeat with the
+        // period.
         stride_(faults.empty() ? 1 : cycle.period()),
         trunk_(board),
         branch_(board),
@@ -59,7 +60,8 @@ class EpisodeSimulator {
     return trunk_.state().queue.empty();
   }
 
-  // Runs at least one event, and tries each fault on the way. Returns false if the run ends before the next arrival.
+  // Runs at least one event, and tries each fault on the way. Returns false if the run ends before the next
+  // arrival.
   bool fork_until_arrival(std::vector<EpisodeTable::Fault>& faults) {
     do {
       if (judge_.ask_to_stop()) return false;
@@ -70,7 +72,8 @@ class EpisodeSimulator {
       for (std::size_t at = std::max(asked_before, trunk_.points_at_last_hit()); at < points_.size(); ++at) {
         const FaultKind* kind = menu_.kind_at(points_[at]);
         if (kind == nullptr) continue;
-        for (const Duration amount : menu_.amounts_at(points_[at])) faults.push_back(fork({points_[at], amount}, *kind));
+        for (const Duration amount : menu_.amounts_at(points_[at]))
+          faults.push_back(fork({points_[at], amount}, *kind));
       }
     } while (!trunk_.is_at_arrival());
     return true;
@@ -125,7 +128,8 @@ class EpisodeSimulator {
     std::vector<EpisodeTable::Outcome>& outcomes = table_.outcomes;
     std::size_t at = 0;
     while (at < outcomes.size() && outcomes[at].damage != damage) ++at;
-    if (at == outcomes.size() && at < EpisodeTable::kUnknown) outcomes.push_back({damage, cycle_.missed(damage)});
+    if (at == outcomes.size() && at < EpisodeTable::kUnknown)
+      outcomes.push_back({damage, cycle_.missed(damage)});
     return static_cast<std::uint16_t>(at);
   }
 

@@ -25,7 +25,8 @@ struct EpisodeTable {
     std::uint8_t telling = 0;
     std::uint32_t event = 0;    // since the start of the episode
     std::uint32_t arrived = 0;  // jobs, when it hits
-    // Its range of `results`: for a run of `arrived` jobs, of one more, and so on. The last is for all longer runs.
+    // Its range of `results`: for a run of `arrived` jobs, of one more, and so on. The last is for all longer
+    // runs.
     std::uint32_t first = 0, size = 0;
   };
   // Where the episode ends if no further fault hits.
@@ -52,8 +53,8 @@ struct EpisodeTable {
   }
 };
 
-// Simulates the episode that starts in that phase with `faults`, and each fault that can be added to it. `judge` only
-// supplies the options of a run and says when to stop.
+// Simulates the episode that starts in that phase with `faults`, and each fault that can be added to it.
+// `judge` only supplies the options of a run and says when to stop.
 EpisodeTable simulate_episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options,
                                std::size_t phase, std::span<const Injection> faults, RunJudge& judge);
 

@@ -29,7 +29,8 @@ const EpisodeTable* Episodes::table_in(Slot& slot, std::size_t phase, std::span<
                                        RunJudge& judge) {
   const std::scoped_lock lock(slot.mutex);
   if (slot.table == nullptr) {
-    slot.table = std::make_unique<EpisodeTable>(simulate_episodes(board_, cycle_, options_, phase, faults, judge));
+    slot.table =
+        std::make_unique<EpisodeTable>(simulate_episodes(board_, cycle_, options_, phase, faults, judge));
     if (faults.empty()) slot.pairs = std::vector<Slot>(slot.table->faults.size());
     if (slot.table->is_complete) simulated_.at(faults.size()) += slot.table->simulated;
     judge.report_fault(slot.table->engine_fault);
@@ -87,13 +88,15 @@ bool Episodes::visit_pairs(const Injection& first, std::uint64_t event, RunJudge
                     outcome == nullptr ? std::nullopt : std::optional(outcome->missed)});
     });
   };
-  const auto end = std::partition_point(table->faults.begin(), table->faults.end(),
-                                        [jobs](const EpisodeTable::Fault& each) { return each.arrived <= jobs; });
+  const auto end =
+      std::partition_point(table->faults.begin(), table->faults.end(),
+                           [jobs](const EpisodeTable::Fault& each) { return each.arrived <= jobs; });
   if (!visit_all({table->faults.data(), static_cast<std::size_t>(end - table->faults.begin())})) return true;
   if (table->idle && table->idle->arrived <= jobs) {
     visit_from(table->idle->arrived + shift, table->idle->phase, table->idle->damage,
                options_.kinds_after(board_, {&first, 1}), visit);
-  } else if (const auto last = table->after_last_arrival.find(jobs); last != table->after_last_arrival.end()) {
+  } else if (const auto last = table->after_last_arrival.find(jobs);
+             last != table->after_last_arrival.end()) {
     visit_all(last->second);
   }
   return true;

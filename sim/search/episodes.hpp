@@ -1,8 +1,10 @@
-// Judges single faults and pairs on a board with a JobCycle, and simulates each only at the first job that meets it.
+// Judges single faults and pairs on a board with a JobCycle, and simulates each only at the first job that
+// meets it.
 //
-// A fault at a later job differs in one way: fewer jobs follow it. So before each arrival of an episode, a copy of the
-// run continues without further arrivals. That gives the result for the job that has exactly so many successors.
-// The results equal those of simulating every schedule; tests/search/episodes_test.cpp compares them.
+// A fault at a later job differs in one way: fewer jobs follow it. So before each arrival of an episode, a
+// copy of the run continues without further arrivals. That gives the result for the job that has exactly so
+// many successors. The results equal those of simulating every schedule; tests/search/episodes_test.cpp
+// compares them.
 #pragma once
 
 #include <atomic>
@@ -32,9 +34,11 @@ class Episodes {
   };
   using Visit = std::function<bool(const Found&)>;
 
-  // Visits every fault that can follow `faults`, in the order of the run, until `visit` returns false. `faults` is empty
-  // or has one fault, which came with that `event`. Returns false, before any visit, if the tables cannot answer.
-  bool for_each_fault(std::span<const Injection> faults, std::uint64_t event, RunJudge& judge, const Visit& visit);
+  // Visits every fault that can follow `faults`, in the order of the run, until `visit` returns false.
+  // `faults` is empty or has one fault, which came with that `event`. Returns false, before any visit, if the
+  // tables cannot answer.
+  bool for_each_fault(std::span<const Injection> faults, std::uint64_t event, RunJudge& judge,
+                      const Visit& visit);
 
   // How many schedules with that many faults were simulated.
   [[nodiscard]] std::uint64_t simulated(std::size_t faults) const { return simulated_.at(faults - 1); }
@@ -45,7 +49,8 @@ class Episodes {
     std::unique_ptr<EpisodeTable> table;
     std::vector<Slot> pairs;  // for each fault of a table of single faults
   };
-  const EpisodeTable* table_in(Slot& slot, std::size_t phase, std::span<const Injection> faults, RunJudge& judge);
+  const EpisodeTable* table_in(Slot& slot, std::size_t phase, std::span<const Injection> faults,
+                               RunJudge& judge);
   bool visit_pairs(const Injection& first, std::uint64_t event, RunJudge& judge, const Visit& visit);
   void visit_from(std::uint32_t job, std::size_t phase, const JobCycle::Damage& before,
                   const std::vector<const FaultKind*>& kinds, const Visit& visit) const;

@@ -10,7 +10,8 @@
 
 namespace ackboard {
 
-Explorer::Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options, Episodes* episodes)
+Explorer::Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                   Episodes* episodes)
     : board_(board),
       options_(options),
       episodes_(episodes),

@@ -28,7 +28,8 @@ struct ChildRange {
 class Explorer {
  public:
   // `episodes` may be null.
-  Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options, Episodes* episodes = nullptr);
+  Explorer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+           Episodes* episodes = nullptr);
 
   // A schedule and one fault more.
   struct Child {
@@ -134,7 +135,8 @@ class Explorer {
       if (trunk_.state().counters.events >= last_event || !trunk_.step()) return;
       if (trunk_.state().counters.events % RunJudge::kEventsBetweenPolls == 0) judge_.ask_to_stop();
       if (trunk_.injections_hit() < task.faults.size()) continue;
-      if (task.is_endless) last_event = std::min(last_event, trunk_.state().counters.events + usual_run_length(board_));
+      if (task.is_endless)
+        last_event = std::min(last_event, trunk_.state().counters.events + usual_run_length(board_));
       for (std::size_t at = std::max(asked_before, trunk_.points_at_last_hit()); at < points_.size(); ++at) {
         const FaultPoint point = points_[at];
         const FaultKind* kind = menu_.kind_at(point);
@@ -166,11 +168,11 @@ class Explorer {
   const SearchOptions& options_;
   Episodes* episodes_;
   FaultMenu menu_;
-  Questions questions_;     // at whose points it tries any fault
-  std::size_t faults_ = 1;  // of the schedules that it judges
-  Simulation trunk_;        // runs the schedule that is forked
-  RunJudge judge_;          // runs the forks
-  Simulation& branch_;      // the judge's
+  Questions questions_;                   // at whose points it tries any fault
+  std::size_t faults_ = 1;                // of the schedules that it judges
+  Simulation trunk_;                      // runs the schedule that is forked
+  RunJudge judge_;                        // runs the forks
+  Simulation& branch_;                    // the judge's
   Simulation::Snapshot before_;           // the trunk before the event that it has just handled
   std::uint64_t event_ = 0;               // how many events it had handled before that
   std::size_t copied_bytes_ = 0;          // since it asked whether to stop

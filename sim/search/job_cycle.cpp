@@ -92,7 +92,8 @@ bool is_any_unfinished(const State& state, std::uint32_t jobs) {
                             [&](const SubmissionRow& row) { return is_pending(row) && is_early(row.job); });
 }
 
-// The number of jobs up to the last one that did more than enter the queue once. Nothing while a fault still acts.
+// The number of jobs up to the last one that did more than enter the queue once. Nothing while a fault still
+// acts.
 std::optional<std::uint32_t> touched_jobs(const State& state, std::uint32_t arrived) {
   bool acts = !is_everything_up(state);
   state.queue.for_each([&acts](Time, std::uint64_t, const Event& event) {
@@ -105,7 +106,8 @@ std::optional<std::uint32_t> touched_jobs(const State& state, std::uint32_t arri
     if (job.publishes != 1 || job.stored != 1 || !job.accepted) break;
   }
   for (const MessageRow& row : state.messages) {
-    if (row.deliveries > 0 || row.state != MessageState::ready) touched = std::max(touched, job_number(row.job));
+    if (row.deliveries > 0 || row.state != MessageState::ready)
+      touched = std::max(touched, job_number(row.job));
   }
   return touched;
 }
@@ -120,13 +122,15 @@ bool is_idle(const Simulation& simulation) {
   for (const BrokerQueue& queue : board.queues) {
     // A crash can still bring back a message whose acknowledgment is not saved.
     const Duration unsaved = simulation.params<BrokerParams>(queue.broker).saves_acks_after;
-    if (!state.messages.empty() && later(state.counters.last_settled, unsaved) > state.queue.earliest()) return false;
+    if (!state.messages.empty() && later(state.counters.last_settled, unsaved) > state.queue.earliest())
+      return false;
   }
   return std::none_of(state.attempts.begin(), state.attempts.end(),
                       [](const AttemptRow& row) { return row.is_active() || row.batch != kNone; }) &&
          std::none_of(state.transactions.begin(), state.transactions.end(),
                       [](const TransactionRow& row) { return row.is_open; }) &&
-         std::none_of(state.links.begin(), state.links.end(), [](const LinkRow& row) { return row.outstanding > 0; }) &&
+         std::none_of(state.links.begin(), state.links.end(),
+                      [](const LinkRow& row) { return row.outstanding > 0; }) &&
          std::none_of(state.submissions.begin(), state.submissions.end(), is_pending);
 }
 
@@ -136,7 +140,8 @@ JobCycle::JobCycle(const Board& board, const std::vector<Goal>& goals) : board_(
   effects_per_job_ = board.effects_of(JobId{}).size();
 }
 
-std::unique_ptr<JobCycle> JobCycle::of(const Board& board, const std::vector<Goal>& goals, const RunOptions& run) {
+std::unique_ptr<JobCycle> JobCycle::of(const Board& board, const std::vector<Goal>& goals,
+                                       const RunOptions& run) {
   if (board.jobs < kFewestCycleJobs || board.workers > kMostCycleWorkers || !board.faults.empty() ||
       board.until != kEndless || board.has_tag_keys || any_part(board, tells_jobs_apart))
     return nullptr;
@@ -172,7 +177,8 @@ bool JobCycle::find_phases(const RunOptions& run) {
   const Tally& tally = simulation.finish();
   for (const Goal& goal : goals_) fault_free_.push_back(goal.measure->value(tally, board_));
   return tally.ending == Ending::drained && tally.fault.empty() && tally.counters.draws == 0 &&
-         tally.accepted_applied == board_.jobs && tally.counters.deliveries == board_.jobs * board_.queues.size() &&
+         tally.accepted_applied == board_.jobs &&
+         tally.counters.deliveries == board_.jobs * board_.queues.size() &&
          tally.counters.effects == board_.jobs * effects_per_job_ && tally.counters.dead_lettered == 0 &&
          tally.told_failed == 0;
 }

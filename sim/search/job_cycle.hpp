@@ -1,8 +1,9 @@
-// Describes a board on which every job repeats what an earlier job did: jobs arrive at a fixed interval, nothing is
-// random, and without faults the board is idle again before each arrival.
+// Describes a board on which every job repeats what an earlier job did: jobs arrive at a fixed interval,
+// nothing is random, and without faults the board is idle again before each arrival.
 //
-// On such a board, a fault starts an *episode* that lasts until the board is idle again. What happens in an episode
-// does not depend on when it starts, and its damage adds to that of other episodes. episodes.hpp builds on this.
+// On such a board, a fault starts an *episode* that lasts until the board is idle again. What happens in an
+// episode does not depend on when it starts, and its damage adds to that of other episodes. episodes.hpp
+// builds on this.
 #pragma once
 
 #include <array>
@@ -17,7 +18,8 @@
 
 namespace ackboard {
 
-// Whether nothing is left of any job that has arrived, and everything is up. Precondition: the next event is an arrival.
+// Whether nothing is left of any job that has arrived, and everything is up. Precondition: the next event is
+// an arrival.
 bool is_idle(const Simulation& simulation);
 
 class JobCycle {
@@ -35,7 +37,8 @@ class JobCycle {
   };
 
   // Null if the board or a goal does not qualify.
-  static std::unique_ptr<JobCycle> of(const Board& board, const std::vector<Goal>& goals, const RunOptions& run);
+  static std::unique_ptr<JobCycle> of(const Board& board, const std::vector<Goal>& goals,
+                                      const RunOptions& run);
   JobCycle(const Board& board, const std::vector<Goal>& goals);
 
   [[nodiscard]] const std::vector<Phase>& phases() const { return phases_; }
@@ -44,14 +47,15 @@ class JobCycle {
   // The phase of an idle simulation. Nothing if the fault-free run has not met that phase by the same job.
   [[nodiscard]] std::optional<std::size_t> phase_of(const Simulation& simulation) const;
 
-  // The damage to the first `jobs` jobs, which must be finished. No fault may have touched any later job. Sets
-  // `fault` if it is empty and the engine violated an invariant.
+  // The damage to the first `jobs` jobs, which must be finished. No fault may have touched any later job.
+  // Sets `fault` if it is empty and the engine violated an invariant.
   Damage damage_of(Simulation& simulation, std::uint32_t jobs, std::string& fault) const;
   [[nodiscard]] MissedGoals missed(const Damage& damage) const;
 
-  // Call this before each arrival after a run's last fault, with `touched` empty at first. Returns a number of jobs
-  // once those are finished and all later ones are certain to run as without faults.
-  std::optional<std::uint32_t> recovered(const Simulation& simulation, std::optional<std::uint32_t>& touched) const;
+  // Call this before each arrival after a run's last fault, with `touched` empty at first. Returns a number
+  // of jobs once those are finished and all later ones are certain to run as without faults.
+  std::optional<std::uint32_t> recovered(const Simulation& simulation,
+                                         std::optional<std::uint32_t>& touched) const;
 
  private:
   bool find_phases(const RunOptions& run);

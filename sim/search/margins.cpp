@@ -48,7 +48,8 @@ class MarginFinder {
         safe = duration;
         continue;
       }
-      if (missed) return bisect(schedule, safe, {*missed, with_duration(schedule, duration), {}, true}, margin);
+      if (missed)
+        return bisect(schedule, safe, {*missed, with_duration(schedule, duration), {}, true}, margin);
       // The run was too long. A margin whose limit is known is about as exact without this fault.
       if (margin.limit.faults.empty()) margin.safe_up_to = safe;
       return;
@@ -58,8 +59,8 @@ class MarginFinder {
   std::optional<std::vector<Margin>> take() {
     if (judge_.was_stopped()) return std::nullopt;
     std::vector<Margin> sorted;
-    for (const Assumption assumption :
-         {&Assumptions::outage, &Assumptions::pause, &Assumptions::retry_within, &Assumptions::redrive_within}) {
+    for (const Assumption assumption : {&Assumptions::outage, &Assumptions::pause, &Assumptions::retry_within,
+                                        &Assumptions::redrive_within}) {
       std::copy_if(margins_.begin(), margins_.end(), std::back_inserter(sorted),
                    [assumption](const Margin& margin) { return margin.assumption == assumption; });
     }

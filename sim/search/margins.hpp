@@ -15,13 +15,13 @@ struct Margin {
   Assumption assumption = nullptr;
   std::string where;      // the component that is down or paused; empty for retries and redrives
   Duration safe_up_to{};  // the longest duration that passed with every fault that was tried
-  // The shortest counterexample; its last fault has the duration. Empty if none was found up to kLongestMargin, or
-  // before the runs became too long to simulate.
+  // The shortest counterexample; its last fault has the duration. Empty if none was found up to
+  // kLongestMargin, or before the runs became too long to simulate.
   Break limit{};
 };
 
-// One margin for each assumption and component. Precondition: the search with these options passed. Returns nothing
-// if options.stop ends it.
+// One margin for each assumption and component. Precondition: the search with these options passed. Returns
+// nothing if options.stop ends it.
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
                                                 const SearchOptions& options);
 

@@ -50,7 +50,8 @@ class ProbeFinder {
     bool has_job = false, is_probed = false;
     for (const FaultPoint& point : points_) {
       has_job = has_job || point.job != kNoJob;
-      const auto job = static_cast<std::size_t>(std::find(jobs_.begin(), jobs_.end(), point.job) - jobs_.begin());
+      const auto job =
+          static_cast<std::size_t>(std::find(jobs_.begin(), jobs_.end(), point.job) - jobs_.begin());
       if (job == jobs_.size() || events_[job] >= kMostEventsPerJob) continue;
       events_[job] += is_probed ? 0 : 1;
       is_probed = true;
@@ -82,7 +83,8 @@ class ProbeFinder {
     }
   }
 
-  // A server's crash affects all its clients. A fault of one client only differs once that client has moved on.
+  // A server's crash affects all its clients. A fault of one client only differs once that client has moved
+  // on.
   void add_moments(Time at) {
     if (std::find(is_involved_.begin(), is_involved_.end(), true) == is_involved_.end()) return;
     const Duration outage = assumed_.outage.value_or(0s), pause = assumed_.pause.value_or(0s);
@@ -125,7 +127,8 @@ class ProbeFinder {
 };
 
 // When the job's message has been dead-lettered and nothing of it runs any more, rounded up to a second.
-std::optional<Time> time_of_dead_letter(Simulation& simulation, const SearchOptions& options, Injection failure) {
+std::optional<Time> time_of_dead_letter(Simulation& simulation, const SearchOptions& options,
+                                        Injection failure) {
   failure.at = kNever - 1ns;
   simulation.reset({.seed = options.seed, .event_limit = 100 * usual_run_length(simulation.board())});
   simulation.inject({&failure, 1});
@@ -179,7 +182,8 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
     const std::optional<Time> at = time_of_dead_letter(simulation, options, failure);
     if (!at) continue;
     failure.at = *at;
-    schedules.push_back(with_duration({failure, redrive}, options.assumed(board).redrive_within.value_or(0s)));
+    schedules.push_back(
+        with_duration({failure, redrive}, options.assumed(board).redrive_within.value_or(0s)));
   }
   return schedules;
 }
@@ -207,7 +211,8 @@ MissedGoals goals_on_harm(const std::vector<Goal>& goals, Ending ending) {
   MissedGoals bits = is_cut ? 0 : kUnsettled;
   for (std::size_t at = 0; at < goals.size(); ++at) {
     const MeasureKind& measure = *goals[at].measure;
-    const bool needs_end = measure.name == "applied" || measure.name == "settled" || measure.name.starts_with("effects");
+    const bool needs_end =
+        measure.name == "applied" || measure.name == "settled" || measure.name.starts_with("effects");
     if (needs_end ? !is_cut : counts_harm(measure)) bits |= MissedGoals{1} << at;
   }
   return bits;

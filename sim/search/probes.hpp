@@ -1,4 +1,5 @@
-// The faults whose timing a search varies. One job is much like another, so it takes them from only a few jobs.
+// The faults whose timing a search varies. One job is much like another, so it takes them from only a few
+// jobs.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +23,14 @@ struct Probe {
   bool is_searched = false;  // the search of single faults has judged exactly this
 };
 
-// Runs the board with the faults in `before`, and returns the faults that the options allow after them at these jobs:
-// those at injection points, pauses before steps, and crashes, disconnects and freezes between any two events.
+// Runs the board with the faults in `before`, and returns the faults that the options allow after them at
+// these jobs: those at injection points, pauses before steps, and crashes, disconnects and freezes between
+// any two events.
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
                              std::span<const Injection> before = {});
 
-// A handler step fails at every delivery of a job until the message is dead-lettered, and an operator redrives it.
-// Each schedule has that failure, and then a redrive whose `amount` is its delay.
+// A handler step fails at every delivery of a job until the message is dead-lettered, and an operator
+// redrives it. Each schedule has that failure, and then a redrive whose `amount` is its delay.
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options);
 
 // Returns the schedule with another duration for its last fault.

@@ -12,7 +12,8 @@ namespace {
 constexpr std::size_t kMostRacedJobs = 2, kMostRacedAttempts = 3, kMostSightings = 2'000;
 
 bool is_same_attempt(const FaultPoint& one, const FaultPoint& other) {
-  return one.job == other.job && one.copy == other.copy && one.number == other.number && one.queue == other.queue;
+  return one.job == other.job && one.copy == other.copy && one.number == other.number &&
+         one.queue == other.queue;
 }
 
 bool is_rival(const FaultPoint& one, const FaultPoint& other) {
@@ -20,7 +21,8 @@ bool is_rival(const FaultPoint& one, const FaultPoint& other) {
 }
 
 bool has_keyed_step(const Part& part) {
-  return std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) { return step.key != KeyOf::none; });
+  return std::any_of(part.steps.begin(), part.steps.end(),
+                     [](const BoardStep& step) { return step.key != KeyOf::none; });
 }
 
 Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) {
@@ -49,12 +51,13 @@ bool Races::uses_key(const FaultPoint& point) const {
 bool Races::has_rival_finished(const Sighting& held) const {
   const State& state = simulation_.state();
   return std::count_if(state.attempts.begin(), state.attempts.end(), [&](const AttemptRow& row) {
-           return row.is_active() && state.messages[index(state.deliveries[row.delivery].message)].job == held.point.job;
+           return row.is_active() &&
+                  state.messages[index(state.deliveries[row.delivery].message)].job == held.point.job;
          }) < 2;
 }
 
-// Without `held`, returns what all attempts do after the schedule's fault. With it, returns what one other attempt
-// of that job does while the schedule's last fault holds this one.
+// Without `held`, returns what all attempts do after the schedule's fault. With it, returns what one other
+// attempt of that job does while the schedule's last fault holds this one.
 std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held) {
   simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
   simulation_.inject(schedule);
@@ -66,12 +69,14 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
   std::size_t placed = 0;
   for (points_.clear(); seen.size() < kMostSightings && simulation_.step(); points_.clear()) {
     const Time now = simulation_.now();
-    if (held != nullptr ? now < held->at : is_timed ? now < last.at : simulation_.injections_hit() == 0) continue;
+    if (held != nullptr ? now < held->at : is_timed ? now < last.at : simulation_.injections_hit() == 0)
+      continue;
     if (held != nullptr && now >= later(held->at, last.amount)) break;
     for (const FaultPoint& point : points_) {
       if ((point.question == Question::step_boundary && !point.after) || !uses_key(point)) continue;
-      const bool is_wanted = held == nullptr || (is_rival(point, held->point) &&
-                                                 (seen.empty() || is_same_attempt(point, seen.front().point)));
+      const bool is_wanted =
+          held == nullptr ||
+          (is_rival(point, held->point) && (seen.empty() || is_same_attempt(point, seen.front().point)));
       if (is_wanted) seen.push_back({point, now, now});
     }
     if (!queue.empty() && queue.next_time() == now) continue;
@@ -93,13 +98,15 @@ void Races::for_each_race(const Probe& probe, const std::function<bool(const Sch
   for (auto first = seen.begin(); first != seen.end(); ++first) {
     const FaultPoint& point = first->point;
     if (point.question != Question::pausing) continue;
-    if (std::none_of(first, seen.end(), [&](const Sighting& each) { return is_rival(each.point, point); })) continue;
+    if (std::none_of(first, seen.end(), [&](const Sighting& each) { return is_rival(each.point, point); }))
+      continue;
     const auto is_own = [&](const FaultPoint& each) { return is_same_attempt(each, point); };
     if (std::none_of(attempts.begin(), attempts.end(), is_own)) {
       if (std::find(jobs.begin(), jobs.end(), point.job) == jobs.end()) jobs.push_back(point.job);
       const auto of_job = std::count_if(attempts.begin(), attempts.end(),
                                         [&](const FaultPoint& each) { return each.job == point.job; });
-      const auto rank = static_cast<std::size_t>(std::find(jobs.begin(), jobs.end(), point.job) - jobs.begin());
+      const auto rank =
+          static_cast<std::size_t>(std::find(jobs.begin(), jobs.end(), point.job) - jobs.begin());
       if (rank >= kMostRacedJobs || static_cast<std::size_t>(of_job) >= kMostRacedAttempts) continue;
       attempts.push_back(point);
     }
@@ -118,12 +125,14 @@ bool Races::place_repeat(const Probe& probe, const std::function<bool(const Sche
     const Duration delay = each.at - first->at;
     if (!is_same_attempt(each.point, first->point) || delay == last) continue;
     last = delay;
-    if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay))) return false;
+    if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay)))
+      return false;
   }
   return true;
 }
 
-bool Races::pause_at(const Schedule& schedule, const Sighting& first, const std::function<bool(const Schedule&)>& visit) {
+bool Races::pause_at(const Schedule& schedule, const Sighting& first,
+                     const std::function<bool(const Schedule&)>& visit) {
   Time judged = kNever;
   for (const Sighting& second : observe(with_pause(schedule, first.point, longest_pause_), &first)) {
     if (second.just_after <= first.at) continue;

@@ -1,9 +1,10 @@
 // Finds the interleavings of two attempts that handle the same job at once.
 //
-// This is delay-bounded scheduling (Emmi, Qadeer and Rakamarić, POPL 2011) with two delays. One attempt pauses before
-// a step until the other reaches each of its own steps, and that one then pauses until the first has passed each of
-// its remaining steps. Only steps that read or write a key count, since all others commute. The delays are ordinary
-// `slow` faults, whose durations are read off a run in which the attempt is held for as long as a pause may last.
+// This is delay-bounded scheduling (Emmi, Qadeer and Rakamarić, POPL 2011) with two delays. One attempt
+// pauses before a step until the other reaches each of its own steps, and that one then pauses until the
+// first has passed each of its remaining steps. Only steps that read or write a key count, since all others
+// commute. The delays are ordinary `slow` faults, whose durations are read off a run in which the attempt is
+// held for as long as a pause may last.
 #pragma once
 
 #include <functional>
@@ -21,7 +22,8 @@ class Races {
   // `cycle` may be null.
   Races(const Board& board, const SearchOptions& options, const JobCycle* cycle);
 
-  // Visits schedules that have the probe's fault in another timing, or with pauses after it, until `visit` returns false.
+  // Visits schedules that have the probe's fault in another timing, or with pauses after it, until `visit`
+  // returns false.
   void for_each_race(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
 
  private:
@@ -35,7 +37,8 @@ class Races {
   [[nodiscard]] bool uses_key(const FaultPoint& point) const;
   [[nodiscard]] bool has_rival_finished(const Sighting& held) const;
   bool place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
-  bool pause_at(const Schedule& schedule, const Sighting& first, const std::function<bool(const Schedule&)>& visit);
+  bool pause_at(const Schedule& schedule, const Sighting& first,
+                const std::function<bool(const Schedule&)>& visit);
 
   const Board& board_;
   const SearchOptions& options_;

@@ -85,8 +85,8 @@ bool RunJudge::run_to(std::uint64_t events) {
   return false;
 }
 
-// Runs to the end, unless a loop that never ends shows first. It looks for one when the run is longer than most,
-// and again each time it is ten times as long.
+// Runs to the end, unless a loop that never ends shows first. It looks for one when the run is longer than
+// most, and again each time it is ten times as long.
 bool RunJudge::loops_for_ever(std::uint64_t most_events) {
   std::uint64_t stretch = usual_run_length(board_);
   for (std::uint64_t skipped = 0; may_loop_ && skipped + stretch < most_events; stretch *= 10) {
@@ -116,7 +116,8 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
     rows += state.deliveries.size() - first_live + state.submissions.size() - state.jobs.size();
     if (event > 0 && hash == kept) {
       if (state.counters.draws != before.draws) return std::nullopt;
-      return Loop{state.now - since, state.counters.events - before.events, state.counters.effects != before.effects};
+      return Loop{state.now - since, state.counters.events - before.events,
+                  state.counters.effects != before.effects};
     }
     if (event == next_exchange) {
       kept = hash;
@@ -132,8 +133,9 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   return std::nullopt;
 }
 
-// A loop can end when a store forgets a key, such as the one under which a provider replays an error. Returns true if
-// that would not happen within the event limit. Otherwise it skips the rounds until shortly before then, if it may.
+// A loop can end when a store forgets a key, such as the one under which a provider replays an error. Returns
+// true if that would not happen within the event limit. Otherwise it skips the rounds until shortly before
+// then, if it may.
 bool RunJudge::outlives_keys(const Loop& loop) {
   State& state = simulation_.state();
   const Time now = later(state.now, state.skipped);
@@ -148,7 +150,8 @@ bool RunJudge::outlives_keys(const Loop& loop) {
   if (expiry == kNever || loop.time == Duration::zero()) return true;
   const std::int64_t rounds = (expiry - now) / loop.time;
   if (static_cast<std::uint64_t>(rounds) > (event_limit_ - state.counters.events) / loop.events) return true;
-  if (!may_skip_ || loop.has_effects || rounds < 2 || expiry - kStart >= shortest_time_to_live(board_)) return false;
+  if (!may_skip_ || loop.has_effects || rounds < 2 || expiry - kStart >= shortest_time_to_live(board_))
+    return false;
   state.skipped += loop.time * (rounds - 1);
   state.counters.events += loop.events * static_cast<std::uint64_t>(rounds - 1);
   return false;

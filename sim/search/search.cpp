@@ -34,7 +34,8 @@ class Search {
  public:
   Search(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
       : board_(board), goals_(goals), options_(options), reported_(goals.size() + 1) {
-    if (options.reuses_episodes) cycle_ = JobCycle::of(board, goals, RunJudge(board, goals, options).run_options());
+    if (options.reuses_episodes)
+      cycle_ = JobCycle::of(board, goals, RunJudge(board, goals, options).run_options());
     if (cycle_ != nullptr && options.most_faults <= 2 && options.only_alike.empty())
       episodes_ = std::make_unique<Episodes>(board, *cycle_, options);
     explorers_.push_back(std::make_unique<Explorer>(board, goals, options, episodes_.get()));
@@ -88,13 +89,15 @@ class Search {
 
   // Returns false if the search was stopped. A shard leaves the timings to the merge.
   bool add_timings() {
-    if (options_.timings == Timings::none || options_.parts > 1 || result_.depths.front().broken > 0) return true;
+    if (options_.timings == Timings::none || options_.parts > 1 || result_.depths.front().broken > 0)
+      return true;
     if (options_.timings == Timings::until_violation && result_.depths.back().broken > 0) return true;
     const TimingResult found = search_timings(board_, goals_, options_, cycle_.get());
     result_.timings = {found.schedules - found.broken, found.broken};
     result_.fault = found.fault;
     for (const TimingResult::Missed& missed : found.missed) {
-      Reported& reported = reported_[std::min(static_cast<std::size_t>(std::countr_zero(missed.bit)), goals_.size())];
+      Reported& reported =
+          reported_[std::min(static_cast<std::size_t>(std::countr_zero(missed.bit)), goals_.size())];
       if (reported.broken.empty()) reported = {missed.simplest, {0, 1}, true};
     }
     return found.is_complete;
@@ -237,11 +240,11 @@ class Search {
   bool add_slice(Explorer& explorer, const SearchNode& node, const Slice& slice, StateTable& known,
                  NextNodes* next, DepthSum& sum) const {
     Expansion expansion(goals_.size());
-    const bool complete = explorer.for_each_child(
-        task_of(node, slice.range), next != nullptr, known, [&](const Explorer::Child& child) {
-          expansion.add(child);
-          if (next != nullptr) add_node(node, child, *next);
-        });
+    const bool complete = explorer.for_each_child(task_of(node, slice.range), next != nullptr, known,
+                                                  [&](const Explorer::Child& child) {
+                                                    expansion.add(child);
+                                                    if (next != nullptr) add_node(node, child, *next);
+                                                  });
     sum.add(node, expansion);
     return complete;
   }
@@ -304,7 +307,8 @@ class Search {
       Reported& reported = reported_[at];
       if (reported.broken.empty()) continue;
       --reported.broken[reported.is_timing ? 1 : reported.faults.size()];
-      result_.breaks.push_back({bits.bit_of(at), std::move(reported.faults), std::move(reported.broken), reported.is_timing});
+      result_.breaks.push_back(
+          {bits.bit_of(at), std::move(reported.faults), std::move(reported.broken), reported.is_timing});
     }
   }
 

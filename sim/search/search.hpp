@@ -9,8 +9,8 @@
 // after that fault was met before, with as many faults left to add, the rest can only go alike and is not run
 // again.
 //
-// After the single faults, it tries some of them in other timings (timings.hpp). On a board whose jobs are all alike,
-// it simulates each fault at one job only (episodes.hpp).
+// After the single faults, it tries some of them in other timings (timings.hpp). On a board whose jobs are
+// all alike, it simulates each fault at one job only (episodes.hpp).
 //
 // A run that goes round in circles is recognised early (its recurrence_hash() comes again) and judged there;
 // any other run that does not settle is followed to the limit of events, the same as that of a single run.
@@ -57,10 +57,10 @@ struct SearchOptions {
   std::vector<const FaultKind*> kinds_together;
   std::vector<FaultPoint> only_alike;  // not empty: only faults at the places of these, of their kinds
   std::uint32_t threads = 1;
-  Duration restart_after = 1s;    // of crashes, unless `assume` has an outage
+  Duration restart_after = 1s;  // of crashes, unless `assume` has an outage
   Assumptions assume{};
   Timings timings = Timings::none;
-  bool reuses_episodes = true;  // false simulates every schedule, with the same results
+  bool reuses_episodes = true;    // false simulates every schedule, with the same results
   std::uint64_t event_limit = 0;  // of a run; 0: default_event_limit(board)
   // At most so many are judged, the run without a fault included. Always the same ones.
   std::uint64_t most_schedules = UINT64_MAX;
@@ -78,7 +78,8 @@ struct SearchOptions {
   [[nodiscard]] Assumptions assumed(const Board& board) const;
   [[nodiscard]] bool allows(const FaultPoint& point) const;  // by `only_alike`
   // The kinds of faults that may be added to these.
-  [[nodiscard]] std::vector<const FaultKind*> kinds_after(const Board& board, std::span<const Injection> faults) const;
+  [[nodiscard]] std::vector<const FaultKind*> kinds_after(const Board& board,
+                                                          std::span<const Injection> faults) const;
   // Of schedules of so many faults.
   [[nodiscard]] const std::vector<const FaultKind*>& kinds_of(std::size_t faults) const {
     return faults > 1 && !kinds_together.empty() ? kinds_together : kinds;
@@ -127,7 +128,7 @@ struct Break {
   MissedGoals bit = 0;
   std::vector<Injection> faults;           // empty: the goal is missed without any fault
   std::vector<std::uint64_t> also_broken;  // other schedules that miss it, by number of faults
-  bool is_timing = false;  // one fault, and whatever pauses or redrive complete its timing
+  bool is_timing = false;                  // one fault, and whatever pauses or redrive complete its timing
 
   [[nodiscard]] std::size_t fault_count() const { return is_timing ? 1 : faults.size(); }
 };

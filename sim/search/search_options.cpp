@@ -21,12 +21,13 @@ Assumptions SearchOptions::assumed(const Board& board) const {
 }
 
 bool SearchOptions::allows(const FaultPoint& point) const {
-  return only_alike.empty() || std::any_of(only_alike.begin(), only_alike.end(), [&point](const FaultPoint& each) {
-           return code_of(each) == code_of(point);
-         });
+  return only_alike.empty() ||
+         std::any_of(only_alike.begin(), only_alike.end(),
+                     [&point](const FaultPoint& each) { return code_of(each) == code_of(point); });
 }
 
-std::vector<const FaultKind*> SearchOptions::kinds_after(const Board& board, std::span<const Injection> faults) const {
+std::vector<const FaultKind*> SearchOptions::kinds_after(const Board& board,
+                                                         std::span<const Injection> faults) const {
   if (faults.empty() || kinds_together.empty()) return kinds;
   const auto is_combined = [&](const Injection& fault) {
     return kind_that_hits(board, kinds_together, fault.point) != nullptr;
@@ -47,8 +48,9 @@ std::vector<const FaultKind*> SearchOptions::kinds_after(const Board& board, std
 
 bool counts_harm(const MeasureKind& measure) {
   const ToldBy told = measure.told_by;
-  const bool is_harm = told == ToldBy::duplicate || told == ToldBy::lost_write || told == ToldBy::dead_letter ||
-                       told == ToldBy::half_done || told == ToldBy::told_wrong || told == ToldBy::told_failed;
+  const bool is_harm = told == ToldBy::duplicate || told == ToldBy::lost_write ||
+                       told == ToldBy::dead_letter || told == ToldBy::half_done ||
+                       told == ToldBy::told_wrong || told == ToldBy::told_failed;
   return is_harm && !measure.name.starts_with("effects");
 }
 

@@ -42,7 +42,8 @@ std::vector<Duration> timers_of(const Board& board) {
   }
   // A broker gives up on a connection at most three heartbeat intervals after its last traffic.
   for (const Link& link : board.links) timers.push_back(std::min(link.heartbeat, kLongestDuration / 3) * 3);
-  std::erase_if(timers, [](Duration timer) { return timer == Duration::zero() || timer >= kLongestDuration; });
+  std::erase_if(timers,
+                [](Duration timer) { return timer == Duration::zero() || timer >= kLongestDuration; });
   std::sort(timers.begin(), timers.end());
   timers.erase(std::unique(timers.begin(), timers.end()), timers.end());
   return timers;

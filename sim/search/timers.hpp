@@ -1,4 +1,5 @@
-// The durations at which a board's behavior can change, and the fault durations that a search tries around them.
+// The durations at which a board's behavior can change, and the fault durations that a search tries around
+// them.
 #pragma once
 
 #include <vector>

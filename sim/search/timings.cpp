@@ -45,7 +45,8 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
   if (!are_jobs_alike && job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
   std::vector<TimingTask> tasks;
   for (const Probe& probe : probes_at(board, options, jobs)) tasks.push_back({{}, probe});
-  for (const Schedule& redrive : redrive_probes(board, options)) tasks.push_back({{redrive.front()}, {redrive.back()}});
+  for (const Schedule& redrive : redrive_probes(board, options))
+    tasks.push_back({{redrive.front()}, {redrive.back()}});
   SearchOptions pauses;
   pauses.seed = options.seed;
   pauses.assume = options.assume;
@@ -114,10 +115,12 @@ class TimingSearcher {
     if (judge_.ask_to_stop()) return false;
     const std::optional<MissedGoals> judged = judge_.judge(schedule);
     if (!judged) return false;
-    const MissedGoals missed = *judged & (counts_all_goals ? ~kEndlessRun : goals_on_harm(goals_, judge_.last_ending()));
+    const MissedGoals missed =
+        *judged & (counts_all_goals ? ~kEndlessRun : goals_on_harm(goals_, judge_.last_ending()));
     ++result_.schedules;
     result_.broken += missed != 0 ? 1 : 0;
-    for (MissedGoals left = missed; left != 0; left &= left - 1) add_missed(result_, {left & ~(left - 1), 1, schedule});
+    for (MissedGoals left = missed; left != 0; left &= left - 1)
+      add_missed(result_, {left & ~(left - 1), 1, schedule});
     return true;
   }
 
