@@ -131,7 +131,8 @@ TEST_CASE("an acknowledgment that names each message leaves out the one that fai
         .count("lost_writes");
   };
   CHECK(lost(R"({"product": "sqs-standard"})") == 0);
-  CHECK(lost(R"({"product": "jetstream"})") == 1);  // AckAll
+  CHECK(lost(R"({"product": "jetstream"})") == 0);
+  CHECK(lost(R"({"product": "jetstream", "ack_covers_earlier": true})") == 1);  // AckAll
 }
 
 TEST_CASE("who publishes to a queue that is not there is told, but for RabbitMQ without `mandatory`") {

@@ -1,6 +1,7 @@
 // Boards on which the engine or its explanation once differed from the real system. The comment in each file
 // of tests/data/findings/engine gives the right result and its source.
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "explain/story/chronicle.hpp"
@@ -13,12 +14,22 @@
 namespace ackboard::testing::engine_findings_test {
 namespace {
 
-std::string finding(const std::string& name) {
-  return text_of_file("tests/data/findings/engine/" + name + ".json");
+// Returns the scenario without its variants, changed by a merge patch.
+std::string finding(const std::string& name, const std::string& patch = "{}") {
+  using Json = nlohmann::ordered_json;
+  Json scenario =
+      Json::parse(text_of_file("tests/data/findings/engine/" + name + ".json"), nullptr, true, true);
+  scenario.erase("variants");
+  scenario.merge_patch(Json::parse(patch));
+  return scenario.dump();
+}
+
+Sentences stories_of(const std::string& name, const std::string& patch = "{}") {
+  return told_patched(finding(name, patch), "{}");
 }
 
 Run run_finding(const std::string& name, const std::string& patch = "{}") {
-  return run_board(finding(name), patch);
+  return run_board(finding(name, patch));
 }
 
 // `part` gets `members`, and `rest` holds further members of the scenario.
@@ -26,16 +37,8 @@ std::string with(const std::string& part, const std::string& members, const std:
   return R"({"board": {")" + part + R"(": {)" + members + "}}" + (rest.empty() ? "" : ", " + rest) + "}";
 }
 
-std::string first_story(const std::string& name, const std::string& members = "") {
-  const Sentences told = told_patched(finding(name), R"({"variants": null)" + members + "}");
-  REQUIRE_FALSE(told.empty());
-  return told.front();
-}
-
-std::string notes_on(const std::string& name, const std::vector<std::string>& settings = {}) {
-  std::vector<std::string> arguments{"check", "-"};
-  for (const std::string& setting : settings) arguments.insert(arguments.end(), {"--set", setting});
-  const Answer answer = ackboard_says(arguments, finding(name));
+std::string notes_on(const std::string& name, const std::string& patch) {
+  const Answer answer = ackboard_says({"check", "-"}, finding(name, patch));
   CHECK(answer.status == 0);
   return answer.error;
 }
@@ -48,15 +51,15 @@ constexpr const char* kLastTry = "jetstream-last-try-ends-at-the-next-read";
 
 TEST_CASE("by default a running handler finishes without its connection, and the buffer is dropped") {
   CHECK(run_finding(kDisconnected).count("duplicates") == 1);
-  const auto charged_twice = [](const std::string& worker) {
+  const auto repeated = [](const std::string& worker) {
     return run_finding(kDisconnected, R"({"board": {"users": {"jobs": 3}, "worker": {)" + worker + "}}}")
-        .charged_twice();
+        .order(What::applied_again);
   };
-  CHECK(charged_twice("") == "p1");
-  CHECK(charged_twice(R"("on_connection_loss": "finish_running")") == "p1");
-  CHECK(charged_twice(R"("on_connection_loss": "stop")").empty());
-  CHECK(charged_twice(R"("on_connection_loss": "finish")") == "p1 p2 p3");
-  CHECK(charged_twice(R"("batch": 2)") == "p1 p2");
+  CHECK(repeated("") == "p1*");
+  CHECK(repeated(R"("on_connection_loss": "finish_running")") == "p1*");
+  CHECK(repeated(R"("on_connection_loss": "stop")").empty());
+  CHECK(repeated(R"("on_connection_loss": "finish")") == "p1* p2* p3*");
+  CHECK(repeated(R"("batch": 2)") == "p1* p2*");
   CHECK(run_finding(kDisconnected, with("worker", R"("auto_ack": true)")).count("lost_writes") == 0);
 }
 
@@ -94,7 +97,7 @@ TEST_CASE("a Kafka producer reconnects at its confirm timeout") {
   const Run run = run_finding(kLateConfirm);
   CHECK(run.times(What::stored) == 2);
   CHECK(run.count("duplicates") == 1);
-  CHECK(says(first_story(kLateConfirm), "the confirm of job 1 was overdue"));
+  CHECK(says(stories_of(kLateConfirm).at(0), "the confirm of job 1 was overdue"));
 }
 
 TEST_CASE("a handler or a relay that publishes to Kafka also reconnects at its confirm timeout") {
@@ -108,6 +111,7 @@ TEST_CASE("a handler or a relay that publishes to Kafka also reconnects at its c
                               links + R"({"from": ")" + publisher + R"(", "to": "out", "protocol": "kafka"}],
       "faults": [{"kind": "slow", "link": ")" +
                               publisher + R"(->out", "what": "confirm", "job": 1, "by": "4 min"}]})";
+    CHECK(says(stories_of(kLateConfirm, patch).at(0), "its confirm had not come in time"));
     return run_finding(kLateConfirm, patch).times(What::stored, 0, "out");
   };
   CHECK(stored(R"("worker": {"handler": ["publish", "ack"]})", "", "worker") == 2);
@@ -155,17 +159,18 @@ TEST_CASE("a quorum queue accepts one message more than its limit") {
 
 TEST_CASE("the consumer timeout of RabbitMQ 4.3 cancels the consumer") {
   const auto patch = [](const std::string& version, const std::string& worker) {
-    return R"(, "board": {"queue": {"product": "rabbitmq-)" + version + R"(-quorum"}, "worker": {)" + worker +
+    return R"({"board": {"queue": {"product": "rabbitmq-)" + version + R"(-quorum"}, "worker": {)" + worker +
            R"(}},
-        "faults": [{"kind": "slow", "part": "worker", "job": 1, "by": "40 min"}])";
+        "faults": [{"kind": "slow", "part": "worker", "job": 1, "by": "40 min"}]})";
   };
   const auto deliveries = [](const std::string& members) {
-    return run_finding(kDisconnected, R"({"seed": 1)" + members + "}").count("deliveries");
+    return run_finding(kDisconnected, members).count("deliveries");
   };
   CHECK(deliveries(patch("4.3", "")) == 1);
   CHECK(deliveries(patch("4.3", R"("resubscribes": true)")) == 2);
   CHECK(deliveries(patch("4.0", "")) == 2);
-  CHECK(says(first_story(kDisconnected, patch("4.3", R"("resubscribes": true)")), "cancelled its consumer"));
+  CHECK(says(stories_of(kDisconnected, patch("4.3", R"("resubscribes": true)")).at(0),
+             "cancelled its consumer"));
 }
 
 TEST_CASE("a sweep of Celery on Redis requeues ten tasks") {
@@ -188,10 +193,10 @@ TEST_CASE("notes say what a product cannot do, and nothing else") {
   const std::string name = "sqs-tries-without-dead-letters",
                     note = "limits attempts only with a dead-letter queue";
   for (const std::string product : {"sqs-standard", "sqs-fifo", "pubsub"})
-    CHECK(says(notes_on(name, {"board.b.product=" + product}), note));
-  CHECK(notes_on(name, {"board.b.dead_letter_queue=true"}).empty());
-  CHECK(notes_on(name, {"board.b.tries=unlimited"}).empty());
-  CHECK(notes_on(name, {"board.b.product=redis-streams", "board.b.drops_repeats_for=1 min"}).empty());
+    CHECK(says(notes_on(name, with("b", R"("product": ")" + product + '"')), note));
+  CHECK(notes_on(name, with("b", R"("dead_letter_queue": true)")).empty());
+  CHECK(notes_on(name, with("b", R"("tries": "unlimited")")).empty());
+  CHECK(notes_on(name, with("b", R"("product": "redis-streams", "drops_repeats_for": "1 min")")).empty());
 }
 
 TEST_CASE("the catalog does not credit the IETF draft with running a failed request again") {
@@ -202,13 +207,13 @@ TEST_CASE("the catalog does not credit the IETF draft with running a failed requ
 
 TEST_CASE("a write that is lost to `on_failure: ack` is blamed on the error") {
   CHECK(
-      first_story("200-on-error") ==
+      stories_of("200-on-error").at(0) ==
       "Job 2 was lost: endpoint ended in an error at 1.038 s, it was acknowledged anyway at 1.038 s, because "
       "`on_failure` is `ack`, and the broker had nothing left to deliver again.");
 }
 
 TEST_CASE("a delay after a requeue is not explained as a lease") {
-  const Sentences told = told_patched(finding("activity-fails-after-its-post"), R"({"variants": null})");
+  const Sentences told = stories_of("activity-fails-after-its-post");
   REQUIRE(told.size() == 3);
   CHECK(says(told.front(), "`returns_after` hid it until 120.0625 s"));
   for (const std::string& sentence : told) CHECK_FALSE(says(sentence, "lease"));
@@ -216,8 +221,9 @@ TEST_CASE("a delay after a requeue is not explained as a lease") {
 
 TEST_CASE("an expired key is blamed on the component that forgot it") {
   const auto story = [](const std::string& board) {
-    return first_story("guard-expires", R"(, "board": {)" + board + R"(},
-        "faults": [{"kind": "crash", "part": "consumer", "after": "call", "job": 2, "restart_after": "60 s"}])");
+    return stories_of("guard-expires", R"({"board": {)" + board + R"(},
+        "faults": [{"kind": "crash", "part": "consumer", "after": "call", "job": 2, "restart_after": "60 s"}]})")
+        .at(0);
   };
   const std::string guard = R"("redis": {"record_kept_for": "30 s"})";
   CHECK(says(story(guard), "redis had forgotten its key by then, and no key told stripe"));
@@ -237,7 +243,7 @@ TEST_CASE("the records that each rebalance repeats are counted in advance") {
 
 // This is slow if each explanation reads the whole trace.
 TEST_CASE("explaining a loop takes linear time", "[large]") {
-  const Sentences told = told_patched(finding("slow-story-of-a-kafka-loop"), R"({"until": "7 d"})");
+  const Sentences told = stories_of("slow-story-of-a-kafka-loop");
   REQUIRE(told.size() > 15'000);
   CHECK(says(told.back(), "so 1 record was handled again"));
 }

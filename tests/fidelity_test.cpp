@@ -58,8 +58,10 @@ struct LeftOut {
 };
 
 constexpr LeftOut kLeftOut[] = {
-    {&kRabbitMq, 4, "A quorum queue that overshoots its length limit; per-message TTL; a retry queue",
-     "The model enforces limits exactly and has one TTL per broker."},
+    {&kRabbitMq, 3,
+     "A quorum queue that accepts an unconfirmed burst beyond its length limit; per-message TTL; a retry "
+     "queue",
+     "The model overshoots a limit by a fixed count and has one TTL per broker."},
     {&kRabbitMq, 10, "What was on disk when the broker was killed just after a publish or acknowledgment",
      "The model has only the two ends of this race: confirmed messages survive, unconfirmed ones do not."},
     {&kRabbitMq, 4, "`basic.recover`; acknowledging twice", "Simulated handlers do neither."},

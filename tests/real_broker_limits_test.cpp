@@ -87,6 +87,16 @@ std::string absent_until(const std::string& up) {
   return R"({"kind": "crash", "part": "payments", "at": "0 s", "restart_after": ")" + up + R"("})";
 }
 
+// The delay counts from the last publish, or from the round trip after the last acknowledgment. The records
+// of the second kind state it only in their ID.
+int killed_at_ms(std::string_view id, const json& setup) {
+  constexpr int kAllAcknowledgedMs = 3;
+  if (setup.contains("kill9_after_last_byte_written_ms")) return setup.at("kill9_after_last_byte_written_ms");
+  const std::size_t delay = id.find("delay");
+  if (delay == std::string_view::npos) return 90'000;  // the broker was idle
+  return kAllAcknowledgedMs + std::stoi(std::string(id.substr(delay + 5)));
+}
+
 std::string limit_of(const json& setup) {
   const bool refuses = setup.at("overflow") == "reject-publish";
   const std::string overshoot = refuses && setup.at("queue") == "quorum" ? R"("overshoot": 1, )" : "";
@@ -196,16 +206,12 @@ COMPARISON("durability settings and confirms decide which messages survive a bro
     const std::string users = R"("jobs": )" + std::to_string(jobs) + R"(, "persistent": )" +
                               (is_kept ? "true" : "false") + R"(, "confirms": )" +
                               (setup.value("confirms", true) ? "true" : "false");
-    // It dies when all is published, and where the record says so consumed, and its consumer comes later.
-    const bool is_at_once =
-        setup.value("action", "").empty() ? false : observed.at("redelivered_after_restart") != 0;
     const std::string death = R"({"kind": "crash", "part": "broker", "at": ")" +
-                              std::string(is_at_once ? "20 ms" : "90 s") + R"(", "restart_after": "1 s"})";
+                              std::to_string(killed_at_ms(id, setup)) + R"( ms", "restart_after": "1 s"})";
     const std::string product =
         was_consumed ? R"("product": "rabbitmq-3.13-)" + setup.at("queue").get<std::string>() + '"' : "";
     const Run run = run_board(kBoard, R"({"board": {"users": {)" + users + R"(}, "broker": {)" + product +
-                                          R"(}, "payments": {"handling_time": ")" +
-                                          (is_at_once ? "0 s" : "1 ms") + R"("}}, "faults": [)" + death +
+                                          R"(}, "payments": {"handling_time": "0 s"}}, "faults": [)" + death +
                                           (was_consumed ? "" : ", " + absent_until("100 s")) + "]}");
     if (was_consumed) {
       agree("delivered again", run.count("redeliveries"), observed.at("redelivered_after_restart"));

@@ -29,8 +29,9 @@ std::string slow(int job, const std::string& by) {
 
 // A quorum queue without a delivery limit puts what is given back behind all others.
 std::string queue_of(const json& setup) {
-  const bool goes_back = setup.at("queue") == "quorum" && !setup.contains("x_delivery_limit");
-  return goes_back ? R"("requeue_to": "end")" : R"("requeue_to": "old_place")";
+  if (setup.at("queue") == "classic") return R"("product": "rabbitmq-3.13-classic")";
+  return setup.contains("x_delivery_limit") ? R"("product": "rabbitmq-4.0-quorum")"
+                                            : R"("product": "rabbitmq-3.13-quorum")";
 }
 
 // In which order "nack 3,1,2" names them: job 3 fails first, then 1, then 2.

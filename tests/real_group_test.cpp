@@ -31,16 +31,22 @@ const std::string kTopic = R"({
   ]
 })";
 
-// The same with another consumer, which joins after 5 s; the records come when the group knows that it is
-// away.
+// The same with another consumer, which is away at first. The records come 1 s after its session has timed
+// out, and it joins 4 s later.
 json with_late_consumer(const json& setup) {
+  const int session_ms = setup.at("consumer").at("session.timeout.ms");
+  const auto after_session = [session_ms](int ms) { return std::to_string(session_ms + ms) + " ms"; };
   json patch = {
       {"board",
-       {{"users", {{"jobs", 8}, {"arrivals", std::vector<std::string>(8, "1 s")}}},
+       {{"users", {{"jobs", 8}, {"arrivals", std::vector<std::string>(8, after_session(1000))}}},
         {"kafka",
-         {{"session_timeout", "10 ms"}, {"partitions", setup.at("partitions")}, {"partition_by", "turn"}}},
+         {{"session_timeout", after_session(0)},
+          {"partitions", setup.at("partitions")},
+          {"partition_by", "turn"}}},
         {"b", {{"kind", "worker"}, {"handling_time", "0 s"}}}}},
-      {"faults", json::array({{{"kind", "crash"}, {"part", "b"}, {"at", "0 s"}, {"restart_after", "5 s"}}})}};
+      {"faults",
+       json::array(
+           {{{"kind", "crash"}, {"part", "b"}, {"at", "0 s"}, {"restart_after", after_session(5000)}}})}};
   patch["links"] = json::parse(kTopic).at("links");
   patch["links"].push_back({{"from", "kafka"}, {"to", "b"}, {"protocol", "kafka"}});
   return patch;
@@ -102,8 +108,8 @@ COMPARISON("an offset commit that is lost with its connection is retried") {
 
 COMPARISON("a handler that exceeds the poll timeout loses its partition, and its commit is rejected") {
   const json real = results("KG.max_poll_interval", 5);
-  json patch = with_late_consumer({{"partitions", 1}});
-  patch["board"]["users"] = {{"jobs", 4}, {"arrivals", std::vector<std::string>(4, "6 s")}};
+  json patch = with_late_consumer(real_lease_offset::row("KG.max_poll_interval").setup);
+  patch["board"]["users"] = {{"jobs", 4}, {"arrivals", std::vector<std::string>(4, "9 s")}};
   patch["board"]["a"] = {{"batch", 2}, {"handling_time", "3500 ms"}, {"poll_timeout", "4 s"}};
   const Run run = run_board(kTopic, patch.dump());
   json by_b = handled(run, "b");

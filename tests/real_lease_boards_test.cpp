@@ -53,6 +53,7 @@ Run run_row(std::string_view id, const json& setup) {
               {"lease", seconds(setup.at("lease_s"))},
               {"late_ack", kLateAcks.at(std::string(id.substr(0, 2)))},
               {"tries", setup.value("tries", json("unlimited"))}};
+  if (id.starts_with("JS")) broker["checks_tries_at_read"] = true;
   if (setup.contains("sweep_s")) broker["sweep"] = seconds(setup.at("sweep_s"));
   if (setup.contains("push")) {
     broker["pushes"] = true;

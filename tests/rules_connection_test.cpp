@@ -52,14 +52,15 @@ TEST_CASE(
 }
 
 TEST_CASE("a client that stops ends its running attempts and rolls their transactions back") {
-  const Run no_key = lose_while_another_runs(R"("handler": "every_delivery_runs_the_effect")");
+  const Run no_key =
+      lose_while_another_runs(R"("on_connection_loss": "stop", "handler": "every_delivery_runs_the_effect")");
   CHECK(no_key.count("deliveries") == 4);
   CHECK(no_key.order(What::attempt_stopped) == "p1 p2");
   CHECK(no_key.effects_of(1) == 2);
   CHECK(no_key.effects_of(2) == 1);
   CHECK(no_key.moments(What::applied, 2) == Moments{308ms});
 
-  const Run key = lose_while_another_runs(R"("handler": "id_check")");
+  const Run key = lose_while_another_runs(R"("on_connection_loss": "stop", "handler": "id_check")");
   CHECK(key.order(What::rolled_back) == "p2 p1*");  // job 1 had committed; its repeat is a duplicate
   CHECK(key.effects_of(1) == 1);
   CHECK(key.effects_of(2) == 1);

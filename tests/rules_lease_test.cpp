@@ -144,7 +144,7 @@ TEST_CASE("leases run on through the crash of a broker, which reads again when i
   };
   // Back at 6.0065 s, but the message is hidden until its lease ends.
   CHECK(crash_for("1 s").moments(What::sent) == Moments{500us, 10'000'500us});
-  CHECK(crash_for("1 s").count("effects") == 1);
+  CHECK(crash_for("1 s").count("effects") == 2);  // the first handler finishes, but cannot acknowledge
   // The lease ends while the broker is down.
   CHECK(crash_for("10 s").moments(What::sent) == Moments{500us, 15'006'500us});
 }

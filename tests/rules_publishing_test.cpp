@@ -146,11 +146,11 @@ TEST_CASE("what a broker had not confirmed does not survive its crash, what it h
   const std::string crash = R"({"kind": "crash", "part": "broker", "at": "50 ms"})";
   const Run without = run_users(R"({"jobs": 3, "confirms": false})", crash);
   CHECK(without.times(What::lost_in_crash) == 3);
-  CHECK(without.count("lost_writes") == 3);
-  CHECK(without.count("effects") == 0);
+  CHECK(without.count("lost_writes") == 2);  // the handler of job 1 is running, and finishes
+  CHECK(without.count("effects") == 1);
   const Run with = run_users(R"({"jobs": 3})", crash);
   CHECK(with.count("lost_writes") == 0);
-  CHECK(with.count("effects") == 3);
+  CHECK(with.count("effects") == 4);
 }
 
 TEST_CASE(
@@ -201,7 +201,7 @@ TEST_CASE("what grew too old while its broker was down is not delivered when it 
       "payments": {"prefetch": 1, "handling_time": "300 ms"}},
       "faults": [{"kind": "crash", "part": "broker", "at": "400 ms", "restart_after": "2 s"}]})");
   CHECK(run.times(What::expired) == 3);  // the one that came back with its connection keeps its age
-  CHECK(run.count("lost_writes") == 3);
+  CHECK(run.count("lost_writes") == 2);  // its first handler finishes
 }
 
 TEST_CASE("a message that fails for ever may be published on more often than a small number counts") {

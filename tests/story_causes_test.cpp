@@ -164,11 +164,12 @@ TEST_CASE("a copy that had no part in the effect is not told") {
 
 TEST_CASE("what befell another delivery of the same job is told as that") {
   // Both copies of the job are in the hands of two workers when the acknowledgment of one is lost.
-  const Sentences told = told_of({.users = R"("jobs": 1, "confirm_timeout": "2 ms", "publishes": 2)",
-                                  .broker = R"("tries": 1, "dead_letter_queue": true)",
-                                  .payments = R"("handler": ["effect", "ack"], "workers": 2)",
-                                  .faults = kLoseAck,
-                                  .first_link = R"("http2", "rtt": "20 ms")"});
+  const Sentences told =
+      told_of({.users = R"("jobs": 1, "confirm_timeout": "2 ms", "publishes": 2)",
+               .broker = R"("tries": 1, "dead_letter_queue": true)",
+               .payments = R"("handler": ["effect", "ack"], "workers": 2, "on_connection_loss": "stop")",
+               .faults = kLoseAck,
+               .first_link = R"("http2", "rtt": "20 ms")"});
   std::string all;
   for (const std::string& sentence : told) all += sentence + "\n";
   INFO(all);

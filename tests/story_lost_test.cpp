@@ -32,9 +32,9 @@ TEST_CASE("a job that looks like another one is told with that one, where the br
 }
 
 TEST_CASE("a broker forgets in a crash what it never confirmed") {
-  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 1, "confirms": false}}, "faults": [
+  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "confirms": false}}, "faults": [
                          {"kind": "crash", "part": "broker", "at": "100 ms"}]})") ==
-        Sentences{"Job 1 was lost: the broker crashed at 0.1 s before it was settled, and without confirms "
+        Sentences{"Job 2 was lost: the broker crashed at 0.1 s before it was settled, and without confirms "
                   "no message outlives that."});
 }
 

@@ -157,7 +157,8 @@ void say_why_unconfirmed(StoryDraft& draft, const Chronicle& chronicle, const Pu
                     {chronicle.part_of(then).name, at_time(crash)}));
     if (chronicle[chronicle[then].cause].what == What::put_in_outbox)
       return void(draft.say("it was put into the outbox once more {1}", {at_time(chronicle[then].cause)}));
-    if (chronicle.part_of(then).role == Role::consumer)
+    const bool is_same_attempt = chronicle[then].cause == chronicle[before.published].cause;
+    if (chronicle.part_of(then).role == Role::consumer && !is_same_attempt)
       return void(draft.say("{1} handled the message before it once more", {chronicle.part_of(then).name}));
   }
   const std::string users = users_words(chronicle.board(), chronicle[before.published].part);
