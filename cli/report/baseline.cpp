@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <string_view>
+#include <system_error>
 
 #include "cli/report/search_changes.hpp"
 #include "cli/report/stored_values.hpp"
@@ -17,6 +19,14 @@
 
 namespace ackboard {
 namespace {
+
+// "scenarios/a.json" and "./scenarios/a.json" are one file. Taking it for a new one would hide a weakened
+// goal.
+std::filesystem::path normal_path(const std::string& file) {
+  std::error_code failed;
+  const std::filesystem::path whole = std::filesystem::absolute(file, failed);
+  return (failed ? std::filesystem::path(file) : whole).lexically_normal();
+}
 
 std::string value_words(const MeasureKind& measure, const Json& value) {
   return measure_text(measure, amount_of_json(measure.unit, value));
@@ -82,10 +92,10 @@ class Comparing {
   void add_not_run(const std::string& file, const Report& report) {
     namespace fs = std::filesystem;
     std::error_code failed;
-    const fs::path folder = fs::path(file).parent_path();
+    const fs::path folder = normal_path(file).parent_path();
     const bool was_beside =
         std::any_of(report.files.begin(), report.files.end(),
-                    [&](const ReportedFile& each) { return fs::path(each.file).parent_path() == folder; });
+                    [&](const ReportedFile& each) { return normal_path(each.file).parent_path() == folder; });
     where_ = file;
     if (was_beside && !fs::exists(file, failed)) return lose("the file was removed");
     not_run.push_back(file);
@@ -130,6 +140,8 @@ class Comparing {
         add_missed(old, variant, check);
       } else if (before != now) {
         regress(check, "the verdict in the baseline was " + in_quotes(before));
+      } else if (variant.result.doubts.size() > member_of(old, "inconclusive_because").size()) {
+        regress(check, "the baseline was inconclusive for fewer reasons");
       }
     }
     add_search(member_of(old, "search"), variant, before == name_of(Verdict::misses));
@@ -262,18 +274,22 @@ Baseline read_baseline(const std::string& file, std::string_view command) {
 
 Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants) {
   Comparing comparing(of_all_variants);
+  std::map<std::filesystem::path, const Json*> old_files;
+  for (const Json& before : baseline.report["files"])
+    old_files.emplace(normal_path(before.value("file", "")), &before);
   for (ReportedFile& file : report.files) {
-    const Json* before = find_by(baseline.report["files"], "file", file.file);
-    if (before != nullptr) {
-      comparing.add(*before, file);
+    const auto before = old_files.find(normal_path(file.file));
+    if (before != old_files.end()) {
+      comparing.add(*before->second, file);
     } else {
       comparing.add_new_file(file);
     }
   }
   for (const Json& before : baseline.report["files"]) {
     const std::string name = before.is_object() ? before.value("file", "") : "";
-    const bool was_run = std::any_of(report.files.begin(), report.files.end(),
-                                     [&name](const ReportedFile& file) { return file.file == name; });
+    const bool was_run = std::any_of(
+        report.files.begin(), report.files.end(),
+        [&name](const ReportedFile& file) { return normal_path(file.file) == normal_path(name); });
     if (!was_run) comparing.add_not_run(name, report);
   }
   report.lost_checks = std::move(comparing.lost_checks);

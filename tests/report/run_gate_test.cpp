@@ -101,6 +101,22 @@ TEST_CASE("a removed fault and a lowered assumption are regressions") {
   CHECK(status_since(leased("30 s"), leased("10 s")) == 0);
 }
 
+TEST_CASE("an inconclusive baseline does not excuse a further reason") {
+  const Words idle{"faults.0.every=50", R"(goals={"lost_writes": "none"})"};
+  CHECK(status_since(idle, idle) == 0);
+  const std::string more =
+      R"(variants={"default": {"more_faults": [{"kind": "lose", "what": "acknowledgment", "job": 1}]}})";
+  CHECK(status_since(idle, {idle[0], idle[1], more, kNoKey}) == 1);
+}
+
+TEST_CASE("a baseline applies to its file however the path is spelled") {
+  const TemporaryFolder folder;
+  REQUIRE(run_says("gate-baseline", {}, {"--report", "json=" + folder.file("main")}).status == 0);
+  const Words compare{"--baseline", folder.file("main"), "--fail-on", "regression"};
+  CHECK(run_says("./gate-baseline", {}, compare).status == 0);
+  CHECK(run_says("./gate-baseline", {"goals.duplicates=any"}, compare).status == 1);
+}
+
 TEST_CASE("a baseline of 0.1.0 shows a weakened goal and a removed fault") {
   const auto status = [](const std::string& more) {
     return shell_says(
