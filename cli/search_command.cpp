@@ -91,7 +91,8 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
 constexpr const char* kSearchFooter =
     "Injects each fault at each point where it can occur, then each pair of faults, and\n"
     "reports the smallest set that violates a goal: the counterexample. The set of faults\n"
-    "in one run is a fault schedule. A fix is suggested only if a simulation confirms it.\n\n"
+    "in one run is a fault schedule. A fix is suggested only if a simulation confirms it.\n"
+    "The search also tries races. A pass gives its margins: how long each fault may last.\n\n"
     "Without --variant, variants that are expected to fail (\"expect\": \"miss\", also under\n"
     "\"search\") are skipped. The variants of a file share --max-schedules, and all files\n"
     "share --budget. Use --max-schedules in CI, because the progress within a --budget\n"

@@ -25,6 +25,8 @@ class FileSearch {
   // Precondition: there are no problems. Returns the status of the file. Progress goes to `console`.
   ExitStatus run(std::optional<Duration> budget, Console& console);
 
+  // The variants of result(), as the file has them. The search itself may have added jobs to a copy.
+  [[nodiscard]] const std::vector<Variant>& variants() const { return variants_; }
   [[nodiscard]] const ScenarioSearch& result() const { return search_; }
 
  private:

@@ -77,11 +77,8 @@ class SearchCheck {
     Report& report = gate_.report();
     if (report.is_all_skipped() && !arguments_.allows_empty)
       report.status = worse(report.status, ExitStatus::bad_input);
-    if (arguments_.is_text() && gate_.is_in_lines() && has_short_form_) {
-      std::vector<std::string> limits = limits_of_all_files(report);
-      add_once(limits, hosted_provider_line(simplified_));
-      gate_.console().out << titled_list("Limits:", limits, gate_.console().out_style);
-    }
+    if (has_short_form_)
+      gate_.console().out << titled_list("Limits:", limits_of_files(report), gate_.console().out_style);
     return gate_.finish(gate_.is_single_file() ? std::move(last_json_) : Json());
   }
 
@@ -129,14 +126,13 @@ class SearchCheck {
     Console& progress = arguments_.quiet ? muted : gate_.console();
     const ExitStatus status = is_skipped ? ExitStatus::all_met : search.run(budget_of_next_file(), progress);
     last_json_ = search_json(file.file, search.result());
-    ReportedFile reported = reported_search(file, search.result(), last_json_, arguments_);
+    ReportedFile reported = reported_search(file, search, last_json_, arguments_);
     reported.json["status"] = static_cast<int>(status);
     reported.status = status;
     // The page shows only the first file that does not pass.
     if (gate_.wants_page() && status == ExitStatus::goal_missed &&
         gate_.report().status == ExitStatus::all_met)
       reported.run = counterexample_run(file, search.result(), progress);
-    if (!is_skipped && !hosted_provider_line(*file.scenario).empty()) simplified_.push_back(file.name);
     if (arguments_.is_text()) print(reported, search.result());
     gate_.add(std::move(reported));
   }
@@ -164,8 +160,7 @@ class SearchCheck {
   Console& console_;
   Gate gate_;
   Clock::time_point start_ = Clock::now();
-  Json last_json_;                       // what --format json prints for a single file
-  std::vector<std::string> simplified_;  // files in which a provider hosts the handler
+  Json last_json_;  // what --format json prints for a single file
   bool has_printed_ = false, was_short_ = false;
   bool has_short_form_ = false;  // some pass was printed without its limits
 };

@@ -180,16 +180,16 @@ class Comparing {
     const GoalResult& result = *std::find_if(
         goals.begin(), goals.end(), [&](const GoalResult& each) { return each.goal.measure == &measure; });
     const Json old_value = before != nullptr ? before->value("value", Json()) : Json();
-    // Both are empty in a run.
-    const auto old_size = counterexample_size(member_of(old, "search"), measure.name);
-    const auto size = counterexample_size(variant.search, measure.name);
+    // A run has no counterexamples, so both are null there.
+    const Json old_size = before != nullptr ? member_of(*before, "fault_count") : Json();
+    const Json size = check.fault_count ? Json(*check.fault_count) : Json();
     if (before == nullptr) {
       regress(check, "the goal is not in the baseline");
     } else if ((*before)["met"] != false) {
-      regress(check, size ? "the baseline has no counterexample for this goal"
-                          : "the baseline met the goal with " + value_words(measure, old_value));
-    } else if (size && old_size && *size < *old_size) {
-      regress(check, "the baseline needed " + counted(*old_size, "fault") + " for that");
+      regress(check, check.fault_count ? "the baseline has no counterexample for this goal"
+                                       : "the baseline met the goal with " + value_words(measure, old_value));
+    } else if (size.is_number() && old_size.is_number() && size < old_size) {
+      regress(check, "the baseline needed " + old_size.dump() + " faults" + " for that");
     } else if (size == old_size &&
                is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));

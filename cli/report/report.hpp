@@ -28,17 +28,18 @@ struct Check {
   };
   std::string name;  // "Duplicates: none"
   Outcome outcome = Outcome::passed;
-  std::string message{};                 // "Duplicates 200 (goal: none)"
-  std::string cause{};                   // a sentence or two; empty: nothing tells it
-  std::optional<std::uint64_t> seed{};   // that it ran with; the worst of several
-  std::string replay{};                  // the command that shows it again; empty: none does
-  Place place{};                         // of the goal; line 0: nobody wrote it
-  const MeasureKind* measure = nullptr;  // of a goal
-  std::string fix{};                     // a change that makes it pass; empty: none is known
-  std::string limits{};                  // what the check did not test
-  std::string regression{};              // how it is worse than in the baseline; empty: it is not
-  std::vector<std::string> faults{};     // the counterexample of a search, in words
-  bool is_unfinished = false;            // it says that a search was stopped, which no baseline can excuse
+  std::string message{};                     // "Duplicates 200 (goal: none)"
+  std::string cause{};                       // a sentence or two; empty: nothing tells it
+  std::optional<std::uint64_t> seed{};       // that it ran with; the worst of several
+  std::string replay{};                      // the command that shows it again; empty: none does
+  Place place{};                             // of the goal; line 0: nobody wrote it
+  const MeasureKind* measure = nullptr;      // of a goal
+  std::string fix{};                         // a change that makes it pass; empty: none is known
+  std::string limits{};                      // what the check did not test
+  std::string regression{};                  // how it is worse than in the baseline; empty: it is not
+  std::vector<std::string> faults{};         // the counterexample of a search, in words
+  std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
+  bool is_unfinished = false;  // it says that a search was stopped, which no baseline can excuse
 };
 
 inline constexpr std::string_view kRunCommand = "run", kSearchCommand = "search";

@@ -45,12 +45,11 @@ std::vector<std::string> newly_unsafe_faults(const Json& before, const Json& now
     if (old != nullptr && member_of(*old, "broken") == 0)
       unsafe.push_back(faults[0].value("kind", "") + " at " + faults[0].value("place", ""));
   }
+  const Json &old_timings = member_of(before, "timings"), &timings = member_of(now, "timings");
+  if (member_of(old_timings, "schedules") > 0 && member_of(old_timings, "broken") == 0 &&
+      member_of(timings, "broken") > 0)
+    unsafe.emplace_back("races or other timings");
   return unsafe;
-}
-
-std::optional<std::size_t> counterexample_size(const Json& search, std::string_view measure) {
-  const Json* found = find_by(member_of(search, "breaks"), "measure", measure);
-  return found == nullptr ? std::nullopt : std::optional(member_of(*found, "faults").size());
 }
 
 }  // namespace ackboard

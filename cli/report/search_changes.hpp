@@ -1,10 +1,7 @@
 // Compares what two searches of a variant found. `before` and `now` are its member "search" in two reports.
 #pragma once
 
-#include <cstddef>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "cli/json.hpp"
@@ -16,8 +13,5 @@ std::vector<std::string> shrunk_margins(const Json& before, const Json& now);
 
 // "crash after effect at payments", for each single fault that was always safe and now violates a goal.
 std::vector<std::string> newly_unsafe_faults(const Json& before, const Json& now);
-
-// The number of faults in the counterexample for this measure, if there is one.
-std::optional<std::size_t> counterexample_size(const Json& search, std::string_view measure);
 
 }  // namespace ackboard

@@ -4,12 +4,12 @@
 #include "cli/commands.hpp"
 #include "cli/input.hpp"
 #include "cli/report/report.hpp"
-#include "cli/search.hpp"
+#include "cli/search_file.hpp"
 
 namespace ackboard {
 
 // `json` is search_json() of that search.
-ReportedFile reported_search(const ScenarioFile& file, const ScenarioSearch& search, const Json& json,
+ReportedFile reported_search(const ScenarioFile& file, const FileSearch& searched, const Json& json,
                              const SearchArguments& arguments);
 
 }  // namespace ackboard

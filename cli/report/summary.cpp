@@ -181,21 +181,37 @@ std::string tried_text(const ReportedFile& file, const ReportedVariant& variant)
          tried_seeds(file, variant.result);
 }
 
-std::vector<std::string> limits_of_all_files(const Report& report) {
-  std::optional<std::vector<std::string>> shared;
+std::vector<std::string> limits_of_files(const Report& report) {
+  std::vector<std::string> limits;
+  std::map<std::string, std::vector<std::string>> files;  // that have each limit
+  std::size_t with_limits = 0;
   for (const ReportedFile& file : report.files) {
-    if (file.variants.empty()) continue;
-    if (!shared) shared = file.limits;
-    std::erase_if(*shared, [&file](const std::string& limit) {
-      return std::find(file.limits.begin(), file.limits.end(), limit) == file.limits.end();
-    });
+    if (!file.limits.empty()) ++with_limits;
+    for (const std::string& limit : file.limits) {
+      if (files[limit].empty()) limits.push_back(limit);
+      files[limit].push_back(file.name);
+    }
   }
-  return shared.value_or(std::vector<std::string>());
+  std::vector<std::string> of_all, of_some;
+  for (const std::string& limit : limits) {
+    constexpr std::size_t kMostNamed = 3;
+    std::vector<std::string>& names = files[limit];
+    if (names.size() == with_limits) {
+      of_all.push_back(limit);
+      continue;
+    }
+    if (const std::size_t count = names.size(); count > kMostNamed + 1) {
+      names.resize(kMostNamed);
+      names.push_back(counted(count - kMostNamed, "other file"));
+    }
+    of_some.push_back(listed(names) + ": " + limit);
+  }
+  of_all.insert(of_all.end(), of_some.begin(), of_some.end());
+  return of_all;
 }
 
 std::vector<std::string> report_limits(const Report& report) {
-  const std::vector<std::string> shared = limits_of_all_files(report);
-  std::vector<std::string> limits = shared;
+  std::vector<std::string> limits = limits_of_files(report);
   if (!limits.empty()) {
     limits.emplace_back(
         "The results describe the model in each file, with its jobs, timings and seed, and with default "
@@ -203,16 +219,15 @@ std::vector<std::string> report_limits(const Report& report) {
         "for every setting that it omits. Your code was not run.");
   }
   std::set<std::string> simplifications;
+  std::vector<std::string> skipped;
   for (const ReportedFile& file : report.files) {
-    std::string own;
-    for (const std::string& limit : file.limits) {
-      if (std::find(shared.begin(), shared.end(), limit) == shared.end()) own += " " + limit;
-    }
-    if (!own.empty()) limits.push_back(file.name + ":" + own);
+    if (file.is_skipped) skipped.push_back(file.name);
     for (const ReportedVariant& variant : file.variants) {
       if (!variant.result.simplification.empty()) simplifications.insert(variant.result.simplification);
     }
   }
+  if (!skipped.empty())
+    limits.push_back("Not searched, because every variant is expected to fail: " + listed(skipped) + ".");
   limits.insert(limits.end(), simplifications.begin(), simplifications.end());
   return limits;
 }

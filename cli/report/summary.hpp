@@ -31,8 +31,8 @@ std::vector<Failure> failures_in(const ReportedFile& file);
 // The verdict of a variant, with the faults that were injected and the goals that were checked.
 std::string tried_text(const ReportedFile& file, const ReportedVariant& variant);
 
-// The limits that every file with a result has.
-std::vector<std::string> limits_of_all_files(const Report& report);
+// Each limit of the files once. A limit that only some files have begins with their names.
+std::vector<std::string> limits_of_files(const Report& report);
 
 // What the command assumed and did not test. Empty if no file could be run.
 std::vector<std::string> report_limits(const Report& report);

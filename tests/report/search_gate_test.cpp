@@ -88,7 +88,7 @@ Report report_with_margin(int seconds) {
                                                  {"breaks_at", seconds + 1},
                                                  {"beyond", "A payment is lost."},
                                                  {"text", "The bank may be down for a while."}}});
-  return {.command = kSearchCommand, .files = {reported_search(file, search.result(), json, arguments)}};
+  return {.command = kSearchCommand, .files = {reported_search(file, search, json, arguments)}};
 }
 
 // Runs a command of the package with the built program in place of the released one.
@@ -265,6 +265,18 @@ TEST_CASE("a known failure of a search does not hide a new one") {
   const Answer worse = search_since(baseline, {file, "--set", "board.worker.handler.0.key=none"});
   CHECK(worse.status == 1);
   CHECK(says(worse.out, "faults that were safe in the baseline now violate a goal"));
+}
+
+TEST_CASE("a search that adds jobs reports the goals of the file") {
+  const Designs designs;
+  const std::string file = source_path("tests/data/findings/search/gate-one-job.json"),
+                    baseline = designs.output("baseline");
+  const std::string deadline = "goals.completion_time=< 1 h";
+  REQUIRE(search_says({file, "--set", deadline, "--report", "json=" + baseline}).status == 1);
+  CHECK(contains(file_text(baseline), "jobs at once"));
+  CHECK(schema_errors(file_text(baseline)).empty());
+  CHECK(search_since(baseline, {file, "--set", deadline}).status == 0);
+  CHECK(says(search_since(baseline, {file}).out, "the goal on completion_time was removed"));
 }
 
 TEST_CASE("every report of a pass has its margins, and a margin that shrank is a change") {
