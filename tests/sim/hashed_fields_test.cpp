@@ -149,7 +149,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.
-  FIELDS(state.kept[0], "next delivery entry", "", key, at, next, delivery, entry);
+  FIELDS(state.kept[0], "next delivery entry", "at", key, at, next, delivery, entry);
   // These follow from the step and the delivery.
   FIELDS(state.calls[0], "key entry link submission", "session takes", key, attempt, delivery, entry, link,
          session, step, request, rolls_back, submission, takes);
@@ -159,7 +159,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          server_session, client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from,
          connected_at, lost, silent_until, loses_all, to_client, to_server);
   // The list of kept keys follows from State::kept and the keys that are still recorded.
-  FIELDS(state.parts[0], "oldest_key newest_key", "", up, crashes, oldest_key, newest_key, sent);
+  FIELDS(state.parts[0], "oldest_key newest_key", "", up, crashes, oldest_key, newest_key, sent,
+         frozen_until);
   // The first three measure the simulation itself. The other two follow from the messages.
   FIELDS(state.counters, "events draws entries lost_in_crash held", "all", events, draws, entries, publishes,
          deliveries, redeliveries, effects, suppressed, provider_calls, dead_lettered, dropped, lost_in_crash,
@@ -180,9 +181,10 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          last_kept, commit_pending, settles_batch, gives_up, gives_up_for);
 
   State& state = sample.state;
-  sample.check("fingerprint", "known fault_hits",
-               "now, known, record, next_consumer, fault_hits, fingerprint", state.now, state.known[0],
-               state.record[0], state.next_consumer[0], state.fault_hits[0], state.fingerprint);
+  sample.check("fingerprint", "skipped known fault_hits",
+               "now, skipped, known, record, next_consumer, fault_hits, fingerprint", state.now,
+               state.skipped, state.known[0], state.record[0], state.next_consumer[0], state.fault_hits[0],
+               state.fingerprint);
 }
 
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {
