@@ -34,7 +34,7 @@ std::optional<std::int64_t> value_at_the_end(const Board& board, const SearchOpt
   simulation.reset({.seed = options.seed});
   simulation.inject(broken.found.faults);
   while (simulation.step()) {
-    const bool asks = simulation.state().counters.events % 100'000 == 0;
+    const bool asks = simulation.state().counters.events % 4096 == 0;
     if (!asks || !options.stop || !options.stop()) continue;
     broken.is_counted = false;
     return std::nullopt;
@@ -50,10 +50,10 @@ void find_value(const Board& board, const SearchOptions& options, ToldRun& run, 
   if (run.is_cut && !is_final) broken.value = value_at_the_end(board, options, broken);
 }
 
+// The first few of each job are enough, and one job can have a story for each round of an endless loop.
 std::vector<Story> stories_of(const Board& board, std::span<const Entry> trace, StoryKind kind) {
-  std::vector<Story> stories = tell_stories(board, trace);
-  std::erase_if(stories, [kind](const Story& story) { return story.kind != kind; });
-  return stories;
+  constexpr std::size_t kMostOfOneJob = 16;
+  return tell_first_stories(board, trace, kind, kMostOfOneJob);
 }
 
 Cause cause_in(const Story& story) { return {story.sentence, story.entries, story.entry}; }

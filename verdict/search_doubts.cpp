@@ -64,8 +64,6 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchO
                                            : "these faults cause one: " + listed(faults)) +
                      " (add \"" + name + "\": \"none\", or \"any\" to allow them)");
   }
-  if (doubts.empty() && !result.exhausted)
-    doubts.emplace_back("the search was stopped before it had looked for duplicates");
   return doubts;
 }
 

@@ -33,6 +33,8 @@ JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options
   judged.doubts = doubts_of(variant, report);
   for (std::string& each : doubts_of_search(variant, options, judged.result))
     judged.doubts.push_back(std::move(each));
+  // A stop may have cut short the search for duplicates that no goal covers.
+  if (judged.doubts.empty() && options.stop && options.stop()) judged.result.exhausted = false;
   return judged;
 }
 

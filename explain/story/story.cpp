@@ -17,7 +17,10 @@ namespace {
 using AskToGoOn = std::function<bool()>;
 
 void tell_all_of(const Chronicle& chronicle, JobId job, const AskToGoOn& keep_going,
-                 std::vector<Story>& stories) {
+                 std::vector<Story>& stories, std::optional<StoryKind> only = {},
+                 std::size_t most = SIZE_MAX) {
+  const auto is_wanted = [only](StoryKind kind) { return only.value_or(kind) == kind; };
+  const std::size_t before = stories.size();
   const auto entries = chronicle.entries_of(job);
   const auto count = [&](What what) {
     return std::count_if(entries.begin(), entries.end(),
@@ -29,14 +32,17 @@ void tell_all_of(const Chronicle& chronicle, JobId job, const AskToGoOn& keep_go
   if (fine || entries.empty()) return;
   const JobTrack track = chronicle.track(job);
   for (const EntryId id : entries) {
-    const bool is_again = chronicle[id].what == What::applied_again;
+    if (stories.size() - before >= most) break;
+    const bool is_again = is_wanted(StoryKind::duplicate) && chronicle[id].what == What::applied_again;
     // One that was moved back is no dead letter any more.
-    const bool is_set_aside =
-        chronicle[id].what == What::dead_lettered && track.message(chronicle[id].message).gone == id;
+    const bool is_set_aside = is_wanted(StoryKind::dead_lettered) &&
+                              chronicle[id].what == What::dead_lettered &&
+                              track.message(chronicle[id].message).gone == id;
     if ((is_again || is_set_aside) && keep_going && !keep_going()) return;
     if (is_again) stories.push_back(tell_duplicate(chronicle, track, id));
     if (is_set_aside) stories.push_back(tell_dead_letter(chronicle, track, id));
   }
+  if (!is_wanted(StoryKind::lost_write)) return;
   for (const std::uint8_t effect : lost_effects(chronicle, track))
     stories.push_back(tell_lost_write(chronicle, track, effect));
 }
@@ -68,6 +74,16 @@ std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace
     if (keep_going && !keep_going()) break;
     tell_all_of(chronicle, JobId{job}, keep_going, stories);
   }
+  sort_by_time(stories);
+  return stories;
+}
+
+std::vector<Story> tell_first_stories(const Board& board, std::span<const Entry> trace, StoryKind kind,
+                                      std::size_t most_of_a_job) {
+  const Chronicle chronicle(board, trace);
+  std::vector<Story> stories;
+  for (std::uint32_t job = 0; job < board.jobs; ++job)
+    tell_all_of(chronicle, JobId{job}, {}, stories, kind, most_of_a_job);
   sort_by_time(stories);
   return stories;
 }

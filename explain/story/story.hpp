@@ -48,6 +48,10 @@ std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace
 std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace, JobId job,
                                 const std::function<bool()>& keep_going = {});
 
+// The same of one kind, with at most that many duplicates or dead letters of each job.
+std::vector<Story> tell_first_stories(const Board& board, std::span<const Entry> trace, StoryKind kind,
+                                      std::size_t most_of_a_job);
+
 // An explanation, with the trace events that it mentions.
 struct Cause {
   std::string sentence;

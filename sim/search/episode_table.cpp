@@ -53,7 +53,9 @@ class EpisodeSimulator {
       if (!is_needed(arrived)) continue;
       trunk_.save(at_arrival_);
       trunk_.state().queue.take();
+      has_arrivals_ = false;
       fork_until_arrival(table_.after_last_arrival[arrived]);
+      has_arrivals_ = true;
       if (!trunk_.state().queue.empty()) return false;
       trunk_.restore(at_arrival_);
     }
@@ -87,7 +89,11 @@ class EpisodeSimulator {
     tail_.inject(schedule_);
     const std::size_t first = table_.results.size();
     branch_.step();
-    follow_branch();
+    if (has_arrivals_) {
+      follow_branch();
+    } else {
+      table_.results.push_back(result_without_arrivals(branch_, {}));
+    }
     return {injection,
             &kind,
             kind.telling(injection.point),
@@ -100,23 +106,37 @@ class EpisodeSimulator {
   void follow_branch() {
     std::optional<std::uint32_t> touched;
     while (branch_.run_to_arrival()) {
-      if (const auto finished = cycle_.recovered(branch_, touched)) {
+      if (const auto finished =
+              is_idle(branch_) ? cycle_.arrived(branch_) : cycle_.recovered(branch_, touched)) {
         table_.results.push_back(result_of(branch_, *finished));
         return;
       }
-      const bool needs_tail = is_needed(cycle_.arrived(branch_));
-      table_.results.push_back(needs_tail ? result_without_arrivals() : EpisodeTable::kUnknown);
-      if (needs_tail && table_.results.back() == EpisodeTable::kUnknown) return;
+      if (cycle_.are_later_jobs_irrelevant(branch_, touched)) {
+        table_.results.push_back(result_without_arrivals(branch_, touched));
+        return;
+      }
+      table_.results.push_back(EpisodeTable::kUnknown);
+      if (is_needed(cycle_.arrived(branch_))) {
+        tail_.continue_from(branch_);
+        table_.results.back() = result_without_arrivals(tail_, touched);
+        if (table_.results.back() == EpisodeTable::kUnknown) return;
+      }
       branch_.step();
     }
     table_.results.push_back(result_at_end(branch_));
   }
 
-  std::uint16_t result_without_arrivals() {
-    tail_.continue_from(branch_);
-    tail_.state().queue.take();
-    tail_.run_to_arrival();
-    return result_at_end(tail_);
+  std::uint16_t result_without_arrivals(Simulation& simulation, std::optional<std::uint32_t> touched) {
+    if (simulation.is_at_arrival()) simulation.state().queue.take();
+    const Counters& counters = simulation.state().counters;
+    for (Counters last = counters; simulation.step();) {
+      if (counters.held == last.held && (touched || counters.deliveries == last.deliveries)) continue;
+      last.held = counters.held;
+      last.deliveries = counters.deliveries;
+      if (const auto finished = counters.held > 0 ? cycle_.recovered(simulation, touched) : std::nullopt)
+        return result_of(simulation, *finished);
+    }
+    return result_at_end(simulation);
   }
 
   std::uint16_t result_at_end(Simulation& ended) {
@@ -145,6 +165,7 @@ class EpisodeSimulator {
   Simulation tail_;    // continues the branch without arrivals
   Simulation::Snapshot before_, at_arrival_;
   std::uint64_t first_event_ = 0;
+  bool has_arrivals_ = true;  // the trunk
   std::vector<FaultPoint> points_;
   EpisodeTable table_;
 };

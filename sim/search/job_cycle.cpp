@@ -6,6 +6,7 @@
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/search/run_judge.hpp"
+#include "sim/search/timers.hpp"
 
 namespace ackboard {
 namespace {
@@ -112,6 +113,33 @@ std::optional<std::uint32_t> touched_jobs(const State& state, std::uint32_t arri
   return touched;
 }
 
+// Whether it makes no difference which consumer gets a message, or how many seconds it waits.
+bool are_consumers_interchangeable(const Board& board) {
+  const std::vector<LinkId>& consumers = board.queues.front().consumers;
+  const Part& first = board.parts[index(board.links[index(consumers.front())].client)];
+  const bool are_replicas = std::all_of(consumers.begin(), consumers.end(), [&](LinkId link) {
+    return board.parts[index(board.links[index(link)].client)].first_replica == first.first_replica;
+  });
+  const bool has_own_keys = std::any_of(first.steps.begin(), first.steps.end(), [](const BoardStep& step) {
+    return step.key != KeyOf::none && step.link == kNoLink;
+  });
+  return board.queues.size() == 1 && are_replicas && (consumers.size() == 1 || !has_own_keys);
+}
+
+// Whether a pending request could meet another attempt of its job: its own attempt has given up on it, or
+// will.
+bool may_outlive_attempt(const State& state, const Board& board, Time at, const Event& request) {
+  const CallRow& call = state.calls[request.subject];
+  const AttemptRow& attempt = state.attempts[call.attempt];
+  if (!attempt.is_active() || attempt.call != request.subject || call.request > 1) return true;
+  bool times_out = false;
+  state.queue.for_each([&](Time timeout, std::uint64_t, const Event& event) {
+    if (event.signal == Signal::answer_overdue && event.subject == call.attempt)
+      times_out = timeout <= later(at, board.links[index(call.link)].way);
+  });
+  return times_out;
+}
+
 }  // namespace
 
 bool is_idle(const Simulation& simulation) {
@@ -150,6 +178,8 @@ std::unique_ptr<JobCycle> JobCycle::of(const Board& board, const std::vector<Goa
   auto cycle = std::make_unique<JobCycle>(board, goals);
   if (!cycle->find_phases(run)) return nullptr;
   cycle->ignores_backlog_ = !run.has_long_faults && !any_part(board, minds_backlog);
+  cycle->ignores_waiting_ =
+      cycle->ignores_waiting_ && cycle->ignores_backlog_ && are_consumers_interchangeable(board);
   return cycle;
 }
 
@@ -175,6 +205,14 @@ bool JobCycle::find_phases(const RunOptions& run) {
   while (simulation.step()) {
   }
   const Tally& tally = simulation.finish();
+  const std::vector<CallRow>& calls = simulation.state().calls;
+  // No call needs a retry, and no key expires during an episode, which is shorter than ten fault-free runs
+  // and an hour.
+  ignores_waiting_ =
+      std::none_of(calls.begin(), calls.end(), [](const CallRow& call) { return call.request > 1; }) &&
+      std::all_of(board_.parts.begin(), board_.parts.end(), [&](const Part& part) {
+        return (key_lifetime(part) - 1h) / 10 > simulation.now() - kStart;
+      });
   for (const Goal& goal : goals_) fault_free_.push_back(goal.measure->value(tally, board_));
   return tally.ending == Ending::drained && tally.fault.empty() && tally.counters.draws == 0 &&
          tally.accepted_applied == board_.jobs &&
@@ -244,10 +282,32 @@ MissedGoals JobCycle::missed(const Damage& damage) const {
 
 std::optional<std::uint32_t> JobCycle::recovered(const Simulation& simulation,
                                                  std::optional<std::uint32_t>& touched) const {
-  if (is_idle(simulation)) return arrived(simulation);
   if (!ignores_backlog_) return std::nullopt;
   if (!touched) touched = touched_jobs(simulation.state(), arrived(simulation));
   return touched && !is_any_unfinished(simulation.state(), *touched) ? touched : std::nullopt;
+}
+
+bool JobCycle::are_later_jobs_irrelevant(const Simulation& simulation,
+                                         std::optional<std::uint32_t> touched) const {
+  if (!ignores_waiting_ || !touched) return false;
+  const State& state = simulation.state();
+  std::vector<JobId> held;
+  for (const MessageRow& row : state.messages) {
+    if (row.state > MessageState::unsettled || index(row.job) >= *touched) continue;
+    if (std::find(held.begin(), held.end(), row.job) != held.end()) return false;
+    held.push_back(row.job);
+  }
+  // A handler that outlives its delivery can meet the redelivery.
+  for (const DeliveryRow& row : state.deliveries) {
+    if (row.client_side < ClientSide::done && row.broker_side != BrokerSide::unsettled) return false;
+  }
+  bool may_meet = std::any_of(state.submissions.begin(), state.submissions.end(), is_pending);
+  state.queue.for_each([&](Time at, std::uint64_t, const Event& event) {
+    const bool is_request = event.signal == Signal::request_arrives || event.signal == Signal::work_done;
+    may_meet = may_meet || event.signal == Signal::publish_arrives ||
+               (is_request && may_outlive_attempt(state, board_, at, event));
+  });
+  return !may_meet;
 }
 
 }  // namespace ackboard

@@ -52,10 +52,14 @@ class JobCycle {
   Damage damage_of(Simulation& simulation, std::uint32_t jobs, std::string& fault) const;
   [[nodiscard]] MissedGoals missed(const Damage& damage) const;
 
-  // Call this before each arrival after a run's last fault, with `touched` empty at first. Returns a number
+  // Call this now and then after a run's last fault, with `touched` empty at first. Returns a number
   // of jobs once those are finished and all later ones are certain to run as without faults.
   std::optional<std::uint32_t> recovered(const Simulation& simulation,
                                          std::optional<std::uint32_t>& touched) const;
+  // Whether the `touched` jobs end the same however many jobs follow: each has a single copy left, so nothing
+  // can race.
+  [[nodiscard]] bool are_later_jobs_irrelevant(const Simulation& simulation,
+                                               std::optional<std::uint32_t> touched) const;
 
  private:
   bool find_phases(const RunOptions& run);
@@ -69,6 +73,7 @@ class JobCycle {
   std::uint32_t period_ = 1;
   std::vector<std::optional<std::int64_t>> fault_free_;  // the value of each goal's measure
   bool ignores_backlog_ = false;                         // a job runs the same however long it has waited
+  bool ignores_waiting_ = false;                         // so does a redelivery, at any consumer
 };
 
 }  // namespace ackboard

@@ -22,7 +22,7 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
       cycle_(cycle),
       event_limit_(options.event_limit != 0 ? options.event_limit : default_event_limit(board)),
       has_long_faults_(has_long_assumptions(options.assumed(board))),
-      may_loop_(options.event_limit == 0 && board.faults.empty() && board.until == kEndless),
+      may_loop_(board.faults.empty() && board.until == kEndless),
       judges_settled_(std::any_of(goals.begin(), goals.end(),
                                   [](const Goal& goal) { return goal.measure->name == "settled"; })),
       may_skip_(std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes)),
@@ -67,7 +67,7 @@ std::optional<MissedGoals> RunJudge::judge_up_to(std::uint64_t most_events) {
   last_ending_ = tally.ending;
   MissedGoals missed = 0;
   if (tally.ending != Ending::drained && !judges_settled_) missed |= kUnsettled;
-  if (loops || (options_.event_limit == 0 && tally.ending == Ending::event_limit)) missed |= kEndlessRun;
+  if (options_.event_limit == 0 && tally.ending == Ending::event_limit) missed |= kEndlessRun;
   for (std::size_t at = 0; at < goals_.size(); ++at) {
     if (!goals_[at].met_by(goals_[at].measure->value(tally, board_))) missed |= MissedGoals{1} << at;
   }
@@ -94,7 +94,9 @@ bool RunJudge::loops_for_ever(std::uint64_t most_events) {
     simulation_.set_event_limit(event_limit_);
     const std::optional<Loop> loop = find_loop(stretch / 4);
     const std::uint64_t before = simulation_.state().counters.events;
-    if (loop && outlives_keys(*loop)) return true;
+    // A caller that sets an event limit gets the counts at that limit.
+    const bool may_stop = loop && (options_.event_limit == 0 || (may_skip_ && !loop->has_effects));
+    if (may_stop && outlives_keys(*loop)) return true;
     skipped += simulation_.state().counters.events - before;
   }
   run_to(most_events);
@@ -110,10 +112,12 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   Time since{};
   std::uint64_t next_exchange = 0;
   std::size_t first_live = 0, unpolled_bytes = 0;
-  std::uint64_t rows = 0;  // A state that keeps growing cannot recur, and takes long to hash.
+  // A state that keeps growing cannot recur, and takes long to hash.
+  const std::size_t submissions = state.submissions.size();
+  std::uint64_t rows = 0;
   for (std::uint64_t event = 0; event < most_events && rows < 64 * most_events; ++event) {
     const Simulation::StateHash hash = simulation_.recurrence_hash(first_live);
-    rows += state.deliveries.size() - first_live + state.submissions.size() - state.jobs.size();
+    rows += state.deliveries.size() - first_live;
     if (event > 0 && hash == kept) {
       if (state.counters.draws != before.draws) return std::nullopt;
       return Loop{state.now - since, state.counters.events - before.events,
@@ -128,7 +132,7 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
     unpolled_bytes += state.bytes();
     if (unpolled_bytes >= kBytesBetweenPolls && ask_to_stop()) break;
     unpolled_bytes %= kBytesBetweenPolls;
-    if (!simulation_.step()) break;
+    if (!simulation_.step() || state.submissions.size() > submissions) break;
   }
   return std::nullopt;
 }
