@@ -10,6 +10,7 @@
 #include "cli/input.hpp"
 #include "cli/page/findings.hpp"
 #include "cli/page/page.hpp"
+#include "cli/page/page_search.hpp"
 #include "cli/page/site.hpp"
 #include "cli/problems.hpp"
 #include "cli/progress.hpp"
@@ -32,6 +33,8 @@ constexpr const char* kPageFooter =
     "The page shows the results of the runs: the first failure, a table and animations of the\n"
     "boards. It can be read and printed without JavaScript. The command replaces a page that\n"
     "Ackboard wrote, but never another file.\n\n"
+    "For each variant that passes its run, the page also shows what a search of single faults\n"
+    "finds: a counterexample, or the margins. A large board is not searched.\n\n"
     "If the browser files are available (./dev web --build makes them), the demo runs the\n"
     "simulator in the page, and \"Play a level\" opens the player.\n\n"
     "Examples:\n"
@@ -141,7 +144,7 @@ ExitStatus write_single(const PageArguments& arguments, const RunFile& page, con
   return ExitStatus::all_met;
 }
 
-ExitStatus make_page(const PageArguments& arguments, Console& console) {
+ExitStatus make_page(PageArguments arguments, Console& console) {
   if (arguments.out.empty() == arguments.single.empty()) {
     return report_bad_input("give either --out DIR to write a folder, or --single FILE to write one file", "",
                             Format::text, console);
@@ -165,6 +168,8 @@ ExitStatus make_page(const PageArguments& arguments, Console& console) {
       console.error << "note: " << printable(variant.title()) << " is inconclusive. " << printable(doubt)
                     << "\n";
   }
+  arguments.page.search =
+      search_section_html(*page.file.scenario, page.result, arguments.file, arguments.read);
   return arguments.out.empty() ? write_single(arguments, page, demo, console)
                                : write_folder(arguments, page, demo, console);
 }

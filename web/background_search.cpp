@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
+#include "verdict/enough_jobs.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
 EM_JS(void, page_search, (const void* who, const char* request), { Module.page.search(who, UTF8ToString(request)); });
@@ -28,48 +29,79 @@ namespace {
 
 using Json = nlohmann::json;
 
-// Both sides are the same program, so a fault is the same bytes there.
-static_assert(std::is_trivially_copyable_v<Injection>);
-
-Json bytes_of(const std::vector<Injection>& faults) {
-  std::vector<std::uint8_t> bytes(faults.size() * sizeof(Injection));
-  if (!bytes.empty()) std::memcpy(bytes.data(), faults.data(), bytes.size());
-  return bytes;
+// Both sides are the same program, so a flat value is the same bytes there.
+template <class Flat>
+Json bytes_of(const Flat& value) {
+  static_assert(std::is_trivially_copyable_v<Flat>);
+  const auto* first = reinterpret_cast<const std::uint8_t*>(&value);
+  return std::vector<std::uint8_t>(first, first + sizeof(Flat));
 }
 
-std::vector<Injection> faults_of(const Json& json) {
-  const auto bytes = json.get<std::vector<std::uint8_t>>();
-  std::vector<Injection> faults(bytes.size() / sizeof(Injection));
-  if (!bytes.empty()) std::memcpy(static_cast<void*>(faults.data()), bytes.data(), bytes.size());
-  return faults;
+template <class Flat>
+void read_bytes(Flat& value, const Json& json) {
+  std::memcpy(static_cast<void*>(&value), json.get<std::vector<std::uint8_t>>().data(), sizeof(Flat));
+}
+
+Json json_of(const Break& broken) {
+  Json faults = Json::array();
+  for (const Injection& fault : broken.faults) faults.push_back(bytes_of(fault));
+  return {broken.bit, std::move(faults), broken.also_broken, broken.is_timing};
+}
+
+Break break_of(const Json& json) {
+  Break broken{json[0].get<MissedGoals>(), {}, json[2].get<std::vector<std::uint64_t>>(), json[3].get<bool>()};
+  for (const Json& fault : json[1]) read_bytes(broken.faults.emplace_back(), fault);
+  return broken;
 }
 
 Json json_of(const JudgedSearch& judged) {
   const SearchResult& result = judged.result;
-  Json json = {{"exhausted", result.exhausted}, {"endless", result.endless},       {"fault", result.fault},
-               {"depths", Json::array()},       {"breaks", Json::array()},         {"doubts", judged.doubts}};
+  Json json = {{"exhausted", result.exhausted},
+               {"endless", result.endless},
+               {"fault", result.out_of_memory ? std::string("out of memory") : result.fault},
+               {"timings", bytes_of(result.timings)},
+               {"more_jobs", judged.with_more_jobs != nullptr},
+               {"doubts", judged.doubts},
+               {"depths", Json::array()},
+               {"breaks", Json::array()},
+               {"margins", Json::array()}};
   for (const SearchDepth& depth : result.depths) json["depths"].push_back({depth.schedules, depth.states, depth.broken});
-  for (const Break& broken : result.breaks)
-    json["breaks"].push_back(
-        {{"bit", broken.bit}, {"faults", bytes_of(broken.faults)}, {"also_broken", broken.also_broken}});
+  for (const Break& broken : result.breaks) json["breaks"].push_back(json_of(broken));
+  for (const ExplainedMargin& margin : judged.margins)
+    json["margins"].push_back({bytes_of(margin.assumption), margin.where, bytes_of(margin.safe_up_to),
+                               json_of(margin.limit), margin.reason, margin.culprit, margin.harm});
   return json;
 }
 
-void read_into(JudgedSearch& judged, const Json& json) {
-  judged.doubts = json["doubts"].get<std::vector<std::string>>();
+void read_into(FinishedSearch& judged, const Json& json) {
   SearchResult& result = judged.result;
+  result.fault = json["fault"].get<std::string>();
+  if (!json.contains("depths")) return;  // the Worker failed
+  judged.doubts = json["doubts"].get<std::vector<std::string>>();
   result.exhausted = json["exhausted"].get<bool>();
   result.endless = json["endless"].get<bool>();
-  result.fault = json["fault"].get<std::string>();
+  read_bytes(result.timings, json["timings"]);
   for (const Json& each : json["depths"]) {
     SearchDepth& depth = result.depths.emplace_back();
     depth.schedules = each[0].get<std::uint64_t>();
     depth.states = each[1].get<std::uint64_t>();
     depth.broken = each[2].get<std::uint64_t>();
   }
-  for (const Json& each : json["breaks"])
-    result.breaks.push_back({each["bit"].get<MissedGoals>(), faults_of(each["faults"]),
-                             each["also_broken"].get<std::vector<std::uint64_t>>()});
+  for (const Json& each : json["breaks"]) result.breaks.push_back(break_of(each));
+  for (const Json& each : json["margins"]) {
+    ExplainedMargin& margin = judged.margins.emplace_back();
+    read_bytes(margin.assumption, each[0]);
+    margin.where = each[1].get<std::string>();
+    read_bytes(margin.safe_up_to, each[2]);
+    margin.limit = break_of(each[3]);
+    margin.reason = each[4].get<std::string>();
+    margin.culprit = each[5].get<std::string>();
+    margin.harm = each[6].get<std::string>();
+  }
+  if (!json["more_jobs"].get<bool>()) return;
+  // The variant and the seed determine the larger board, so the page builds it again.
+  if (std::optional<Variant> burst = with_enough_jobs(judged.variant, judged.options.seed))
+    judged.with_more_jobs = std::make_shared<const Variant>(std::move(*burst));
 }
 
 // All that a player's search states.
@@ -81,6 +113,8 @@ Json request_of(const Variant& variant, const SearchOptions& options, SearchFor 
           {"purpose", static_cast<std::uint32_t>(purpose)},
           {"seed", options.seed},
           {"most_faults", options.most_faults},
+          {"assume", bytes_of(options.assume)},
+          {"timings", bytes_of(options.timings)},
           {"kinds", std::move(kinds)}};
 }
 
@@ -127,6 +161,8 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   SearchOptions options;
   options.seed = request["seed"].get<std::uint64_t>();
   options.most_faults = request["most_faults"].get<std::uint32_t>();
+  read_bytes(options.assume, request["assume"]);
+  read_bytes(options.timings, request["timings"]);
   for (const Json& name : request["kinds"]) options.kinds.push_back(find_fault_kind(name.get<std::string>()));
   const auto all = static_cast<double>(count_single_faults(variant.board, options).value_or(0));
   double judged = 0;

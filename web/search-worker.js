@@ -17,7 +17,6 @@ onmessage = async ({data: {module, request}}) => {
     });
     postMessage(program.ccall('ackboard_search', 'string', ['string'], [request]));
   } catch (fault) {
-    const nothing = {exhausted: false, endless: false, depths: [], breaks: [], doubts: []};
-    postMessage(JSON.stringify({...nothing, fault: String(fault)}));
+    postMessage(JSON.stringify({fault: String(fault)}));
   }
 };

@@ -249,7 +249,7 @@ class PictureWriter {
       sprites_.add(kUnder, "down",
                    "<rect x=\".5\" y=\".5\" width=\"327\" height=\"" +
                        short_number(band.bottom - band.top - 1) + "\" rx=\"9\"/>" +
-                       text_at(316, 22, "end", "crashed"),
+                       text_at(316, 22, "end", outage.is_frozen ? "frozen" : "crashed"),
                    {from, std::max(to, std::min(from + 1.5, clock_.length())), band.top, band.top});
       return;
     }

@@ -36,6 +36,8 @@ std::pair<std::string, std::string> words_of_fault(const Fault& fault) {
   if (kind == "fail") return {"error", "errors"};
   if (kind == "repeat") return {"second click", "second clicks"};
   if (kind == "slow") return {"delay", "delays"};
+  if (kind == "freeze") return {"frozen process", "frozen processes"};
+  if (kind == "redrive") return {"redrive", "redrives"};
   return {"fault", "faults"};
 }
 
@@ -107,9 +109,10 @@ std::string filled(std::string_view words, std::int64_t number, std::string_view
   return text;
 }
 
-// Some were charged more than twice.
+// Whether some card was charged more than twice. Only a board with several effects has a measure for each.
 bool is_more_than_twice(const VariantResult& result) {
-  return value_of(result.report, "duplicates").value_or(0) >
+  const std::int64_t all = value_of(result.report, "duplicates").value_or(0);
+  return value_of(result.report, "duplicates of charge").value_or(all) >
          value_of(result.report, "jobs_charged_twice").value_or(0);
 }
 

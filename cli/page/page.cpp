@@ -359,6 +359,7 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"style", std::string(page_file("style"))},
               {"script", std::string(page_file("script"))},
               {"table", table_html(comparison_of(result))},
+              {"search", options.search},
               {"numbers", numbers_html(board)},
               {"noun", std::string(job_noun(board))},
               {"player", html_text(options.player)},

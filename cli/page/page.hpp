@@ -27,6 +27,7 @@ struct PageOptions {
   std::string loader;  // the function of that module which loads it
   // Instead of an address, in a page that is one file: the bytes of the engine's module and binary.
   std::string engine_module, engine_binary;
+  std::string search;   // HTML from search_section_html(); if empty, the page has no such section
   std::string picture;  // of a preview: a file beside the page; empty: none
 };
 

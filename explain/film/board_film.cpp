@@ -28,6 +28,9 @@ class StayCollector {
 
   void take(EntryId id, const Entry& entry) {
     now_ = {entry.at, id};
+    // A crash also ends a freeze.
+    if (entry.what == What::thawed || entry.what == What::crashed) end_outage(entry.part, kNoLink);
+    if (entry.what == What::frozen) film_.outages.push_back({entry.part, kNoLink, now_, kFilmEnd, true});
     if (entry.what == What::crashed) film_.outages.push_back({entry.part, kNoLink, now_});
     if (entry.what == What::restarted) end_outage(entry.part, kNoLink);
     if (entry.what == What::connection_lost) film_.outages.push_back({entry.part, link_of(entry), now_});

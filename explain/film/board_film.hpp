@@ -69,11 +69,12 @@ struct Trip {
   FilmMoment from{}, to{};
 };
 
-// A part that is down, or a link without a connection.
+// A part that is down or frozen, or a link without a connection.
 struct Outage {
   PartId part = kNoPart;
   LinkId link = kNoLink;  // kNoLink: the part itself
   FilmMoment from{}, to = kFilmEnd;
+  bool is_frozen = false;
 };
 
 struct FilmStep {

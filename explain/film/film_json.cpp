@@ -85,6 +85,7 @@ FilmJson film_json(const Variant& variant, std::uint64_t seed) {
   add("outages", film.outages, [](const Outage& each) {
     FilmJson row = {{"part", index(each.part)}, {"from", milliseconds(each.from.at)}};
     if (each.link != kNoLink) row["link"] = index(each.link);
+    if (each.is_frozen) row["frozen"] = true;
     if (!(each.to == kFilmEnd)) row["to"] = milliseconds(each.to.at);
     return row;
   });

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "explain/playback/pauses.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
 #include "io/text/quoted_text.hpp"
@@ -112,7 +114,10 @@ class FilmTeller {
         return {capitalized(the_part(board_, entry.part)) + " answers with an error",
                 "That need not mean that nothing was done."};
       case What::slowed:
-        return {capitalized(the_part(board_, entry.part)) + " is slow", "It takes longer than usual."};
+        return tell_slow(entry);
+      case What::frozen:
+        return {capitalized(the_part(board_, entry.part)) + " freezes",
+                "It keeps its connections, but sends no acknowledgment, lease renewal or heartbeat."};
       case What::dead_lettered:
         return {capitalized(job()) + " is set aside", "The broker gives it up; a person can look at it.",
                 Words::Weight::bad};
@@ -142,6 +147,14 @@ class FilmTeller {
     return {capitalized(the_part(board_, entry.part)) + ": " + std::string(kind.sentence),
             "This affects " + job() + ".",
             kind.category == EventCategory::damage ? Words::Weight::bad : Words::Weight::usual};
+  }
+
+  [[nodiscard]] Words tell_slow(const Entry& entry) const {
+    const std::string part = capitalized(the_part(board_, entry.part));
+    const Fault* pause = pause_at(board_, entry);
+    if (pause == nullptr) return {part + " is slow", "It takes longer than usual."};
+    return {part + " pauses", "Its handler waits " + rounded_text(pause->amount) + " before the step “" +
+                                  std::string(step_kinds()[pause->what]->name) + "”."};
   }
 
   [[nodiscard]] std::string job() const { return std::string(job_noun(board_)) + " " + number_; }
@@ -204,6 +217,8 @@ class FilmTeller {
     for (std::size_t at = trace_.size(); at-- > 0;) {
       const Entry& entry = trace_[at];
       if (entry.message != sent.message || entry.delivery != sent.delivery - 1) continue;
+      if (entry.what == What::lease_ended && entry.detail != 0)
+        return "The handler had given it back with a delay, and that delay has ended.";
       if (entry.what == What::lease_ended)
         return "No answer came within the lease, so the broker hands it out again.";
       const bool has_moved = entry.what == What::returned && entry.cause != kNoEntry &&
@@ -276,14 +291,29 @@ void tell_missing(BoardFilm& film, const Board& board) {
   }
 }
 
+// The entries of the followed job, and each freeze of a part that has the job in hand.
+std::set<EntryId> story_entries(const BoardFilm& film, const Board& board, std::span<const Entry> trace) {
+  std::set<EntryId> entries;
+  for (const Moment& moment : tell_job(board, trace, film.followed)) entries.insert(moment.entry);
+  for (const Outage& outage : film.outages) {
+    const auto is_frozen_too = [&](const Stay& stay) {
+      return stay.job == film.followed && stay.part == outage.part && stay.from.at < outage.to.at &&
+             stay.to.at >= outage.from.at && (stay.stand == Stand::waiting || stay.stand == Stand::working);
+    };
+    if (outage.is_frozen && std::any_of(film.stays.begin(), film.stays.end(), is_frozen_too))
+      entries.insert(outage.from.entry);
+  }
+  return entries;
+}
+
 void tell_steps(BoardFilm& film, const Board& board, std::span<const Entry> trace) {
   const FilmTeller teller(film, board, trace);
-  for (const Moment& moment : tell_job(board, trace, film.followed)) {
-    if (moment.at > film.end || film.story.size() >= kMostSteps) break;
-    const Entry& entry = trace[index(moment.entry) - 1];
-    Words words = teller.tell(moment.entry);
+  for (const EntryId id : story_entries(film, board, trace)) {
+    const Entry& entry = trace[index(id) - 1];
+    if (entry.at > film.end || film.story.size() >= kMostSteps) break;
+    Words words = teller.tell(id);
     if (words.title.empty()) continue;
-    FilmStep step{{moment.at, moment.entry},
+    FilmStep step{{entry.at, id},
                   entry.what,
                   std::move(words.title),
                   std::move(words.text),

@@ -14,6 +14,9 @@ namespace ackboard {
 struct FinishedSearch : JudgedSearch {
   Variant variant;  // that was searched
   SearchOptions options;
+
+  // The variant's own jobs pass, and the result is that of a board with more.
+  [[nodiscard]] bool needs_more_jobs() const { return &searched_variant(*this, variant) != &variant; }
 };
 
 // A level's star has its own rule (levels/level/judge.hpp), which needs only the counterexamples.

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "explain/playback/pauses.hpp"
 #include "explain/story/highlights.hpp"
 
 namespace ackboard {
@@ -113,7 +114,8 @@ void Film::add_beats(const BoardRun& run, double pace) {
   Duration now{};
   for (std::size_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
-    Look look = look_of(entry.what);
+    const bool is_pause = pause_at(run.playback.board(), entry) != nullptr;
+    Look look = is_pause ? Look{900ms, true} : look_of(entry.what);
     const double usual = paces.of(entry);
     const Beat* sent = entry.cause == kNoEntry ? nullptr : &beats_[index(entry.cause) - 1];
     // A commit shows all that counts from then on.

@@ -72,6 +72,7 @@ std::vector<PartCounts> part_counts(BoardRun& run, std::size_t position) {
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     const Part& part = board.parts[at];
     counts[at].up = state.parts[at].up;
+    counts[at].is_frozen = counts[at].up && state.now < state.parts[at].frozen_until;
     if (part.role == Role::publisher) count_jobs(part, state, counts[at]);
     const PartId id{static_cast<std::uint16_t>(at)};
     counts[at].books = run.books.of(id, entries);

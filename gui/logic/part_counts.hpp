@@ -10,6 +10,7 @@ namespace ackboard {
 
 struct PartCounts {
   bool up = true;
+  bool is_frozen = false;
   std::uint32_t published = 0, confirmed = 0, told_failed = 0;             // of users: jobs; of a relay
   std::uint32_t in_outbox = 0;                                             // of a database: not sent yet
   std::uint32_t ready = 0, unsettled = 0, dead_lettered = 0, dropped = 0;  // of a broker: messages

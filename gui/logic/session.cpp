@@ -86,12 +86,18 @@ void Session::set_value(const std::vector<std::string>& path, Node value, std::s
   change(with_value(edits_->document(), variant(), path, std::move(value)), std::move(name));
 }
 
-void Session::add_fault(Node fault, std::string name) {
-  Node shared = with_fault(edits_->document(), variant(), fault);
+void Session::add_fault(Node fault, std::string name) { add_faults({std::move(fault)}, std::move(name)); }
+
+void Session::add_faults(const std::vector<Node>& faults, std::string name) {
+  const auto with_all = [&](bool alone) {
+    Node document = edits_->document();
+    for (const Node& fault : faults) document = with_fault(document, variant(), fault, alone);
+    return document;
+  };
+  Node shared = with_all(false);
   // Another variant may not have the part.
   const bool fits = read_scenario_or_level(document_text(shared), {}).problems.empty();
-  change(fits ? std::move(shared) : with_fault(edits_->document(), variant(), std::move(fault), true),
-         std::move(name));
+  change(fits ? std::move(shared) : with_all(true), std::move(name));
 }
 
 void Session::remove_fault(std::size_t fault, std::string name) {

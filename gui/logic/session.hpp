@@ -37,6 +37,7 @@ class Session {
   [[nodiscard]] const Node& seen() const { return seen_; }
   void set_value(const std::vector<std::string>& path, Node value, std::string name);
   void add_fault(Node fault, std::string name);
+  void add_faults(const std::vector<Node>& faults, std::string name);  // as one step of undo
   void remove_fault(std::size_t fault, std::string name);
   void change(Node document, std::string name);
   void undo();

@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "explain/playback/pauses.hpp"
 #include "explain/story/highlights.hpp"
 #include "gui/logic/scene.hpp"
 #include "gui/logic/texts.hpp"
@@ -74,7 +75,21 @@ class Teller {
                      say("It has done its part, and the worker does not know.")}};
       case What::received:
         return tell_delivery(entry, number);
+      case What::frozen:
+        return Said{Weight::crash,
+                    {board_.parts[index(entry.part)].role == Role::consumer ? say("The worker freezes.")
+                                                                            : say("The relay freezes."),
+                     say("It keeps what it has, and the queue hears nothing from it.")}};
+      case What::slowed:
+        if (pause_at(board_, entry) == nullptr) return std::nullopt;
+        return Said{
+            Weight::lost,
+            {say("The worker pauses at payment {1}.", {number}), say("Everything else goes on meanwhile.")}};
       case What::lease_ended:
+        if (entry.detail != 0)
+          return Said{Weight::again,
+                      {say("Payment {1} has waited long enough.", {number}),
+                       say("It was given back with a delay, and the queue may now send it again.")}};
         return Said{Weight::again,
                     {say("The queue stops waiting for {1}.", {number}),
                      say("It heard no “done” in time, so somebody else may have it.")}};
@@ -119,7 +134,6 @@ class Teller {
       case What::rolled_back:
       case What::returned:
       case What::unchanged:
-      case What::slowed:
       case What::rejected:
       case What::lost_in_crash:
         return std::nullopt;

@@ -198,8 +198,11 @@ void draw_words(const BoardDrawing& drawing, const Part& part, const PartCounts&
   float y = 26;
   for (const std::string& line : words.lines) {
     if (line.empty()) continue;
-    const bool tells_down = !counts.up && y == 26;
-    put(small, kSmall, y, tells_down ? ui.theme.bad : ui.theme.faint, line, width);
+    if (counts.is_frozen && y == 26) {
+      put(small, kSmall, y, ui.theme.warning, say("frozen"), width);
+    } else {
+      put(small, kSmall, y, !counts.up && y == 26 ? ui.theme.bad : ui.theme.faint, line, width);
+    }
     y += 17;
   }
   draw_counts(drawing, part, counts, {at.x, at.y + drawing.size(y + 1)}, width);
@@ -227,7 +230,10 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
     drawing.list.AddRect({from.x - gap, from.y - gap}, {to.x + gap, to.y + gap}, theme.accent,
                          drawing.size(11), 0, drawing.size(2));
   }
-  const ImU32 border = !counts.up ? theme.bad : selected ? theme.accent : theme.border;
+  const ImU32 border = !counts.up         ? theme.bad
+                       : counts.is_frozen ? theme.warning
+                       : selected         ? theme.accent
+                                          : theme.border;
   drawing.list.AddRect(from, to, border, rounding, 0, (selected || !counts.up ? 2 : 1) * theme.border_width);
   const float margin = drawing.size(11);
   const float width = drawing.layout.card.x - 2 * margin;

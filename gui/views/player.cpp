@@ -145,16 +145,17 @@ void Player::try_every_fault() {
   }
   session.cursor().clock().pause();
   searched_generation = session.generation();
-  search.start(variant_to_search(*variant, true), std::move(options));
+  search.start(variant_to_search(*variant, true), options_for(*variant, std::move(options)));
 }
 
 void Player::load_counterexample(std::size_t which) {
   if (!found || which >= found->result.breaks.size()) return;
-  const std::vector<Injection> faults = found->result.breaks[which].faults;
-  for (std::size_t at = 0; at < faults.size(); ++at) {
-    session.add_fault(exact_fault(found->variant.board, found->options, faults, at),
-                      fault_words(found->variant.board, faults[at]));
-  }
+  const std::vector<Injection>& schedule = found->result.breaks[which].faults;
+  if (schedule.empty() || found->needs_more_jobs()) return;
+  std::vector<Node> faults;
+  for (std::size_t at = 0; at < schedule.size(); ++at)
+    faults.push_back(exact_fault(found->variant.board, found->options, schedule, at));
+  session.add_faults(faults, fault_words(found->variant.board, schedule.front()));
   go_to_break();
 }
 

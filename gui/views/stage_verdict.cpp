@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "gui/logic/search_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/verdict_words.hpp"
 #include "gui/views/stage_actions.hpp"
@@ -109,13 +110,11 @@ class VerdictPainter {
                   all = std::max<std::uint64_t>(levels_.search().all(), tried), broken = 0;
     if (found && found->result.depths.size() > 1) {
       all = tried = found->result.depths[1].schedules;
-      broken = found->result.depths[1].broken;
+      broken = fails_only_by_timing(found->result) ? 1 : found->result.depths[1].broken;
     }
     const std::uint64_t each = mishaps_each(all);
-    std::string words = !found ? say("{1} of {2} mishaps tried, no harm so far", {tried, all})
-                        : broken > 0
-                            ? say("{1} of {2} mishaps do harm. Choose a red one to see it.", {broken, all})
-                            : say("{1} mishaps tried, no harm", {all});
+    std::string words =
+        found ? star_summary(found->result) : say("{1} of {2} mishaps tried, no harm so far", {tried, all});
     if (each > 1) words += " " + say("(each square is {1})", {each});
     y_ += signs_.lines({left_, y_}, 14, theme_.faint, words, box_.to.x - left_ - d_.px(12));
     draw_squares(tried, all, broken);

@@ -1,0 +1,40 @@
+#include "gui/logic/search_words.hpp"
+
+#include "gui/logic/texts.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+
+std::uint64_t single_faults_tried(const SearchResult& result) {
+  return result.depths.size() > 1 ? result.depths[1].schedules : 0;
+}
+
+bool fails_only_by_timing(const SearchResult& result) {
+  return result.timings.broken > 0 && result.depths[1].broken == 0;
+}
+
+std::string failure_summary(const SearchResult& result) {
+  const auto count = [](std::uint64_t number) {
+    return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
+  };
+  if (fails_only_by_timing(result)) {
+    return say("A single fault breaks a goal in {1} of {2} races and other timings. The first for each goal:",
+               {count(result.timings.broken), count(result.timings.safe + result.timings.broken)});
+  }
+  return say(
+      "{1} of {2} single faults break a goal. The first for each goal:",
+      {count(result.depths.size() > 1 ? result.depths[1].broken : 0), count(single_faults_tried(result))});
+}
+
+std::string star_summary(const SearchResult& result) {
+  const std::uint64_t tried = single_faults_tried(result);
+  if (fails_only_by_timing(result))
+    return say("A mishap does harm if its timing is unlucky. Choose the red one to see it.");
+  if (tried > 0 && result.depths[1].broken > 0)
+    return say("{1} of {2} mishaps do harm. Choose a red one to see it.", {result.depths[1].broken, tried});
+  if (!result.exhausted) return say("One run never ends, so not every mishap could be tried.");
+  if (result.timings.safe == 0) return say("{1} mishaps tried, no harm", {tried});
+  return say("{1} mishaps and {2} other timings tried, no harm", {tried, result.timings.safe});
+}
+
+}  // namespace ackboard
