@@ -235,7 +235,7 @@ TEST_CASE("a board that never acknowledges proves nothing, in a run and in a sea
 
 // Measured on RabbitMQ with pika: the handler of a lost connection commits, while another worker has its
 // message already.
-TEST_CASE("a search that holds proves nothing where a handler that outlives its connection breaks it") {
+TEST_CASE("a search finds the duplicate of a handler that outlives its connection") {
   const auto search_says = [](const std::string& handler, const std::string& client) {
     return ackboard_says({"search", "-", "--faults", "1"},
                          R"({"version": 1, "name": "pool", "board": {
@@ -250,14 +250,17 @@ TEST_CASE("a search that holds proves nothing where a handler that outlives its 
   };
   const std::string looks_first = R"(["begin", "check", "effect", "record", "commit", "ack"])";
   const Answer open = search_says(looks_first, "");
-  CHECK(open.status == 3);
-  CHECK(says(open.out, "most client libraries keep a handler running when the broker connection is lost"));
-  CHECK(search_says(looks_first, R"("on_connection_loss": "finish", )").status == 3);
-  CHECK(search_says(looks_first, R"("on_connection_loss": "stop", )").status == 0);
+  CHECK(open.status == 1);
+  CHECK(says(open.out, "Duplicates is 1"));
+  CHECK(search_says(looks_first, R"("on_connection_loss": "finish", )").status == 1);
+  // Stopping the handler does not help when the producer publishes again and both copies pass the check.
+  const Answer stopped = search_says(looks_first, R"("on_connection_loss": "stop", )");
+  CHECK(stopped.status == 1);
+  CHECK(says(stopped.out, "its check found nothing"));
 }
 
 // A provider works on when its client dies, and answers the same key with 409 meanwhile.
-TEST_CASE("a search that holds proves nothing where a worker that dies during its call breaks it") {
+TEST_CASE("a search finds the lost write of a worker that dies during its call") {
   const auto search_says = [](const std::string& on_409) {
     return ackboard_says({"search", "-", "--faults", "1"}, R"({"version": 1, "name": "ledger", "board": {
       "users": {"kind": "users", "jobs": 2, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
@@ -273,8 +276,8 @@ TEST_CASE("a search that holds proves nothing where a worker that dies during it
     "goals": {"duplicates": "none", "lost_writes": "none"}})");
   };
   const Answer taken_for_done = search_says("ack");
-  CHECK(taken_for_done.status == 3);
-  CHECK(says(taken_for_done.out, R"(add it to "faults" to see how: {"kind": "crash", "part": "worker 1")"));
+  CHECK(taken_for_done.status == 1);
+  CHECK(says(taken_for_done.out, "Lost writes is 1"));
   CHECK(search_says("requeue").status == 0);
 }
 

@@ -1,5 +1,6 @@
 #include "cli/report/gate_options.hpp"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,11 +18,12 @@ ReportTarget read_report_target(const std::string& text) {
   const std::string name = text.substr(0, equals);
   std::vector<std::string_view> names;
   for (const ReportFormat& format : report_formats()) names.push_back(format.name);
-  for (const ReportFormat& format : report_formats()) {
-    if (format.name != name) continue;
+  const auto format = std::find_if(report_formats().begin(), report_formats().end(),
+                                   [&name](const ReportFormat& each) { return each.name == name; });
+  if (format != report_formats().end()) {
     if (equals == std::string::npos || equals + 1 == text.size())
       throw CLI::ValidationError("--report", "\"" + text + "\" names no file; expected " + name + "=FILE");
-    return {&format, text.substr(equals + 1)};
+    return {&*format, text.substr(equals + 1)};
   }
   const std::string nearest = nearest_name(name, names);
   throw CLI::ValidationError("--report", "unknown format " + in_quotes(name) + "; expected " +
