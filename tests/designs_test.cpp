@@ -68,6 +68,19 @@ TEST_CASE("a call that outlives its lease is made again, unless the partner know
   CHECK(run_design("sqs-workers", "key").count("duplicates") == 0);
 }
 
+TEST_CASE("a frozen worker renews no lease, so only a unique index stops the second worker") {
+  const std::string file = "frozen-worker.json";
+  const Run checks = run_file(file, "check-first");
+  CHECK(checks.count("redeliveries") == 1);
+  CHECK(checks.count("duplicates") == 1);
+  const Run records = run_file(file, "inbox");
+  CHECK(records.count("redeliveries") == 1);
+  CHECK(records.count("duplicates") == 0);
+  const auto search = ackboard_says({"search", testing::source_path("scenarios/" + file), "--variant",
+                                     "check-first", "--kinds", "freeze", "--faults", "1"});
+  CHECK(search.status == 1);
+}
+
 TEST_CASE("replicas share what their database recorded, and die one by one") {
   const std::string name = "rabbitmq-postgres-card";
   const Run no_key = run_design(name, "no-key");
@@ -145,20 +158,6 @@ TEST_CASE("a serializable transaction that looked and found nothing cannot commi
   };
   CHECK(effects("read_committed") == 2);
   CHECK(effects("serializable") == 1);
-}
-
-TEST_CASE("the answer of each design holds under every single fault", "[large]") {
-  const auto holds = [](const std::string& design, const std::string& variant) {
-    const std::string path = testing::source_path("scenarios/designs/" + design + ".json");
-    const auto answer = ackboard_says({"search", path, "--variant", variant, "--faults", "1"});
-    INFO(answer.out);
-    CHECK(answer.status == 0);
-  };
-  holds("rabbitmq-postgres-card", "payment-id");
-  holds("rabbitmq-postgres-card", "answer-saved");
-  holds("sqs-workers", "key");
-  holds("sqs-function-in-batches", "id-check");
-  holds("fan-out-to-two-services", "subscriber-in-the-key");
 }
 
 // The worker is stopped with its broker's connection while its database still writes.

@@ -74,7 +74,7 @@ struct Column {
 // Over AMQP a message gets lost only with its connection, so the two are one column; and who is taken for
 // dead by a group is treated like one that died.
 constexpr std::array kColumns{Column{"network loss", "lose,disconnect"}, Column{"crash", "crash,rebalance"},
-                              Column{"error", "fail"}, Column{"slow part", "slow"},
+                              Column{"error", "fail"}, Column{"pause", "slow,freeze"},
                               Column{"client retry", "repeat"}};
 
 // A second queue of the same kind, fed by the worker or by a relay, and who takes from it.
