@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/catalog.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -82,14 +83,21 @@ class PlainSearch {
     }
   }
 
-  // Of several faults each is of a kind that is tried together with others.
-  [[nodiscard]] bool may_hit(const FaultPoint& point, const Faults& schedule) const {
-    const std::vector<const FaultKind*> kinds = options_.kinds_after(board_, schedule);
-    const auto is_tried = [&](const FaultPoint& each) {
-      return kind_that_hits(board_, kinds, each) != nullptr;
+  // Several faults are all of the kinds that are tried together, or they are one `slow` and one such `crash`.
+  [[nodiscard]] bool may_hit(const FaultPoint& point, Faults schedule) const {
+    if (point.question == Question::pausing) return false;  // only the timings pause a handler
+    schedule.push_back({point});
+    const auto count_of = [&](const std::vector<const FaultKind*>& kinds) {
+      return static_cast<std::size_t>(std::count_if(
+          schedule.begin(), schedule.end(),
+          [&](const Injection& fault) { return kind_that_hits(board_, kinds, fault.point) != nullptr; }));
     };
-    return is_tried(point) && std::all_of(schedule.begin(), schedule.end(),
-                                          [&](const Injection& fault) { return is_tried(fault.point); });
+    if (count_of(options_.kinds) < schedule.size()) return false;
+    if (schedule.size() == 1 || options_.kinds_together.empty()) return true;
+    const std::size_t together = count_of(options_.kinds_together);
+    return together == schedule.size() ||
+           (schedule.size() == 2 && together == 1 && count_of({find_fault_kind("slow")}) == 1 &&
+            count_of({find_fault_kind("crash")}) == 1);
   }
 
   void note_points(const Faults& schedule, const Points& asked) {

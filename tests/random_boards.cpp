@@ -66,6 +66,8 @@ class BoardRoller {
     if (family_ == kTopics) make_topics();
     if (family_ == kLimits) add_limits();
     if (family_ == kChains && second.empty()) add_chain();
+    // The fingerprints of the first family are pinned, so only the others get these faults.
+    for (std::uint64_t faults = family_ == 0 ? 0 : dice_.below(3); faults-- > 0;) add_pause();
     return std::move(draft_);
   }
 
@@ -308,6 +310,26 @@ class BoardRoller {
     if (kind == "slow") fill_slowness(fault);
     if (kind == "disconnect") fill_disconnect(fault);
     if (kind == "repeat") fill_repeat(fault);
+    draft_.faults.push_back(std::move(fault));
+  }
+
+  // A frozen process, or a handler that waits before a step. The long ones outlast leases, sessions and
+  // heartbeats.
+  void add_pause() {
+    constexpr Duration kLongPauses[] = {1s, 40s, 4min};
+    const Duration lasts = dice_.one_in(3) ? dice_.one_of(kLongPauses) : some_time(dice_, 100ms) + 1ns;
+    const bool freezes = dice_.one_in(2);
+    FaultDraft fault = draft_fault(freezes ? "freeze" : "slow");
+    const bool has_relay = std::any_of(draft_.parts.begin(), draft_.parts.end(),
+                                       [](const PartDraft& each) { return each.name == "relay"; });
+    set(fault, "part", freezes && has_relay && dice_.one_in(2) ? std::string_view("relay") : some_consumer());
+    set(fault, freezes ? "for" : "by", lasts);
+    if (freezes) {
+      set(fault, "at", some_time(dice_, 200ms));
+    } else {
+      set(fault, "before", static_cast<std::int64_t>(dice_.below(kSteps)));
+      fill_selector(fault, true);
+    }
     draft_.faults.push_back(std::move(fault));
   }
 

@@ -1,17 +1,16 @@
 // The search against one that runs every schedule from the start.
 #include <algorithm>
-#include <sstream>
 #include <string>
 
-#include "explain/story/story.hpp"
 #include "sim/simulation.hpp"
 #include "tests/catch.hpp"
 #include "tests/drafts.hpp"
 #include "tests/goals_without_faults.hpp"
 #include "tests/plain_search.hpp"
 #include "tests/random_boards.hpp"
+#include "tests/search/search_text.hpp"
 
-namespace ackboard::search_cross_check_test {
+namespace ackboard::testing::search_cross_check_test {
 namespace {
 
 // A random board with at most so many jobs of each of its users, and without faults of its own, or with those
@@ -44,50 +43,6 @@ SearchOptions options_for(std::uint32_t faults, std::uint32_t threads, Duration 
   return options;
 }
 
-std::string text_of(const std::vector<Break>& breaks, const Board& board) {
-  std::ostringstream text;
-  for (const Break& each : breaks) {
-    text << std::hex << each.bit << std::dec << ':';
-    for (const Injection& injection : each.faults) text << ' ' << fault_words(board, injection) << ';';
-    for (const std::uint64_t count : each.also_broken) text << ' ' << count;
-    text << '\n';
-  }
-  return text.str();
-}
-
-using Places = std::map<std::vector<FaultPlace>, SafeAndBroken>;
-
-std::string text_of(const Places& places) {
-  Places by_name;
-  for (const auto& [faults, count] : places) {
-    std::vector<FaultPlace> names = faults;
-    std::sort(names.begin(), names.end());
-    by_name[names] = count;
-  }
-  std::ostringstream text;
-  for (const auto& [faults, count] : by_name) {
-    for (const FaultPlace& fault : faults) text << fault.kind << ' ' << fault.place << "; ";
-    text << count.safe << ' ' << count.broken << '\n';
-  }
-  return text.str();
-}
-
-template <class Depths>
-std::string text_of_depths(const Depths& depths) {
-  std::ostringstream text;
-  for (const auto& depth : depths) {
-    text << depth.schedules << ' ' << depth.broken << '\n' << text_of(depth.places);
-  }
-  return text.str();
-}
-
-std::string states_of(const SearchResult& result) {
-  std::string text;
-  for (const SearchDepth& depth : result.depths) text += std::to_string(depth.states) + ' ';
-  return text;
-}
-
-// False if a difference was found, which then has failed the test.
 void compare(const BoardDraft& draft, std::uint32_t faults, Duration restart_after) {
   const Board board = must_make(draft);
   const std::vector<Goal> goals = as_without_faults(board, kRandomBoardEvents);
@@ -100,12 +55,12 @@ void compare(const BoardDraft& draft, std::uint32_t faults, Duration restart_aft
   CHECK(plain.each_point_once);
   CHECK(plain.each_set_once);
   CHECK(text_of_depths(found.depths) == text_of_depths(plain.depths));
-  CHECK(text_of(found.breaks, board) == text_of(plain.breaks, board));
+  CHECK(text_of_breaks(found.breaks) == text_of_breaks(plain.breaks));
   for (const std::uint32_t threads : {2U, 4U}) {
     const SearchResult again = search(board, goals, options_for(faults, threads, restart_after));
     CHECK(text_of_depths(again.depths) == text_of_depths(found.depths));
-    CHECK(text_of(again.breaks, board) == text_of(found.breaks, board));
-    CHECK(states_of(again) == states_of(found));
+    CHECK(text_of_breaks(again.breaks) == text_of_breaks(found.breaks));
+    CHECK(text_of_states(again) == text_of_states(found));
   }
 }
 
@@ -142,6 +97,21 @@ TEST_CASE("on many more random boards the search finds what running every schedu
   for (std::uint64_t number = 61; number <= 3000; ++number) compare_on_board(number);
 }
 
+TEST_CASE("a slow step is paired with a crash, and with nothing else") {
+  BoardDraft draft = three_parts();
+  set(draft.parts[0], "jobs", std::int64_t{2});
+  compare(draft, 2, 1s);
+  const SearchResult found = search(must_make(draft), {}, options_for(2, 1, 1s));
+  std::uint64_t pairs = 0;
+  for (const auto& [faults, count] : found.depths.at(2).places) {
+    const auto [other, slow] = std::minmax(faults.front(), faults.back());
+    if (slow.kind != "slow") continue;
+    CHECK(other.kind.starts_with("crash"));
+    pairs += count.safe + count.broken;
+  }
+  CHECK(pairs > 0);
+}
+
 TEST_CASE("three faults at a time are found too") {
   for (std::uint64_t number = 1; number <= 20; ++number) {
     INFO("board " << number);
@@ -150,4 +120,4 @@ TEST_CASE("three faults at a time are found too") {
   }
 }
 
-}  // namespace ackboard::search_cross_check_test
+}  // namespace ackboard::testing::search_cross_check_test

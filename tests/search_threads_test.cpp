@@ -1,6 +1,5 @@
 // A search by many threads. Also a program of its own, so that CI runs it with ThreadSanitizer.
 #include <atomic>
-#include <sstream>
 #include <string>
 #include <vector>
 
@@ -10,8 +9,9 @@
 #include "tests/drafts.hpp"
 #include "tests/goals_without_faults.hpp"
 #include "tests/random_boards.hpp"
+#include "tests/search/search_text.hpp"
 
-namespace ackboard::search_threads_test {
+namespace ackboard::testing::search_threads_test {
 namespace {
 
 // Three payments, handled twice if an acknowledgment is lost.
@@ -34,29 +34,7 @@ SearchOptions options_with(std::uint32_t threads, std::uint32_t faults) {
   return options;
 }
 
-// Everything that a search says.
-std::string text_of(const SearchResult& result) {
-  std::ostringstream text;
-  for (const SearchDepth& depth : result.depths) {
-    text << depth.schedules << ' ' << depth.states << ' ' << depth.broken << '\n';
-    for (const auto& [faults, count] : depth.places) {
-      for (const FaultPlace& fault : faults) text << fault.kind << " at " << fault.place << ", ";
-      text << count.safe << ' ' << count.broken << '\n';
-    }
-  }
-  for (const Break& each : result.breaks) {
-    text << each.bit << ':';
-    for (const Injection& fault : each.faults) {
-      text << ' ' << static_cast<int>(fault.point.question) << ' ' << int{fault.point.what} << ' '
-           << fault.point.place << ' ' << index(fault.point.job) << ' ' << fault.point.copy << ' '
-           << fault.point.number << ';';
-    }
-    for (const std::uint64_t count : each.also_broken) text << ' ' << count;
-    text << '\n';
-  }
-  text << result.exhausted << result.fault;
-  return text.str();
-}
+std::string text_of(const SearchResult& result) { return text_of_search(result) + text_of_states(result); }
 
 }  // namespace
 
@@ -80,6 +58,27 @@ TEST_CASE("many threads find on random boards what one finds") {
   }
 }
 
+TEST_CASE("many threads find the timings and share the episodes that one finds") {
+  BoardDraft draft = three_parts();
+  set(draft.parts[0], "jobs", std::int64_t{5});
+  set(draft.parts[0], "arrivals", Arrivals{.shape = Arrivals::Shape::every, .gap = 1s});
+  set(draft.parts[2], "workers", std::int64_t{2});
+  set(draft.parts[2], "handler", handler_of({"check", "effect", "record", "ack"}));
+  const Board board = must_make(draft);
+  const std::vector<Goal> goals{
+      {.measure = find_measure_kind("duplicates"), .least = 0, .most = 0, .text = "none"}};
+  const auto search_on = [&](std::uint32_t threads) {
+    SearchOptions options = options_with(threads, 2);
+    options.kinds_together = options.kinds;
+    options.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
+    options.timings = Timings::all;
+    return search(board, goals, options);
+  };
+  const SearchResult alone = search_on(1);
+  CHECK(alone.timings.broken > 0);
+  CHECK(text_of(search_on(4)) == text_of(alone));
+}
+
 TEST_CASE("a search that is told to stop stops, on all threads") {
   const Board board = small_board();
   const std::vector<Goal> goals = as_without_faults(board, kRandomBoardEvents);
@@ -94,4 +93,4 @@ TEST_CASE("a search that is told to stop stops, on all threads") {
   CHECK(judged < 10'000);
 }
 
-}  // namespace ackboard::search_threads_test
+}  // namespace ackboard::testing::search_threads_test

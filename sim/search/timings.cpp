@@ -4,6 +4,7 @@
 #include <atomic>
 
 #include "sim/parts/consumer.hpp"
+#include "sim/search/job_cycle.hpp"
 #include "sim/search/races.hpp"
 #include "sim/search/run_on_threads.hpp"
 #include "sim/search/timers.hpp"
@@ -136,7 +137,12 @@ class TimingSearcher {
 
 TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                             const JobCycle* cycle) {
-  const std::vector<TimingTask> tasks = timing_tasks(board, options, cycle != nullptr);
+  // Which timings are tried must not depend on options.reuses_episodes.
+  const bool are_jobs_alike =
+      cycle != nullptr ||
+      (!options.reuses_episodes &&
+       JobCycle::of(board, goals, RunJudge(board, goals, options).run_options()) != nullptr);
+  const std::vector<TimingTask> tasks = timing_tasks(board, options, are_jobs_alike);
   std::vector<TimingResult> results(tasks.size());
   std::atomic<std::size_t> next{0};
   std::atomic<bool> is_over{false};
