@@ -46,6 +46,13 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
   if (!are_jobs_alike && job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
   std::vector<TimingTask> tasks;
   for (const Probe& probe : probes_at(board, options, jobs)) tasks.push_back({{}, probe});
+  // No later job takes turns with the last one, so a stall uses up its delivery attempts soonest.
+  if (are_jobs_alike) {
+    for (const Probe& probe : probes_at(board, options, {JobId{board.jobs - 1}})) {
+      if (probe.fault.point.question == Question::moment && assumption_of(probe.fault) == &Assumptions::pause)
+        tasks.push_back({{}, probe});
+    }
+  }
   for (const Schedule& redrive : redrive_probes(board, options))
     tasks.push_back({{redrive.front()}, {redrive.back()}});
   SearchOptions pauses;
