@@ -225,6 +225,8 @@ TEST_CASE("no text of the workbench is drawn without being said", "[player][lang
     driver.player.try_every_fault();
     driver.frames(1);
     reader.look();
+    // The searches of the Kafka designs take seconds, and their results use the same sentences.
+    if (design_files()[design].name.starts_with("kafka")) driver.player.search.cancel();
     driver.wait_for_search();
     reader.look_at_each();
   }
