@@ -115,6 +115,9 @@ class VerdictPainter {
     const std::uint64_t each = mishaps_each(all);
     std::string words =
         found ? star_summary(found->result) : say("{1} of {2} mishaps tried, no harm so far", {tried, all});
+    // A phone has no room for a second line.
+    if (found && d_.layout.is_stacked && holds(found->result))
+      words = say("{1} mishaps tried, no harm", {all});
     if (each > 1) words += " " + say("(each square is {1})", {each});
     y_ += signs_.lines({left_, y_}, 14, theme_.faint, words, box_.to.x - left_ - d_.px(12));
     draw_squares(tried, all, broken);
