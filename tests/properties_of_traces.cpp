@@ -183,7 +183,8 @@ std::string causes_lie_behind(const Sample& sample) {
     if (entry.cause == kNoEntry) {
       const bool begins = entry.what == What::published || entry.what == What::crashed ||
                           entry.what == What::link_cut || entry.what == What::link_silent ||
-                          entry.what == What::asked_again || entry.what == What::heartbeats_lost;
+                          entry.what == What::asked_again || entry.what == What::heartbeats_lost ||
+                          entry.what == What::frozen;
       if (begins) continue;
       return at_entry(at, entry) + "nothing caused it";
     }

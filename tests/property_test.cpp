@@ -20,7 +20,10 @@ void must_hold(Property property, Of what = Of::queues) {
   try_all(0, kBoards);
   try_all(kTopics, kBoardsWithTopics);
   if (what != Of::safe_queues) try_all(kLimits, kOthers);
-  if (what == Of::chains) try_all(kChains, kOthers);
+  if (what != Of::chains) return;
+  try_all(kChains, kOthers);
+  for (const std::uint64_t family : {std::uint64_t{0}, kTopics, kLimits, kChains})
+    try_all(kPauses + family, kOthers / 8);
 }
 
 }  // namespace

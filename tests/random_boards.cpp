@@ -45,7 +45,10 @@ std::set<std::string> effects_of(const Handler& handler) {
 // Walks one board from its parts to its faults.
 class BoardRoller {
  public:
-  explicit BoardRoller(std::uint64_t number) : family_(number / kTopics * kTopics), dice_(number % kTopics) {}
+  explicit BoardRoller(std::uint64_t number)
+      : has_pauses_(number >= kPauses),
+        family_(number % kPauses / kTopics * kTopics),
+        dice_(number % kTopics) {}
 
   BoardDraft roll() {
     const std::string second = dice_.one_in(10) ? "2" : "";
@@ -66,8 +69,7 @@ class BoardRoller {
     if (family_ == kTopics) make_topics();
     if (family_ == kLimits) add_limits();
     if (family_ == kChains && second.empty()) add_chain();
-    // The fingerprints of the first family are pinned, so only the others get these faults.
-    for (std::uint64_t faults = family_ == 0 ? 0 : dice_.below(3); faults-- > 0;) add_pause();
+    for (std::uint64_t faults = has_pauses_ ? 1 + dice_.below(2) : 0; faults-- > 0;) add_pause();
     return std::move(draft_);
   }
 
@@ -456,6 +458,7 @@ class BoardRoller {
   }
 
   std::map<std::string, std::pair<bool, Handler>> handlers_;  // of the first consumer of each queue
+  bool has_pauses_;
   std::uint64_t family_;
   bool may_have_workers_ = false, has_workers_ = false, has_database_ = false;
   Dice dice_;

@@ -20,6 +20,8 @@ inline constexpr std::uint64_t kTopics = 1'000'000'000;
 inline constexpr std::uint64_t kLimits = 2 * kTopics;
 // The same with handlers that tell others, through an outbox and its relay.
 inline constexpr std::uint64_t kChains = 3 * kTopics;
+// Added to any of these numbers: the board also has a frozen process or a paused handler.
+inline constexpr std::uint64_t kPauses = 4 * kTopics;
 
 // A list of steps that can run, or a preset. `may_call`: there are a `bank` and a `mail` that it can call.
 Handler random_handler(Dice& dice, bool may_call);
