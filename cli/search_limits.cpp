@@ -78,10 +78,15 @@ std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   std::vector<std::string> limits{scope_of_search(search.options)};
   for (const VariantSearch& each : search.variants)
     add_once(limits, assumptions_of_search(each, search.options));
-  add_once(
-      limits,
-      "Races, faults between injection points and margins were tried at a few jobs, one fault at a time.");
-  for (const VariantSearch& each : search.variants) add_once(limits, added_jobs_of_search(each));
+  add_once(limits,
+           "Races and faults between injection points were tried at a few jobs, one fault at a time.");
+  for (const VariantSearch& each : search.variants) {
+    add_once(limits, added_jobs_of_search(each));
+    if (!each.margins.empty())
+      add_once(
+          limits,
+          "A margin is for one fault at the first or last job, without races. Assume it to check it fully.");
+  }
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));
   if (!search.left_out.empty()) {

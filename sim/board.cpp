@@ -336,12 +336,10 @@ std::optional<PartId> Board::find_part(std::string_view name) const {
 }
 
 std::optional<LinkId> Board::find_link(std::string_view name) const {
-  const auto drafted = [this](const Link& link) {
-    return parts[index(link.from)].drafted + "->" + parts[index(link.to)].drafted;
-  };
   auto found = std::find_if(links.begin(), links.end(), [&](const Link& link) { return link.name == name; });
   if (found == links.end())
-    found = std::find_if(links.begin(), links.end(), [&](const Link& link) { return drafted(link) == name; });
+    found = std::find_if(links.begin(), links.end(),
+                         [&](const Link& link) { return drafted_name(link) == name; });
   if (found == links.end()) return std::nullopt;
   return LinkId{static_cast<std::uint16_t>(found - links.begin())};
 }

@@ -215,6 +215,10 @@ class Board {
   // By its own name, or the first replica of the part or link that the draft calls so.
   [[nodiscard]] std::optional<PartId> find_part(std::string_view name) const;
   [[nodiscard]] std::optional<LinkId> find_link(std::string_view name) const;
+  // The name of the link in the draft, which stands for the links of all replicas.
+  [[nodiscard]] std::string drafted_name(const Link& link) const {
+    return parts[index(link.from)].drafted + "->" + parts[index(link.to)].drafted;
+  }
   // Puts a fault there: where the draft names all replicas of a part, the fault covers all. False: there is
   // no such part or link.
   bool place_at_part(Fault& fault, std::string_view name) const;

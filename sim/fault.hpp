@@ -100,6 +100,11 @@ struct Injection {
   // disconnect silent. With other questions, the fault hits every delivery of the job until this time.
   Time at = kNever;
 
+  // A fault at a moment covers all replicas of its place if point.copy is kAllReplicas.
+  static constexpr std::uint32_t kAllReplicas = 1;
+  [[nodiscard]] bool hits_all_replicas() const {
+    return point.question == Question::moment && point.copy == kAllReplicas;
+  }
   [[nodiscard]] bool hits(FaultPoint asked, Time now) const {
     if (at == kNever) return asked == point;
     asked.number = point.number;
@@ -189,7 +194,8 @@ struct FaultKind {
   // many faults a search reports the one that people think of first: a lost acknowledgment (0), a crash (1),
   // a lost delivery (2), confirm (3), publish (4). Only asked of points that it can hit; at most 255.
   std::uint8_t (*telling)(const FaultPoint&) = nullptr;
-  // The parameters that hit exactly this point, which is the n-th that all else selects.
+  // The parameters that hit exactly this point, which is the n-th that all else selects. `nth` is 0 if
+  // they select no other.
   std::any (*exactly)(const Board&, const Injection&, std::uint32_t nth) = nullptr;
   Questions questions = 0;  // at whose points a search may try it; no two kinds share one
   // Fault::amount of what a search tries at each point, one after the other, but for crashes; nullptr: it has

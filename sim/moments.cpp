@@ -20,6 +20,28 @@ void Simulation::schedule_moments() {
   }
 }
 
+void Simulation::schedule_injected_moments() {
+  for (std::size_t at = 0; at < injections_.size(); ++at) {
+    const Injection& injection = injections_[at];
+    has_long_faults_ = has_long_faults_ || injection.amount > kLongFault;
+    if (injection.point.question != Question::moment) continue;
+    state_.fault_hits.resize(board_.faults.size() + injections_.size());
+    const bool hits_link = kind_of(board_, injection.point).is_of_link;
+    const std::size_t places = hits_link ? board_.links.size() : board_.parts.size();
+    for (std::size_t place = 0; place < places; ++place) {
+      if (is_hit_at_moment(injection, hits_link, place))
+        schedule_moment(Signal{injection.point.what}, hits_link, static_cast<std::uint16_t>(place),
+                        injection.at, board_.faults.size() + at);
+    }
+  }
+}
+
+bool Simulation::is_hit_at_moment(const Injection& injection, bool hits_link, std::size_t place) const {
+  if (!injection.hits_all_replicas()) return place == injection.point.place;
+  return injection.point.place ==
+         (hits_link ? board_.links[place].first_replica : board_.parts[place].first_replica);
+}
+
 // `fault` counts the faults of the board, and then the injections.
 void Simulation::schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at,
                                  std::size_t fault) {

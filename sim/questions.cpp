@@ -77,11 +77,12 @@ void Simulation::remark() {
   for (const Injection& injection : injections_) {
     const FaultPoint& point = injection.point;
     if (is_moment_of(point, Signal::disconnect)) {
-      for (std::size_t what = 0; what < kCrossings; ++what)
-        asked_[point.place * kCrossings + what] |= only(Question::moment);
+      for (std::size_t at = 0; at < parts_asked_at_; ++at) {
+        if (is_hit_at_moment(injection, true, at / kCrossings)) asked_[at] |= only(Question::moment);
+      }
     } else if (point.question != Question::moment && injection.at != kNever) {
       for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);
-    } else {
+    } else if (!is_moment_of(point, Signal::rebalance)) {
       asked_[place_of(point)] |= only(point.question);
     }
   }
@@ -107,16 +108,7 @@ void Simulation::inject(std::span<const Injection> injections) {
   injections_hit_ = 0;
   points_at_last_hit_ = 0;
   remark();
-  if (state_.counters.events > 0) return;
-  for (std::size_t at = 0; at < injections.size(); ++at) {
-    const Injection& injection = injections[at];
-    has_long_faults_ = has_long_faults_ || injection.amount > kLongFault;
-    if (injection.point.question != Question::moment) continue;
-    const Signal signal{injection.point.what};
-    state_.fault_hits.resize(board_.faults.size() + injections.size());
-    schedule_moment(signal, signal == Signal::disconnect, injection.point.place, injection.at,
-                    board_.faults.size() + at);
-  }
+  if (state_.counters.events == 0) schedule_injected_moments();
 }
 
 void Simulation::watch(std::vector<FaultPoint>* points, Questions questions) {

@@ -359,6 +359,8 @@ class Simulation {
   void count_deliveries();
   void connect_if_both_up(LinkId link, EntryId cause);
   void schedule_moments();
+  void schedule_injected_moments();
+  [[nodiscard]] bool is_hit_at_moment(const Injection& injection, bool hits_link, std::size_t place) const;
   void schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at, std::size_t fault);
 
   const Board& board_;

@@ -27,8 +27,6 @@ std::string joined_sentences(const std::vector<std::string>& sentences) {
 
 // A search that found a violation before it was stopped is unfinished too, because it may have missed others.
 bool is_unfinished(const VariantSearch& search) {
-  const auto is_stop = [](const std::string& doubt) { return doubt.starts_with("the search was stopped"); };
-  if (std::any_of(search.doubts.begin(), search.doubts.end(), is_stop)) return true;
   // No search gets to the end of a run that never finishes, so its violation is the whole result.
   return !search.result.exhausted && (!search.result.endless || search.broken.empty());
 }

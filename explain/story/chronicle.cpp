@@ -170,6 +170,8 @@ Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes
   by_job_.resize(first_.back());
   std::vector<std::size_t> next(first_.begin(), first_.end() - 1);
   for (std::size_t at = 0; at < trace.size(); ++at) {
+    if (trace[at].what == What::frozen || trace[at].what == What::link_silent)
+      stalls_.push_back(EntryId{static_cast<std::uint32_t>(at + 1)});
     if (trace[at].job == kNoJob) continue;
     by_job_[next[index(trace[at].job)]++] = EntryId{static_cast<std::uint32_t>(at + 1)};
   }
@@ -189,6 +191,13 @@ void Chronicle::count_handled_before_moves() {
     if (const auto delivery = moved_with.extract({entry.message, entry.delivery}))
       ++handled_before_[delivery.mapped()];
   }
+}
+
+EntryId Chronicle::stall_of(PartId part, EntryId after, EntryId before) const {
+  const auto found = std::find_if(stalls_.rbegin(), stalls_.rend(), [&](EntryId id) {
+    return id > after && id < before && (*this)[id].part == part;
+  });
+  return found == stalls_.rend() ? kNoEntry : *found;
 }
 
 std::size_t Chronicle::handled_before(EntryId moved) const {

@@ -105,6 +105,9 @@ class Chronicle {
   [[nodiscard]] JobTrack track(JobId job) const;
   // How many of the messages that came back with that partition_moved had an effect in that delivery.
   [[nodiscard]] std::size_t handled_before(EntryId moved) const;
+  // The last event between these two that froze the component or silenced one of its links. kNoEntry if there
+  // is none.
+  [[nodiscard]] EntryId stall_of(PartId part, EntryId after, EntryId before) const;
 
  private:
   void count_handled_before_moves();
@@ -115,6 +118,7 @@ class Chronicle {
   std::vector<std::size_t> first_;  // of each job, into by_job_; one more at the end
   std::vector<EntryId> by_job_;
   std::map<EntryId, std::size_t> handled_before_;
+  std::vector<EntryId> stalls_;
 };
 
 }  // namespace ackboard

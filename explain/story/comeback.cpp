@@ -346,6 +346,7 @@ class Comeback {
     } else {
       draft_.say("its lease ended {1}", {at_time(end)});
     }
+    EntryId trouble = kNoEntry;
     if (acknowledged) {
       draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::acknowledged]);
     } else if (running && has(What::attempt_ended) && (*this)[What::attempt_ended] < end) {
@@ -353,15 +354,18 @@ class Comeback {
     } else if (running) {
       draft_.extend(is_waiting(end) ? later("{1} while it waited for the key that another attempt held")
                                     : later("{1} while its handler was still running"));
-      if (const EntryId trouble = trouble_behind(chronicle_, end); trouble != kNoEntry) {
-        StoryDraft reason(chronicle_);
-        say_trouble(reason, chronicle_, trouble);
-        draft_.extend("{1}, for {2}", {reason});
-      }
+      trouble = trouble_behind(chronicle_, end);
     } else if (received) {
       draft_.extend("{1} while it waited in the buffer of {2}", {consumer().name});
     } else {
       draft_.extend("{1} before it had arrived");
+    }
+    if (trouble == kNoEntry && has(What::received))
+      trouble = chronicle_.stall_of(chronicle_[(*this)[What::received]].part, (*this)[What::sent], end);
+    if (trouble != kNoEntry) {
+      StoryDraft reason(chronicle_);
+      say_trouble(reason, chronicle_, trouble);
+      draft_.extend("{1}, for {2}", {reason});
     }
     say_what_followed(end);
   }

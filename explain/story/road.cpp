@@ -239,9 +239,6 @@ void Road::add_comebacks(const MessageTrack& message, std::uint32_t number) {
     if (!has_come(delivery.given_back()) || (is_last && is_settled) || delivery.number >= number) continue;
     back_.push_back(delivery);
   }
-  std::sort(back_.begin(), back_.end(), [](const DeliveryTrack& left, const DeliveryTrack& right) {
-    return left.given_back() < right.given_back();
-  });
 }
 
 std::size_t Road::say_publishes(std::size_t last) {
@@ -280,6 +277,9 @@ bool Road::tells_publishing() const {
 void Road::say_meanwhile(EntryId moment) {
   const auto later = std::stable_partition(
       back_.begin(), back_.end(), [&](const DeliveryTrack& each) { return each.given_back() < moment; });
+  std::sort(back_.begin(), later, [](const DeliveryTrack& left, const DeliveryTrack& right) {
+    return left.given_back() < right.given_back();
+  });
   if (later != back_.begin()) say_comebacks(draft_, chronicle_, {back_.begin(), later});
   back_.erase(back_.begin(), later);
   while (!losses_.empty() && losses_.front() < moment) {

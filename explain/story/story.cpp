@@ -165,8 +165,9 @@ bool is_hit_otherwise(const Entry& entry, const FaultPoint& point) {
 EntryId hit_at_moment(const Chronicle& chronicle, const Injection& fault) {
   const std::span<const Entry> trace = chronicle.trace();
   const auto hit = std::find_if(trace.begin(), trace.end(), [&fault](const Entry& entry) {
-    return entry.at == fault.at && (entry.what == What::crashed || entry.what == What::link_cut ||
-                                    entry.what == What::link_silent || entry.what == What::frozen);
+    return entry.at == fault.at &&
+           (entry.what == What::crashed || entry.what == What::link_cut || entry.what == What::link_silent ||
+            entry.what == What::heartbeats_lost || entry.what == What::frozen);
   });
   return hit == trace.end() ? kNoEntry : EntryId{static_cast<std::uint32_t>(hit - trace.begin() + 1)};
 }
@@ -345,15 +346,21 @@ std::string moment_fault_words(const Board& board, const Injection& fault) {
   const FaultPoint& point = fault.point;
   const std::string at = exact_text(fault.at - kStart), lasts = exact_text(fault.amount);
   if (is_moment_of(point, Signal::disconnect)) {
+    const Link& link = board.links[point.place];
     const char* words = point.after                 ? later("silently disconnect {1} at {2} for {3}")
                         : fault.amount > Duration{} ? later("disconnect {1} at {2} for {3}")
                                                     : later("disconnect {1} at {2}");
-    return say(words, {board.links[point.place].name, at, lasts});
+    return say(words, {fault.hits_all_replicas() ? board.drafted_name(link) : link.name, at, lasts});
   }
+  if (is_moment_of(point, Signal::rebalance))
+    return say("evict {1} from its group at {2}",
+               {board.parts[index(board.links[point.place].client)].name, at});
   const char* words = is_moment_of(point, Signal::crash)    ? later("crash {1} at {2} for {3}")
                       : is_moment_of(point, Signal::freeze) ? later("freeze {1} at {2} for {3}")
                                                             : later("redrive the dead letters of {1} at {2}");
-  return say(words, {board.parts[point.place].name, at, lasts});
+  const Part& part = board.parts[point.place];
+  return say(words,
+             {fault.hits_all_replicas() ? say("all replicas of {1}", {part.drafted}) : part.name, at, lasts});
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/values/value_text.hpp"
+#include "sim/search/run_judge.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -33,27 +34,31 @@ Node fault_node(const FaultKind& kind, const std::any& params) {
   return node;
 }
 
-// How many points of that run the fault selects up to its own, that one included.
+// Which of the points that the fault selects in that run is its own, from 1. 0 if it selects no other.
 std::uint32_t place_among_selected(const Board& board, const Fault& fault, std::uint64_t seed,
                                    const std::vector<Injection>& schedule, const FaultPoint& own) {
   Simulation simulation(board);
   std::vector<FaultPoint> points;
   simulation.reset({.seed = seed});
   simulation.inject(schedule);
-  simulation.watch(&points);
-  std::size_t at = 0;
-  std::uint32_t selected = 0;
-  do {
-    for (; at < points.size(); ++at) {
-      const FaultPoint& point = points[at];
-      if (point.question == fault.question && point.what == fault.what && point.after == fault.after &&
-          point.place == fault.place && fault.select.matches(point, simulation.now())) {
-        ++selected;
+  simulation.watch(&points, only(fault.question));
+  std::uint32_t others = 0;
+  bool is_hit = false;
+  for (; simulation.step(); points.clear()) {
+    for (const FaultPoint& point : points) {
+      if (point == own && !is_hit) {
+        if (others > 0) return others + 1;
+        is_hit = true;
+        simulation.set_event_limit(simulation.state().counters.events + 10 * usual_run_length(board));
       }
-      if (point == own) return selected;
+      if (point == own || point.what != fault.what || point.after != fault.after ||
+          point.place != fault.place || !fault.select.matches(point, simulation.now()))
+        continue;
+      if (is_hit) return 1;
+      ++others;
     }
-  } while (simulation.step());
-  return 1;
+  }
+  return 0;
 }
 
 }  // namespace
@@ -62,12 +67,13 @@ Node exact_fault(const Board& board, const SearchOptions& options, const std::ve
                  std::size_t which) {
   const Injection& injection = schedule[which];
   const FaultKind& kind = kind_of(board, injection.point);
-  if (injection.at != kNever) return fault_node(kind, kind.exactly(board, injection, 1));
+  if (injection.at != kNever) return fault_node(kind, kind.exactly(board, injection, 0));
   Fault fault;
   fault.kind = &kind;
-  fault.params = kind.exactly(board, injection, 1);
+  fault.params = kind.exactly(board, injection, 0);
   std::vector<FaultKind::Complaint> complaints;
   kind.compile(board, fault, complaints);
+  fault.select.nth.reset();
   const std::uint32_t nth = place_among_selected(board, fault, options.seed, schedule, injection.point);
   return fault_node(kind, kind.exactly(board, injection, nth));
 }

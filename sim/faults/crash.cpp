@@ -193,6 +193,7 @@ std::any crash_exactly(const Board& board, const Injection& injection, std::uint
   params.part = board.parts[point.place].name;
   params.restart_after = injection.amount;
   if (point.question == Question::moment) {
+    if (injection.hits_all_replicas()) params.part = board.parts[point.place].drafted;
     params.at = injection.at - kStart;
     return params;
   }
@@ -204,7 +205,7 @@ std::any crash_exactly(const Board& board, const Injection& injection, std::uint
     params.after = static_cast<std::int64_t>(*place_of(name, moment_names()));
   }
   if (point.job != kNoJob) params.name_exactly(point);
-  if (point.job == kNoJob || nth > 1) params.nth = nth;
+  if (point.job == kNoJob || nth > 0) params.nth = std::max(nth, 1U);
   return params;
 }
 

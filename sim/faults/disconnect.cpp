@@ -103,13 +103,14 @@ std::any disconnect_exactly(const Board& board, const Injection& injection, std:
   params.link = board.links[injection.point.place].name;
   params.lasts = injection.amount;
   if (injection.point.question == Question::moment) {
+    if (injection.hits_all_replicas()) params.link = board.drafted_name(board.links[injection.point.place]);
     params.at = injection.at - kStart;
     params.silent = injection.point.after;
     return params;
   }
   params.with = injection.point.what;
   params.name_exactly(injection.point);
-  if (nth > 1) params.nth = nth;
+  if (nth > 0) params.nth = nth;
   return params;
 }
 

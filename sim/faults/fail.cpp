@@ -86,7 +86,7 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
     params.to = injection.at - kStart;
     return params;
   }
-  if (nth > 1) params.nth = nth;
+  if (nth > 0) params.nth = nth;
   return params;
 }
 

@@ -115,7 +115,7 @@ std::any lose_exactly(const Board& board, const Injection& injection, std::uint3
   params.what = Crossing{injection.point.what};
   params.link = board.links[injection.point.place].name;
   params.name_exactly(injection.point);
-  if (nth > 1) params.nth = nth;  // a handler may ask one part in several of its steps
+  if (nth > 0) params.nth = nth;  // a handler may ask one part in several of its steps
   return params;
 }
 

@@ -73,8 +73,12 @@ void compile_rebalance(const Board& board, Fault& fault, std::vector<FaultKind::
 std::any rebalance_exactly(const Board& board, const Injection& injection, std::uint32_t nth) {
   RebalanceParams params;
   params.part = board.parts[index(board.links[injection.point.place].client)].name;
+  if (injection.point.question == Question::moment) {
+    params.at = injection.at - kStart;
+    return params;
+  }
   params.name_exactly(injection.point);
-  if (nth > 1) params.nth = nth;
+  if (nth > 0) params.nth = nth;
   return params;
 }
 
@@ -89,7 +93,10 @@ const FaultKind rebalance_fault{
     .params = rebalance_params,
     .defaults = [] { return std::any(RebalanceParams{}); },
     .compile = compile_rebalance,
-    .can_hit = [](const Board&, const FaultPoint& point) { return point.question == Question::membership; },
+    .can_hit =
+        [](const Board&, const FaultPoint& point) {
+          return point.question == Question::membership || is_moment_of(point, Signal::rebalance);
+        },
     .telling = [](const FaultPoint&) { return std::uint8_t{5}; },
     .exactly = rebalance_exactly,
     .questions = only(Question::membership),

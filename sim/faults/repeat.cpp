@@ -71,7 +71,7 @@ std::any repeat_exactly(const Board&, const Injection& injection, std::uint32_t 
   RepeatParams params;
   params.after = injection.amount;
   params.job = job_number(injection.point.job);
-  if (nth > 1) params.nth = nth;
+  if (nth > 0) params.nth = nth;
   return params;
 }
 

@@ -113,7 +113,7 @@ std::any slow_exactly(const Board& board, const Injection& injection, std::uint3
   params.by = injection.amount;
   if (injection.point.question == Question::pausing) params.before = injection.point.what;
   params.name_exactly(injection.point);
-  if (nth > 1) params.nth = nth;
+  if (nth > 0) params.nth = nth;
   return params;
 }
 

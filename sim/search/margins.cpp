@@ -128,7 +128,10 @@ class MarginFinder {
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
                                                 const SearchOptions& options) {
   MarginFinder finder(board, goals, options);
-  for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) finder.add({probe.fault});
+  // The last job has the consumers to itself, so it uses up its attempts soonest.
+  std::vector<JobId> jobs = first_jobs(board, 1);
+  if (job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
+  for (const Probe& probe : probes_at(board, options, jobs)) finder.add({probe.fault});
   for (const Schedule& redrive : redrive_probes(board, options)) finder.add(redrive);
   return finder.take();
 }

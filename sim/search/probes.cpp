@@ -92,20 +92,38 @@ class ProbeFinder {
       const Role role = board_.parts[part].role;
       const bool is_process = role == Role::consumer || role == Role::relay;
       if (!board_.parts[part].kind->can_crash || (is_process && !is_involved_[part])) continue;
-      if (outage != kEndless) add(fault_at_moment(Signal::crash, part, at, outage));
+      if (outage != kEndless)
+        add_outage(fault_at_moment(Signal::crash, part, at, outage), board_.parts, part);
       if (is_process && pause > 0s) add(fault_at_moment(Signal::freeze, part, at, pause));
     }
     for (std::size_t link = 0; link < board_.links.size(); ++link) {
       const PartId client = board_.links[link].client;
       if (!is_involved_[index(client)]) continue;
       Injection cut = fault_at_moment(Signal::disconnect, link, at, outage == kEndless ? 0s : outage);
-      add(cut);
+      add_outage(cut, board_.links, link);
+      if (board_.links[link].has_positions) add(fault_at_moment(Signal::rebalance, link, at, 0s));
       if (board_.parts[index(client)].role != Role::consumer || pause == 0s) continue;
       cut.point.after = true;
       cut.amount = pause;
       add(cut);
     }
     std::fill(is_involved_.begin(), is_involved_.end(), false);
+  }
+
+  // An outage can hit one replica or all of them.
+  template <class Places>
+  void add_outage(Injection fault, const Places& places, std::size_t place) {
+    add(fault);
+    const std::uint16_t first = places[place].first_replica;
+    if (std::count_if(places.begin(), places.end(),
+                      [first](const auto& each) { return each.first_replica == first; }) < 2)
+      return;
+    fault.point.place = first;
+    fault.point.copy = Injection::kAllReplicas;
+    for (auto known = probes_.rbegin(); known != probes_.rend() && known->at == fault.at; ++known) {
+      if (known->fault.point == fault.point) return;
+    }
+    add(fault);
   }
 
   void add(const Injection& fault) {
@@ -143,6 +161,7 @@ std::optional<Time> time_of_dead_letter(Simulation& simulation, const SearchOpti
 Assumption assumption_of(const Injection& fault) {
   const FaultPoint& point = fault.point;
   if (is_moment_of(point, Signal::dead_letters_back)) return &Assumptions::redrive_within;
+  if (is_moment_of(point, Signal::rebalance)) return nullptr;
   switch (point.question) {
     case Question::moment:
       return point.after || is_moment_of(point, Signal::freeze) ? &Assumptions::pause : &Assumptions::outage;

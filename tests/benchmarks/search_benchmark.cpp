@@ -11,15 +11,15 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/scenario/scenario.hpp"
+#include "verdict/search_verdict.hpp"
 
 namespace {
 
 using namespace ackboard;
 
-Variant searched_variant(const std::string& name) {
-  std::ifstream input(std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/mini-board.json");
+Variant read_variant(const std::string& file, const std::string& name, ReadOptions options = {}) {
+  std::ifstream input(std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + file);
   const std::string text{std::istreambuf_iterator<char>(input), {}};
-  ReadOptions options;
   options.variants = {name};
   ReadResult result = read_scenario(text, options);
   if (!result.scenario) std::abort();
@@ -30,7 +30,7 @@ Variant searched_variant(const std::string& name) {
 
 // Arguments: the most faults, threads.
 void search_again(benchmark::State& state, const std::string& name) {
-  const Variant variant = searched_variant(name);
+  const Variant variant = read_variant("mini-board.json", name);
   SearchOptions options;
   options.kinds = {find_fault_kind("lose"), find_fault_kind("crash")};
   options.most_faults = static_cast<std::uint32_t>(state.range(0));
@@ -46,6 +46,30 @@ void search_again(benchmark::State& state, const std::string& name) {
 
 void search_every_delivery(benchmark::State& state) { search_again(state, "every-delivery"); }
 void search_id_check(benchmark::State& state) { search_again(state, "id-check"); }
+
+// The default search with races and margins, on one thread. Arguments: the most faults, jobs.
+//
+// From 200 to 2,000 jobs, single faults may cost at most 12 times as much. From 20 to 200 jobs, pairs may
+// cost at most 30 times as much.
+void search_rabbitmq(benchmark::State& state) {
+  const Variant variant = read_variant("designs/rabbitmq-postgres-card.json", "payment-id",
+                                       {.set = {{"board.shop.jobs", std::to_string(state.range(1))}}});
+  SearchOptions options;
+  options.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
+  options.kinds_together = {find_fault_kind("lose"), find_fault_kind("crash")};
+  options.most_faults = static_cast<std::uint32_t>(state.range(0));
+  for (auto _ : state) {
+    if (conclusion_of(judge_search(variant, options)) != Conclusion::pass)
+      state.SkipWithError("the search did not pass");
+  }
+}
+BENCHMARK(search_rabbitmq)
+    ->ArgNames({"faults", "jobs"})
+    ->Unit(benchmark::kMillisecond)
+    ->Args({1, 200})
+    ->Args({1, 2000})
+    ->Args({2, 20})
+    ->Args({2, 200});
 
 void add_sizes(benchmark::internal::Benchmark* benchmark) {
   benchmark->ArgNames({"faults", "threads"})->Unit(benchmark::kMillisecond)->UseRealTime();
