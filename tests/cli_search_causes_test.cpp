@@ -38,7 +38,7 @@ std::vector<FaultPoint> points_of(const Board& board) {
 // What a sentence says of a fault.
 std::string words_for(Question question) {
   if (is_of_link(question)) return "lost";
-  if (question == Question::working) return "was slow";
+  if (question == Question::working || question == Question::pausing) return "was slow";
   if (question == Question::answering) return "error";
   return question == Question::asking_again ? "asked for it again" : "crashed";
 }

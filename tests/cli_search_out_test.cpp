@@ -245,7 +245,7 @@ TEST_CASE("several deliveries that came back for different reasons are told one 
   INFO(answer.out);
   CHECK(says(answer.out,
              "the first time its lease expired at 30 s while its handler was still running, the second time "
-             "the broker crashed at 30 s before it was handled, so its lease expired at 60 s, and the third "
+             "payments crashed at 30 s before step `begin`, so its lease expired at 60 s, and the third "
              "time its lease expired at 90 s while its handler was still running"));
 }
 

@@ -62,7 +62,7 @@ TEST_CASE("search names the smallest set of faults, its causes and the map") {
       says(answer.out, "Duplicates is 1, expected none.\nCounterexample: lose the acknowledgment of job 1"));
   CHECK(says(answer.out, "nothing\n  remembered the first charge"));
   CHECK(says(answer.out, "  lose acknowledgment  broker->payments  10  10\n"));
-  CHECK(says(answer.out, "caused no violation. --format json lists them."));
+  CHECK(says(answer.out, "  lose delivery  broker->payments  7  10\n"));
 }
 
 TEST_CASE("the bytes of a search depend neither on the threads nor on running it twice") {
@@ -142,7 +142,7 @@ TEST_CASE("a limit of schedules ends a search alike on any number of threads") {
     CHECK(one.out == with_threads("5").out);
   }
   const Answer answer = search_says({"--max-schedules", "2000"});
-  CHECK(says(answer.out, "no violation so far, in 201 single faults and 1,798 of 11,770 pairs."));
+  CHECK(says(answer.out, "no violation so far, in 201 single faults and 1,798 of 12,700 pairs, nor in"));
   CHECK(says(answer.out, "The search is incomplete: it reached --max-schedules 2000."));
   CHECK(search_says({"--max-schedules", "20000"}).status == 0);
   CHECK(search_says({"--variant", "every-delivery", "--max-schedules", "100"}).status == 1);
@@ -206,11 +206,13 @@ TEST_CASE("what a search cannot do is told as a problem") {
 }
 
 TEST_CASE("a search without the faults that were asked for proves nothing") {
-  // Over AMQP a lost message is a lost connection, and known as the former.
-  const Answer cut = search_says({"--kinds", "disconnect", "--variant", "every-delivery"});
+  // Over AMQP a lost message also closes the connection, and the search counts it as a `lose` fault.
+  const Answer cut = search_says({"--kinds", "disconnect", "--variant", "id-check"});
   CHECK(cut.status == 3);
   CHECK(says(cut.out, "over amqp a lost message also closes the connection"));
-  CHECK(search_says({"--kinds", "disconnect,lose", "--variant", "every-delivery"}).status == 1);
+  CHECK(search_says({"--kinds", "disconnect,lose", "--variant", "id-check", "--faults", "1"}).status == 0);
+  // A disconnect between two injection points is still tried.
+  CHECK(search_says({"--kinds", "disconnect", "--variant", "every-delivery"}).status == 1);
 }
 
 TEST_CASE("nothing is written where nothing breaks") {

@@ -224,11 +224,13 @@ TEST_CASE("a late statement of an attempt that is over touches no other transact
   CHECK(run.count("half_done") == 0);
 }
 
+// The file's five delivery attempts do not outlast a slow provider together with a crash, so the queue gets
+// more.
 TEST_CASE("a search takes on workers that share a connection to their database") {
   const auto answer =
       ackboard_says({"search", testing::source_path("scenarios/charge-at-a-provider.json"), "--variant",
                      "dies-payment-id", "--set", "board.worker.workers=2", "--set", "board.worker.prefetch=2",
-                     "--set", R"(board.shop.arrivals="at once")"});
+                     "--set", R"(board.shop.arrivals="at once")", "--set", "board.queue.tries=20"});
   INFO(answer.out << answer.error);
   CHECK(answer.status == 0);
 }

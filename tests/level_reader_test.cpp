@@ -126,8 +126,7 @@ TEST_CASE("names that a level does not know are told with the nearest right one"
         "15:12 level: \"hints\" is missing; expected three hints.\n"
         "26:5 level.hins: The name \"hins\" is unknown here. -> hints\n");
   CHECK(spoilt("\"fault_kinds\": [\"lose\"]", "\"fault_kinds\": [\"loose\"]") ==
-        "25:21 level.fault_kinds.0: There is no kind of fault named \"loose\"; expected \"lose\", "
-        "\"crash\", \"fail\", \"slow\", \"disconnect\", \"rebalance\" or \"repeat\". -> lose\n");
+        "25:21 level.fault_kinds.0: There is no kind of fault named \"loose\". -> lose\n");
   CHECK(spoilt("\"misses\": [\"duplicates\"]", "\"misses\": [\"duplicate\"]").find("-> duplicates") !=
         std::string::npos);
   const std::string told = spoilt("board.payments.prefetch", "board.payments.prefech");

@@ -171,11 +171,13 @@ TEST_CASE("a fault that only another makes possible is tried too") {
 
 TEST_CASE("a schedule that never settles is a break of its own") {
   Searched one = searched("duplicates", {}, 1, {"crash"});
-  one.options.restart_after = kEndless;
   one.options.event_limit = 1000;
   one.variant.board.until = 10s;
   const std::vector<Goal> duplicates{one.variant.goals.front()};
   CHECK(search(one.variant.board, duplicates, one.options).depths.at(1).broken == 0);
+  // A broker that stays down with a delivery in flight has not settled at `until`, as `run` reports too.
+  one.options.restart_after = kEndless;
+  CHECK(search(one.variant.board, duplicates, one.options).depths.at(1).broken == 10);
   one.options.event_limit = 50;  // less than the run with a fault needs
   const SearchResult result = search(one.variant.board, duplicates, one.options);
   CHECK(std::any_of(result.breaks.begin(), result.breaks.end(),
