@@ -12,6 +12,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/census.hpp"
+#include "levels/level/judge.hpp"
 #include "levels/level/lesson.hpp"
 
 namespace ackboard {
