@@ -58,6 +58,11 @@ class MarginFinder {
 
   std::optional<std::vector<Margin>> take() {
     if (judge_.was_stopped()) return std::nullopt;
+    // A duration just past a timer, such as 86401 s, is rounded down.
+    for (Margin& margin : margins_) {
+      const Duration rounded = margin.safe_up_to - margin.safe_up_to % resolution_at(margin.safe_up_to);
+      margin.safe_up_to = std::max(rounded, (assumed_.*margin.assumption).value_or(0s));
+    }
     std::vector<Margin> sorted;
     for (const Assumption assumption : {&Assumptions::outage, &Assumptions::pause, &Assumptions::retry_within,
                                         &Assumptions::redrive_within}) {
