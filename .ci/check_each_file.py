@@ -2,8 +2,8 @@
 """Checks that each source file compiles alone with clang++ and without warnings: check_each_file.py BUILD_FOLDER
 
 The usual builds compile a library as one unit, which hides a missing include. This takes the commands of a build that
-is configured without unity files and runs them with -fsyntax-only. A large header is precompiled, but only
-for the files that include it anyway.
+is configured without unity files and runs them with -fsyntax-only. Most of that time would go into headers, so groups
+of files share a precompiled header. It contains only headers that every file of its group includes anyway.
 """
 import functools
 import json
@@ -12,16 +12,16 @@ import re
 import shlex
 import subprocess
 import sys
-from collections import Counter
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-# From the most to the least worth precompiling.
-LARGE_HEADERS = ("CLI/CLI.hpp", "nlohmann/json.hpp", "tests/catch.hpp", "sim/catalog.hpp", "sim/board.hpp",
-                 "sim/simulation.hpp", "io/scenario/scenario.hpp", "gui/views/player.hpp", "explain/story/story.hpp",
-                 "tests/cli_session.hpp", "tests/player/driver.hpp")
-FEWEST_USERS = 5  # of a precompiled header, which takes about as long to make as four files take to check
+Headers = frozenset[str]
+
+# The time to parse a header, in units of one ordinary header.
+COST = {"CLI/CLI.hpp": 80, "nlohmann/json.hpp": 60, "tests/catch.hpp": 25, "regex": 10, "imgui_internal.h": 5,
+        "filesystem": 8, "chrono": 5, "functional": 5, "string": 8, "sim/catalog.hpp": 5, "sim/simulation.hpp": 8}
 # Instantiates, once, the templates that every user of the JSON library needs.
 JSON_IN_USE = """
 template <class Json> inline void use_json(const std::string& text) {
@@ -33,65 +33,79 @@ template <class Json> inline void use_json(const std::string& text) {
 }
 inline void use_json() { use_json<nlohmann::json>({}), use_json<nlohmann::ordered_json>({}); }
 """
-INCLUDE = re.compile(r'^#include [<"]([^>"]+)[>"]', re.MULTILINE)
 
 
 @functools.cache
-def includes_of(path: Path) -> frozenset[str]:
-    """The headers that a file includes, directly or through the project's own headers."""
-    names = set(INCLUDE.findall(path.read_text(encoding="utf-8")))
-    return frozenset(names.union(*(includes_of(ROOT / name) for name in names if (ROOT / name).is_file())))
+def includes_of(path: Path) -> Headers:
+    """What a file includes, directly or through our own headers, before an #if or a #define can change the meaning."""
+    start = re.split(r"(?m)^#(?:if|define)", path.read_text(encoding="utf-8"))[0]
+    names = frozenset(re.findall(r'(?m)^#include [<"]([^>"]+)[>"]', start))
+    return names.union(*(includes_of(ROOT / name) for name in names if (ROOT / name).is_file()))
 
 
-def headers_to_precompile(sources: list[str]) -> dict[str, tuple[str, ...]]:
-    """The large headers of each file, without the last ones where too few files include the same."""
-    chosen = {source: tuple(name for name in LARGE_HEADERS if name in includes_of(Path(source))) for source in sources}
-    for length in range(len(LARGE_HEADERS), 0, -1):
-        users = Counter(chosen.values())
-        for source, headers in chosen.items():
-            if len(headers) == length and users[headers] < FEWEST_USERS:
-                chosen[source] = headers[:-1]
-    return chosen
+@functools.cache
+def cost_of(headers: Headers) -> int:
+    return sum(COST.get(header, 1) for header in headers)
 
 
-def flags_of(command: str) -> list[str]:
-    """The compiler and its flags, without the input, the output and the optimization level."""
-    words = shlex.split(command)
-    return [word for word in words[:words.index("-o")] if not word.startswith("-O")]
+def groups_of(sources: list[Path]) -> dict[Headers, list[Path]]:
+    """The sets of headers to precompile, with their files. Each further set is the one that saves the most time."""
+    names = sorted({name for source in sources for name in includes_of(source)})
+    chosen: dict[Path, Headers] = dict.fromkeys(sources, frozenset())
+    candidates: dict[Headers, list[Path]] = {}
+    for base in (set(), {"tests/catch.hpp"}, {"nlohmann/json.hpp"}, {"tests/catch.hpp", "nlohmann/json.hpp"}):
+        for name in names:
+            if users := [source for source in sources if base | {name} <= includes_of(source)]:
+                candidates[frozenset.intersection(*map(includes_of, users))] = users
+
+    def saving(headers: Headers) -> int:
+        saved = sum(max(0, cost_of(headers) - cost_of(chosen[user])) for user in candidates[headers])
+        return saved - 2 * cost_of(headers)
+
+    while saving(best := max(candidates, key=saving)) > 0:
+        chosen.update((user, best) for user in candidates[best] if cost_of(best) > cost_of(chosen[user]))
+    return {headers: [source for source in sources if chosen[source] == headers] for headers in set(chosen.values())}
 
 
-def succeeds(command: list[str]) -> bool:
-    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    print(done.stdout, end="", flush=True)
-    return done.returncode == 0
+def text_of(headers: Headers) -> str:
+    # Our own headers come first, so that they get no help from the others.
+    names = sorted(headers, key=lambda name: (not (ROOT / name).is_file(), name))
+    return "".join(f'#include "{name}"\n' for name in names) + (JSON_IN_USE if "nlohmann/json.hpp" in headers else "")
+
+
+def common_command(commands: list[str]) -> list[str]:
+    """The compiler with the flags of all commands, because files can share a precompiled header only with equal flags."""
+    flags: dict[str, None] = {}
+    for command in commands:
+        words = shlex.split(command.replace("-isystem ", "-isystem"))
+        flags.update((word, None) for word in words[:words.index("-o")] if not word.startswith("-O"))
+    return [flag for flag in flags if flag != "-D_GLIBCXX_ASSERTIONS"]
 
 
 def main() -> int:
-    folder = Path(sys.argv[1]).resolve()
-    entries = json.loads((folder / "compile_commands.json").read_text(encoding="utf-8"))
-    commands = {each["file"]: flags_of(each["command"]) for each in entries if folder not in Path(each["file"]).parents}
+    build = Path(sys.argv[1]).resolve()
+    entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
+    commands = {Path(each["file"]): each["command"] for each in entries if build not in Path(each["file"]).parents}
+    compiler = common_command(list(commands.values()))
 
-    precompiled: dict[tuple[str, ...], Path] = {}
-    preparations, checks = [], []
-    for source, headers in headers_to_precompile(list(commands)).items():
-        flags = commands[source]
-        if headers and headers not in precompiled:
-            header = folder / f"large-{len(precompiled)}.hpp"
-            text = "".join(f'#include "{name}"\n' for name in headers)
-            header.write_text(text + (JSON_IN_USE if "nlohmann/json.hpp" in headers else ""), encoding="utf-8")
-            precompiled[headers] = header.with_suffix(".pch")
-            shared_flags = [flag for flag in flags if not flag.startswith("-D")]
-            preparations.append([*shared_flags, "-fpch-instantiate-templates", "-x", "c++-header", str(header),
-                                 "-o", str(precompiled[headers])])
-        use = ["-include-pch", str(precompiled[headers])] if headers else []
-        checks.append([*flags, *use, "-fsyntax-only", source])
+    def succeeds(arguments: list[str]) -> bool:
+        done = subprocess.run([*compiler, *arguments], capture_output=True, text=True, check=False)
+        print(done.stderr, end="", flush=True)
+        return done.returncode == 0
 
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        if not all(pool.map(succeeds, preparations)):
-            return 1
-        failures = list(pool.map(succeeds, checks)).count(False)
-    print(f"{len(checks) - failures} of {len(checks)} files compile alone")
-    return 1 if failures or not checks else 0
+    def count_passes(group: tuple[Headers, list[Path]]) -> int:
+        with tempfile.TemporaryDirectory(dir=build) as folder:
+            header, precompiled = Path(folder, "shared.hpp"), f"{folder}/shared.pch"
+            header.write_text(text_of(group[0]), encoding="utf-8")
+            if not succeeds(["-fpch-instantiate-templates", "-xc++-header", str(header), "-o", precompiled]):
+                return 0
+            return sum(succeeds(["-include-pch", precompiled, "-fsyntax-only", str(source)]) for source in group[1])
+
+    largest_first = sorted(groups_of(sorted(commands)).items(), key=lambda group: -len(group[1]))
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        passed = sum(pool.map(count_passes, largest_first))
+    print(f"{passed} of {len(commands)} files compile alone")
+    return 0 if 0 < passed == len(commands) else 1
 
 
 if __name__ == "__main__":
