@@ -33,7 +33,7 @@ unit_of() {
 
 # Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. The static analyzer
 # treats the files that a source named UnifiedSource includes as that source's own code. At its default depth it spends
-# many minutes inside Boost.Asio.
+# many minutes inside Boost.Asio. The compiler finds reserved names much faster than bugprone-reserved-identifier does.
 tidy() {
   local file units=build/tidy
   rm -rf "$units"
@@ -43,10 +43,11 @@ tidy() {
   done
   # clang-tidy counts the warnings of system headers, which it does not show.
   printf '%s\0' "$units"/*.cpp |
-    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
+    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' \
+      --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
       -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=10000 -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
-      -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 
