@@ -20,6 +20,8 @@ option(ACKBOARD_FAST_BUILD "Compile small files many at a time" ON)
 option(ACKBOARD_OPTIMIZE_ALL "Optimize everything fully; OFF compiles much faster and keeps only the engine at full speed" ON)
 option(ACKBOARD_STATIC "Link ackboard so that it needs no library of the system" OFF)
 option(ACKBOARD_WERROR "Treat warnings as errors" OFF)
+set(ACKBOARD_TEST_BATCH 48 CACHE STRING "Test files in one translation unit; more build faster from nothing, and slower after an edit")
+set(ACKBOARD_TESTS_FROM "" CACHE PATH "A finished build of this checkout, whose compiled tests this build links instead of compiling them")
 set(ACKBOARD_PLAYER AUTO CACHE STRING "Build the player: ON, OFF, or AUTO if what it needs is there")
 set(ACKBOARD_TRY AUTO CACHE STRING "Build the command `try`: ON, OFF, or AUTO if what it needs is there")
 set_property(CACHE ACKBOARD_PLAYER ACKBOARD_TRY PROPERTY STRINGS AUTO ON OFF)
@@ -38,6 +40,16 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # do processors; the last bit of a result would differ between machines, and with it the fingerprint of a run. For the
 # same reason: never -march=native, never -ffast-math.
 add_compile_options(-ffp-contract=off)
+
+# g++ collects garbage only above 2 GiB here. That saves time on large units and does not change the generated code.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND ACKBOARD_PROGRAMS)
+  cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
+  cmake_host_system_information(RESULT processors QUERY NUMBER_OF_LOGICAL_CORES)
+  math(EXPR memory "${memory} / ${processors}")
+  if(memory GREATER 6000)
+    add_compile_options(--param=ggc-min-heapsize=2097152)
+  endif()
+endif()
 
 find_program(CCACHE_PROGRAM ccache)
 mark_as_advanced(CCACHE_PROGRAM)
@@ -71,8 +83,8 @@ if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize")
 endif()
 
 # A static library that is compiled as one translation unit. Most of a file's compile time goes into the headers and
-# templates that all files share, so names in unnamed namespaces must differ within a library. Browser builds use smaller
-# units, which the linker can leave out. CI also checks each file alone, so that a missing include shows.
+# templates that all files share, so names in unnamed namespaces must differ within a library. CI also checks each
+# file alone, so that a missing include shows.
 #
 # QUICK is the optimization level that the library gets without ACKBOARD_OPTIMIZE_ALL.
 function(ackboard_library name)
@@ -81,9 +93,6 @@ function(ackboard_library name)
   target_include_directories(${name} PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name} PUBLIC ${ARG_LINK} PRIVATE ackboard_warnings)
   set_target_properties(${name} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 0)
-  if(EMSCRIPTEN AND NOT name STREQUAL "ackboard_sim")
-    set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
-  endif()
   if(NOT ACKBOARD_OPTIMIZE_ALL)
     target_compile_options(${name} PRIVATE ${ARG_QUICK})
   endif()
@@ -116,7 +125,19 @@ endforeach()
 
 add_library(ackboard_headers INTERFACE)
 target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}" "${RANDOM123_INCLUDE_DIR}")
+# Random123's SSE types are not used, and their header adds half a second to every file that includes the engine.
+target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)
 
+# What is read before a run, and not in it, or only on few boards, only has to be small where it is sent to browsers.
+if(EMSCRIPTEN)
+  set(before_a_run ${sim_sources})
+  list(FILTER before_a_run INCLUDE REGEX
+       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|stores/(all|store_kind)|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
+  list(REMOVE_ITEM sim_sources ${before_a_run})
+  ackboard_library(ackboard_sim_small SOURCES ${before_a_run} LINK ackboard_headers)
+  target_compile_options(ackboard_sim_small PRIVATE -Oz)
+  list(APPEND sim_sources $<TARGET_OBJECTS:ackboard_sim_small>)
+endif()
 ackboard_library(ackboard_sim SOURCES ${sim_sources} LINK ackboard_headers Threads::Threads)
 # The engine alone is what takes time. More inlining, and no vectors for loops of two or three rounds, save one in ten of its
 # instructions.
@@ -126,13 +147,6 @@ target_compile_options(ackboard_sim PRIVATE
 # The preset `asan` leaves out the checks of pointers, which take long to compile. The engine has them.
 if(ackboard_is_sanitized AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-fno-sanitize=null")
   target_compile_options(ackboard_sim PRIVATE -fsanitize=undefined)
-endif()
-# What is read before a run, and not in it, or only on few boards, only has to be small where it is sent to browsers.
-if(EMSCRIPTEN)
-  set(before_a_run ${sim_sources})
-  list(FILTER before_a_run INCLUDE REGEX
-       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|stores/(all|store_kind)|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
-  set_source_files_properties(${before_a_run} PROPERTIES COMPILE_OPTIONS -Oz)
 endif()
 ackboard_library(ackboard_io QUICK -Og SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
 ackboard_library(ackboard_explain QUICK -Og SOURCES ${explain_sources} LINK ackboard_io)
@@ -207,13 +221,22 @@ if(ackboard_has_try)
 else()
   list(FILTER cli_sources EXCLUDE REGEX "/cli/try_[a-z_]+[.]cpp$")
 endif()
+# The JavaScript API has no command line, and writes no pages, schemas or catalogs.
+set(for_browsers OFF)
+if(EMSCRIPTEN AND NOT ACKBOARD_FOR_NODE)
+  set(for_browsers ON)
+  list(FILTER cli_sources EXCLUDE REGEX
+       "/cli/((new|page|schema)/.*|catalog.*|(check|page|parts/merge|trace/.*)_command|command_line|help_layout|without_try|report/html_report)[.]cpp$")
+endif()
 
 ackboard_library(ackboard_cli QUICK $<IF:$<BOOL:${ackboard_is_sanitized}>,-Og,-O0> SOURCES ${cli_sources}
                  LINK ackboard_levels ${try_libraries} CLI11::CLI11)
 target_compile_definitions(ackboard_cli PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
-file(GLOB page_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/page/*")
-ackboard_embed(ackboard_cli page_files ${page_files})
-ackboard_embed(ackboard_cli starter_files "${PROJECT_SOURCE_DIR}/cli/new/starter.json")
+if(NOT for_browsers)
+  file(GLOB page_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/page/*")
+  ackboard_embed(ackboard_cli page_files ${page_files})
+  ackboard_embed(ackboard_cli starter_files "${PROJECT_SOURCE_DIR}/cli/new/starter.json")
+endif()
 # The files of `ackboard try` use that library's names, some of which mean something else in cli, so they are a unit of their own.
 if(ackboard_has_try)
   get_target_property(units ackboard_cli SOURCES)

@@ -112,10 +112,9 @@ if(NOT ACKBOARD_TRY STREQUAL "OFF")
   set(CMAKE_REQUIRED_INCLUDES ${Boost_INCLUDE_DIRS})
   check_cxx_source_compiles("
     #include <utility>
-    #include <boost/asio.hpp>
-    #include <boost/beast/http.hpp>
-    boost::asio::awaitable<int> one() { co_return 1; }
-    int main() { return sizeof(one()) == 0; }" ackboard_has_asio_coroutines)
+    #include <boost/asio/awaitable.hpp>
+    #include <boost/beast/version.hpp>
+    int main() { return sizeof(boost::asio::awaitable<int>) == 0; }" ackboard_has_asio_coroutines)
   unset(CMAKE_REQUIRED_FLAGS)
   unset(CMAKE_REQUIRED_INCLUDES)
   if(ACKBOARD_TRY STREQUAL "ON" AND (try_unsupported OR NOT (Boost_FOUND AND ackboard_has_asio_coroutines AND OPENSSL_FOUND)))

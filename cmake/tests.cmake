@@ -1,7 +1,7 @@
 # The tests, the fuzzers and the benchmarks.
 file(GLOB test_sources CONFIGURE_DEPENDS tests/*.cpp tests/*/*.cpp)
 file(GLOB benchmark_sources CONFIGURE_DEPENDS tests/benchmarks/*.cpp)
-list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|instructions|player|try)/")
+list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|instructions|player|try)/|/tests/this_build[.]cpp$")
 
 if(ACKBOARD_TESTS)
   enable_testing()
@@ -13,19 +13,44 @@ if(ACKBOARD_TESTS)
     target_compile_options(${target} PRIVATE -O0)
     if(ackboard_is_sanitized)
       target_compile_options(${target} PRIVATE -fno-sanitize=all -g0)
-      target_compile_definitions(${target} PRIVATE ACKBOARD_SANITIZED)
     endif()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 48)
+    target_compile_definitions(${target} PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    target_link_libraries(${target} PRIVATE ackboard_this_build Catch2::Catch2WithMain ackboard_warnings)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE ${ACKBOARD_TEST_BATCH})
     ackboard_link_first(${target} ${ARGN})
   endfunction()
 
-  add_executable(ackboard_tests ${test_sources})
-  target_link_libraries(ackboard_tests PRIVATE ackboard_cli ackboard::ackboard Catch2::Catch2WithMain ackboard_warnings)
-  target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  # ackboard_shared_tests(TARGET SOURCE...): a test program that another build can link against its own libraries.
+  # With ACKBOARD_TESTS_FROM, this is that other build, and it compiles none of the sources.
+  function(ackboard_shared_tests target)
+    if(ACKBOARD_TESTS_FROM)
+      set(list "${ACKBOARD_TESTS_FROM}/${target}.objects")
+      set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${list}")
+      file(READ "${list}" objects)
+      add_executable(${target} ${objects})
+      set_target_properties(${target} PROPERTIES LINKER_LANGUAGE CXX)
+    else()
+      add_executable(${target} ${ARGN})
+      target_compile_definitions(${target} PRIVATE _GLIBCXX_ASSERTIONS)
+      file(GENERATE OUTPUT "${PROJECT_BINARY_DIR}/${target}.objects" CONTENT "$<TARGET_OBJECTS:${target}>")
+    endif()
+  endfunction()
+
+  # Only this file may depend on the build: tests/this_build.hpp declares what it defines.
+  add_library(ackboard_this_build STATIC tests/this_build.cpp)
+  target_include_directories(ackboard_this_build PRIVATE "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(ackboard_this_build PRIVATE ackboard_warnings)
+  target_compile_definitions(ackboard_this_build PRIVATE ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>"
+                             $<$<BOOL:${ackboard_is_sanitized}>:ACKBOARD_SANITIZED>)
+  if(ackboard_has_player)
+    target_compile_definitions(ackboard_this_build PRIVATE ACKBOARD_PLAYER="$<TARGET_FILE:ackboard-player>")
+  endif()
+
+  ackboard_shared_tests(ackboard_tests ${test_sources})
+  target_link_libraries(ackboard_tests PRIVATE ackboard_cli ackboard::ackboard)
   target_include_directories(ackboard_tests SYSTEM PRIVATE "${VALIJSON_INCLUDE_DIR}")
   ackboard_fast_tests(ackboard_tests ${core} cli try)
   add_dependencies(ackboard_tests ackboard)
-  target_compile_definitions(ackboard_tests PRIVATE ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
 
   # `./dev test` gives CTest two slots for each processor. A test that computes takes both, and a test that mostly waits
   # for other processes takes one.
@@ -43,22 +68,20 @@ if(ACKBOARD_TESTS)
   set(determinism_sources tests/fingerprint_test.cpp tests/random_test.cpp tests/boards.cpp tests/drafts.cpp
                           tests/random_boards.cpp)
   add_executable(ackboard_determinism_tests EXCLUDE_FROM_ALL ${determinism_sources})
-  target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io Catch2::Catch2WithMain ackboard_warnings)
+  target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io)
   ackboard_fast_tests(ackboard_determinism_tests sim io)
-  target_compile_definitions(ackboard_determinism_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
   # What CI runs with ThreadSanitizer. It needs the engine only, so that build is a small one.
   add_executable(ackboard_search_thread_tests EXCLUDE_FROM_ALL tests/search_threads_test.cpp tests/drafts.cpp
                                               tests/random_boards.cpp)
-  target_link_libraries(ackboard_search_thread_tests PRIVATE ackboard_sim Catch2::Catch2WithMain ackboard_warnings)
+  target_link_libraries(ackboard_search_thread_tests PRIVATE ackboard_sim)
   ackboard_fast_tests(ackboard_search_thread_tests sim)
 
   # It replaces operator new, which the other tests should not live with, and which a sanitizer replaces itself.
   if(NOT ackboard_is_sanitized)
     add_executable(ackboard_allocation_tests tests/allocations/allocation_test.cpp)
-    target_link_libraries(ackboard_allocation_tests PRIVATE ackboard_levels Catch2::Catch2WithMain ackboard_warnings)
+    target_link_libraries(ackboard_allocation_tests PRIVATE ackboard_levels)
     ackboard_fast_tests(ackboard_allocation_tests ${core})
-    target_compile_definitions(ackboard_allocation_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   endif()
 
   # Two Catch tags become CTest labels: [long], which the test presets leave out, and [determinism], which CI runs in
@@ -96,11 +119,9 @@ if(ACKBOARD_TESTS)
   # Trials start processes and wait for them.
   if(ackboard_has_try)
     file(GLOB try_test_sources CONFIGURE_DEPENDS tests/try/*.cpp)
-    add_executable(ackboard_try_tests ${try_test_sources})
+    ackboard_shared_tests(ackboard_try_tests ${try_test_sources})
     ackboard_fast_tests(ackboard_try_tests sim io try)
-    target_link_libraries(ackboard_try_tests PRIVATE ackboard_try Catch2::Catch2WithMain ackboard_warnings)
-    target_compile_definitions(ackboard_try_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-                               ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>")
+    target_link_libraries(ackboard_try_tests PRIVATE ackboard_try)
     add_dependencies(ackboard_try_tests ackboard)
     # Trials with real consumers run in real time. With sanitizers, one for each transport is a quick test.
     set(quick_trials "~[long]")
@@ -116,10 +137,8 @@ if(ACKBOARD_TESTS)
   # The player's tests are a program of their own, so that the others need no ImGui.
   if(ackboard_has_player)
     file(GLOB player_test_sources CONFIGURE_DEPENDS tests/player/*.cpp)
-    add_executable(ackboard_player_tests ${player_test_sources})
-    target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app Catch2::Catch2WithMain ackboard_warnings)
-    target_compile_definitions(ackboard_player_tests PRIVATE ACKBOARD_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-                               ACKBOARD_PLAYER="$<TARGET_FILE:ackboard-player>")
+    ackboard_shared_tests(ackboard_player_tests ${player_test_sources})
+    target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app)
     ackboard_fast_tests(ackboard_player_tests ${core} player_logic player_views player_app)
     add_dependencies(ackboard_player_tests ackboard-player)
     catch_discover_tests(ackboard_player_tests TEST_SPEC "${quick}~[picture]"

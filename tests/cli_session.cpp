@@ -13,6 +13,8 @@
 #include <sstream>
 #include <stdexcept>
 
+#include "tests/this_build.hpp"
+
 namespace ackboard::testing {
 namespace {
 
@@ -50,10 +52,10 @@ struct FakeTerminal {
   unsetenv("ACKBOARD_NO_PROGRESS");
   setenv("NO_COLOR", no_color, 1);
   setenv("TERM", "xterm", 1);
-  std::vector<char*> words{const_cast<char*>(ACKBOARD_COMMAND)};
+  std::vector<char*> words{const_cast<char*>(kCommandPath)};
   for (const std::string& argument : arguments) words.push_back(const_cast<char*>(argument.c_str()));
   words.push_back(nullptr);
-  execv(ACKBOARD_COMMAND, words.data());
+  execv(kCommandPath, words.data());
   _exit(127);
 }
 
@@ -79,7 +81,7 @@ Answer ackboard_says(const std::vector<std::string>& arguments, const std::strin
 
 Answer shell_says(const std::string& line) {
   const std::string whole =
-      "ACKBOARD='" ACKBOARD_COMMAND "'; export ACKBOARD_NO_PROGRESS=1; exec 2>&1; " + line;
+      "ACKBOARD='" + std::string(kCommandPath) + "'; export ACKBOARD_NO_PROGRESS=1; exec 2>&1; " + line;
   FILE* pipe = popen(whole.c_str(), "r");
   if (pipe == nullptr) throw std::runtime_error("no shell");
   Answer answer;

@@ -5,14 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace ackboard {
+#include "tests/this_build.hpp"
 
-// A test that loops over many cases takes one in so many. With sanitizers a case takes ten times as long.
-#ifdef ACKBOARD_SANITIZED
-inline constexpr std::uint64_t kOneIn = 11;
-#else
-inline constexpr std::uint64_t kOneIn = 1;
-#endif
+namespace ackboard {
 
 class Dice {
  public:

@@ -15,6 +15,9 @@ if(ACKBOARD_FOR_NODE)
   return()
 endif()
 
+# The command is not built for browsers: ackboard_cli lacks most of it there.
+set_target_properties(ackboard PROPERTIES EXCLUDE_FROM_ALL ON)
+
 # Small, but for the engine: to link it for size as well would make it a third slower.
 set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG")
 

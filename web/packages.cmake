@@ -44,6 +44,7 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})
+  set_target_properties(web_Boost_program_options PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 0)
   # Its catalogs and what they need; no backend for the languages of an operating system.
   set(locale "${BOOST_SOURCE}/libs/locale/src")
   # Boost 1.80 to 1.87 keep the sources two folders deeper. Older releases have no util/encoding.cpp.

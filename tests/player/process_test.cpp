@@ -11,6 +11,7 @@
 #include "io/text/quoted_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/temporary_folder.hpp"
+#include "tests/this_build.hpp"
 
 namespace ackboard::process_test {
 namespace {
@@ -24,8 +25,8 @@ struct Said {
 Said said_in(const TemporaryFolder& folder, const std::string& line) {
   const std::string whole = "cd '" + folder.path().string() +
                             "'; export XDG_CONFIG_HOME=\"$PWD\" XDG_DATA_HOME=\"$PWD\"; "
-                            "unset DISPLAY WAYLAND_DISPLAY; PLAYER='" ACKBOARD_PLAYER "'; exec 2>&1; " +
-                            line;
+                            "unset DISPLAY WAYLAND_DISPLAY; PLAYER='" +
+                            kPlayerPath + "'; exec 2>&1; " + line;
   FILE* pipe = ::popen(whole.c_str(), "r");
   REQUIRE(pipe != nullptr);
   Said said;

@@ -8,6 +8,7 @@
 #include <regex>
 
 #include "tests/temporary_folder.hpp"
+#include "tests/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"
 
@@ -22,8 +23,8 @@ struct Said {
 
 Said ackboard_try(const std::string& words, const std::string& variables = "ACKBOARD_NO_PROGRESS=1") {
   Said said;
-  const std::string command = "cd " ACKBOARD_SOURCE_DIR " && COLUMNS=100 " + variables +
-                              " " ACKBOARD_COMMAND " try " + words + " 2>&1";
+  const std::string command = "cd " ACKBOARD_SOURCE_DIR " && COLUMNS=100 " + variables + " " +
+                              ackboard::kCommandPath + " try " + words + " 2>&1";
   std::FILE* const pipe = popen(command.c_str(), "r");
   for (int letter = std::fgetc(pipe); letter != EOF; letter = std::fgetc(pipe))
     said.out += static_cast<char>(letter);
@@ -246,8 +247,7 @@ TEST_CASE("a report on standard output is all that stands there", "[real]") {
 TEST_CASE("a consumer's output and file name stay text in the log and in reports", "[real]") {
   const TemporaryFolder folder;
   std::ofstream(folder.file("=shop.sh")) << R"(printf '::warning::one\n##[warning]two \033[31m\n'; exit 1)";
-  const std::string command = "cd " + folder.file("") +
-                              " && " ACKBOARD_COMMAND
+  const std::string command = "cd " + folder.file("") + " && " + ackboard::kCommandPath +
                               " try --webhook /webhook --report csv=csv -- sh =shop.sh >log 2>&1";
   const int status = std::system(command.c_str());
   CHECK(WEXITSTATUS(status) == 2);

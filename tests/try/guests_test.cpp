@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "tests/temporary_folder.hpp"
+#include "tests/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"
@@ -382,7 +383,7 @@ TEST_CASE("no process is left behind when Ackboard itself is killed", "[real]") 
   // The guest has a child of its own, and both write as long as they live.
   const std::string guest = "(while :; do date +%N >> " + mark + "; sleep 0.05; done) & wait";
   const std::string trial =
-      std::string(ACKBOARD_COMMAND) + " try --webhook /webhook -- sh -c '" + guest + "'";
+      std::string(ackboard::kCommandPath) + " try --webhook /webhook -- sh -c '" + guest + "'";
   // Killed as soon as the guest lives, however long that takes.
   const std::string kill_it = "(exec " + trial + ") >/dev/null 2>&1 & for each in $(seq 400); do test -s " +
                               mark + " && break; sleep 0.05; done; kill -KILL $!";

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "tests/temporary_folder.hpp"
+#include "tests/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"
@@ -89,8 +90,8 @@ TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is kill
   // It has the first job, and keeps it.
   const std::string mark = notes.file("mark");
   const std::string guest = python_with_pika() + " " + guest_program("worker.py") + " keeps_it";
-  const std::string trial = "MARK=" + mark + " exec " ACKBOARD_COMMAND " try --queue payments --broker " +
-                            options.settings["broker"] + " -- " + guest;
+  const std::string trial = "MARK=" + mark + " exec " + ackboard::kCommandPath +
+                            " try --queue payments --broker " + options.settings["broker"] + " -- " + guest;
   REQUIRE(works("(" + trial + ") & for each in $(seq 600); do test -e " + mark +
                 " && break; sleep 0.05; done; kill -KILL $!; sleep 1; test -e " + mark));
   CHECK(row_under("keyed", "kill at the delivery of job 1").outcome == Outcome::holds);  // and is not refused
