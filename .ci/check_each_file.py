@@ -53,9 +53,9 @@ def groups_of(sources: list[Path]) -> dict[Headers, list[Path]]:
     names = sorted({name for source in sources for name in includes_of(source)})
     chosen: dict[Path, Headers] = dict.fromkeys(sources, frozenset())
     candidates: dict[Headers, list[Path]] = {}
-    for base in (set(), {"tests/catch.hpp"}, {"nlohmann/json.hpp"}, {"tests/catch.hpp", "nlohmann/json.hpp"}):
+    for base in ((), ("tests/catch.hpp",), ("nlohmann/json.hpp",), ("tests/catch.hpp", "nlohmann/json.hpp")):
         for name in names:
-            if users := [source for source in sources if base | {name} <= includes_of(source)]:
+            if users := [source for source in sources if {*base, name} <= includes_of(source)]:
                 candidates[frozenset.intersection(*map(includes_of, users))] = users
 
     def saving(headers: Headers) -> int:
@@ -74,7 +74,7 @@ def text_of(headers: Headers) -> str:
 
 
 def common_command(commands: list[str]) -> list[str]:
-    """The compiler with the flags of all commands, because files can share a precompiled header only with equal flags."""
+    """The compiler with the flags of all commands: only files with equal flags can share a precompiled header."""
     flags: dict[str, None] = {}
     for command in commands:
         words = shlex.split(command.replace("-isystem ", "-isystem"))
