@@ -114,8 +114,23 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
   return all_known ? expected : 0;
 }
 
-VariantSearch search_variant(const Variant& variant, const SearchOptions& options) {
+// The cost of pairs grows with the cube of the number of single faults. With this many, they can take
+// minutes.
+bool fails_before_costly_pairs(const Variant& variant, SearchOptions options) {
+  constexpr std::uint64_t kManySingleFaults = 2'500;
+  options = options_for(variant, std::move(options));
+  if (count_single_faults(variant.board, options).value_or(0) < kManySingleFaults) return false;
+  options.most_faults = 1;
+  options.timings = Timings::until_violation;
+  options.progress = nullptr;
+  return !search(variant.board, variant.goals, options).breaks.empty();
+}
+
+VariantSearch search_variant(const Variant& variant, SearchOptions options, bool may_skip_pairs) {
+  const bool skips_pairs = may_skip_pairs && fails_before_costly_pairs(variant, options);
+  if (skips_pairs) options.most_faults = 1;
   VariantSearch one{judge_search(variant, options), &variant};
+  one.skipped_pairs = skips_pairs;
   one.variant = &searched_variant(one, variant);
   for (const Break& found : one.result.breaks)
     one.broken.push_back(broken_goal(*one.variant, options, found));
@@ -171,7 +186,7 @@ void search_variants(const std::vector<Variant>& variants, const SearchLimit& li
     if (search.most_schedules)
       options.most_schedules = share_of(*search.most_schedules, judged, begun, variants.size());
     if (search.parts != nullptr) take_part(*search.parts, search.variants.size(), variant.board, options);
-    search.variants.push_back(search_variant(variant, options));
+    search.variants.push_back(search_variant(variant, options, search.may_skip_pairs && !limit.budget()));
     const SearchResult& result = search.variants.back().result;
     judged += result.schedules();
     search.end = std::max(search.end, end_of(result));

@@ -25,6 +25,7 @@ struct VariantSearch : JudgedSearch {
   const Variant* variant = nullptr;
   std::vector<BrokenGoal> broken{};  // result.breaks, explained
   std::optional<VerifiedFix> fix{};
+  bool skipped_pairs = false;  // see ScenarioSearch::may_skip_pairs
 };
 
 // The counterexample that --out asked for.
@@ -53,6 +54,7 @@ struct ScenarioSearch {
   std::string budget;                           // as it was given
   std::optional<std::uint64_t> most_schedules;  // in all variants together
   bool keeps_faults = false;
+  bool may_skip_pairs = false;  // if there are very many, and a single fault already fails
   SearchOptions options;
   SearchParts* parts = nullptr;             // of a search that is divided
   std::vector<VariantSearch> variants;      // in the order of the file

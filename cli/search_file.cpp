@@ -28,6 +28,9 @@ ScenarioSearch started_search(const Scenario& scenario, const SearchArguments& s
   if (settings.budget) search.budget = exact_text(*settings.budget);
   search.most_schedules = settings.most_schedules;
   search.keeps_faults = settings.keeps_faults;
+  search.may_skip_pairs = settings.most_faults == 2 && !settings.kinds_together.empty() &&
+                          !settings.baseline && !settings.most_schedules && settings.parts == 0 &&
+                          settings.merged == nullptr;
   search.options.seed = scenario.seed;
   search.options.most_faults = settings.most_faults;
   search.options.kinds = settings.kinds;

@@ -136,6 +136,7 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
       {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
       {"margins", margins_json(search, options)}};
   if (search.with_more_jobs != nullptr) json["jobs_at_once"] = search.with_more_jobs->board.jobs;
+  if (search.skipped_pairs) json["skipped_pairs"] = true;
   if (search.result.endless) json["endless"] = true;
   if (!search.result.fault.empty()) json["fault"] = search.result.fault;
   return json;

@@ -50,7 +50,8 @@ std::string assumptions_of_search(const VariantSearch& search, const SearchOptio
 
 std::string added_jobs_of_search(const VariantSearch& search) {
   if (search.with_more_jobs == nullptr || search.variant == search.with_more_jobs.get()) return {};
-  return "The file's jobs never fill a batch or reuse a counter, so the search was repeated with " +
+  return "The file's jobs never fill a batch, or reuse a delivery tag or a partition, so the search was "
+         "repeated with " +
          counted(search.with_more_jobs->board.jobs, "job") + " at once.";
 }
 
@@ -83,9 +84,9 @@ std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   for (const VariantSearch& each : search.variants) {
     add_once(limits, added_jobs_of_search(each));
     if (!each.margins.empty())
-      add_once(
-          limits,
-          "A margin is for one fault at the first or last job, without races. Assume it to check it fully.");
+      add_once(limits,
+               "A margin is for one fault at the first or last job, without races or pairs, which can fail "
+               "sooner. Assume a duration to check it with those.");
   }
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));

@@ -132,6 +132,7 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
   }
   const std::string tried = tried_schedules_text(result);
   if (result.depths.empty()) return "not even the run without faults finished.";
+  if (tried.empty() && result.timings.safe > 0) return "no violation in " + timings_text(result) + ".";
   if (tried.empty()) return "only the run without faults was tried.";
   const std::string timings = result.timings.safe == 0 ? "" : ", nor in " + timings_text(result);
   return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + timings + ".";
@@ -224,12 +225,16 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   if (!search.result.exhausted)
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
   if (search.variant == search.with_more_jobs.get()) {
-    text += paragraph(
-        "",
-        "The file's own jobs pass, but they never fill a batch or reuse a counter. This result is for " +
-            counted(search.variant->board.jobs, "job") + " at once.",
-        style.columns);
+    text += paragraph("",
+                      "The file's own jobs pass, but they never fill a batch, or reuse a delivery tag or a "
+                      "partition. This result is for " +
+                          counted(search.variant->board.jobs, "job") + " at once.",
+                      style.columns);
   }
+  if (search.skipped_pairs)
+    text += paragraph(
+        "", "Pairs of faults were skipped, because they would take long and cannot change the verdict.",
+        style.columns);
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);
@@ -272,7 +277,12 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
   for (const Goal& goal : search.variant->goals) {
     if (!goal.is_implied) goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
   }
-  return paragraph("Goals checked: ", listed(goals) + ".", style.columns);
+  const bool implies_applied =
+      std::any_of(search.variant->goals.begin(), search.variant->goals.end(),
+                  [](const Goal& goal) { return goal.is_implied && goal.measure->name == "applied"; });
+  return paragraph(
+      "Goals checked: ", listed(goals) + (implies_applied ? ". Every job must also be applied." : "."),
+      style.columns);
 }
 
 }  // namespace

@@ -124,7 +124,7 @@ Report report_of_run(const TrialReport& report) {
   const std::string path = printable(report.file);
   ReportedFile file{.file = path, .name = path, .status = report.status, .scenario = "ackboard try"};
   file.variants.push_back(std::move(consumer));
-  return {report.status, {std::move(file)}};
+  return {.status = report.status, .files = {std::move(file)}};
 }
 
 // A code block that the text cannot close.

@@ -102,6 +102,7 @@ class FixFinder {
     if ((!result.exhausted && !result.reached_limit) || !result.fault.empty()) return std::nullopt;
     FixOutcome outcome{0, tried_schedules_text(result)};
     if (outcome.tried.empty()) return std::nullopt;
+    if (result.timings.safe > 0 && result.timings.broken == 0) outcome.tried += " and their races";
     for (const Break& found : result.breaks) outcome.violated |= found.bit;
     return outcome;
   }

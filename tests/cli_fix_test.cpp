@@ -80,7 +80,9 @@ TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") 
       out.starts_with("FAIL: mini-board, variant every-delivery: 86 of 141 single faults violate a goal.\n"));
   CHECK(out.find("\nCounterexample: ") < out.find("\nFix: "));
   CHECK(out.find("\nFix: ") < out.find("\nLimits:\n"));
-  CHECK(says(out, "Checked by simulating all 201 single faults with this change: every goal passes."));
+  CHECK(says(
+      out,
+      "Checked by simulating all 201 single faults and their races with this change: every goal passes."));
   CHECK(says(out, "Another 50 single faults, in 5 groups, caused no violation."));
   CHECK_FALSE(contains(out, "crash before ack"));
 }

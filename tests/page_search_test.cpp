@@ -37,19 +37,21 @@ TEST_CASE("a page lists the margins of a variant that passes its search", "[page
 }
 
 TEST_CASE("a page names the fault that breaks a variant whose run passes", "[page]") {
-  const std::string section = search_section(page_of({.keys_kept_for = "1 min"}));
+  const std::string section = search_section(page_of(InboxScenario{.keys_kept_for = "1 min"}));
   CHECK(contains(section, "fail</span>: a single fault violates the goal “Duplicates: none”"));
   CHECK(contains(section, "<li>ask for job 1 again after 61 s</li>"));
   CHECK_FALSE(contains(section, "Safe while"));
 }
 
 TEST_CASE("the search of a page uses the scenario's assumptions", "[page]") {
-  const std::string page = page_of({.file = R"("search": {"assume": {"retry_within": "1 d"}},)"});
+  const std::string page =
+      page_of(InboxScenario{.file = R"("search": {"assume": {"retry_within": "1 d"}},)"});
   CHECK(contains(search_section(page), "fail</span>"));
 }
 
 TEST_CASE("a page says when the search fails only with more jobs", "[page]") {
-  const std::string page = page_of({.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"});
+  const std::string page =
+      page_of(InboxScenario{.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"});
   CHECK(contains(search_section(page), "“Order kept: yes”, with 2 jobs at once"));
 }
 
@@ -63,7 +65,8 @@ TEST_CASE("a page does not search a large board, and gives the command", "[page]
 }
 
 TEST_CASE("a label in the search section stays text", "[page]") {
-  const std::string page = page_of({.file = R"("variants": {"a": {"label": "<b>{{title}}"}, "b": {}},)"});
+  const std::string page =
+      page_of(InboxScenario{.file = R"("variants": {"a": {"label": "<b>{{title}}"}, "b": {}},)"});
   CHECK(contains(search_section(page), "<h3>&lt;b&gt;{{title}}</h3>"));
 }
 
@@ -76,23 +79,23 @@ TEST_CASE("the HTML report of a run does not search", "[page]") {
 }
 
 TEST_CASE("the story on a page tells a freeze, a pause and a delayed return", "[page]") {
-  const std::string frozen =
-      page_of({.queue = R"("redelivery": "lease", "lease": "5 s",)",
-               .file = R"("faults": [{"kind": "freeze", "part": "worker", "at": "5 ms", "for": "8 s"}],)",
-               .protocol = "http2"});
+  const std::string frozen = page_of(InboxScenario{
+      .queue = R"("redelivery": "lease", "lease": "5 s",)",
+      .file = R"("faults": [{"kind": "freeze", "part": "worker", "at": "5 ms", "for": "8 s"}],)",
+      .protocol = "http2"});
   CHECK(contains(frozen, ">The worker freezes<"));
   CHECK(contains(frozen, ">frozen<"));
   CHECK_FALSE(contains(frozen, ">crashed<"));
 
-  const std::string paused = page_of(
-      {.file =
-           R"("faults": [{"kind": "slow", "part": "worker", "before": "commit", "by": "3 s", "job": 1}],)"});
+  const std::string paused = page_of(InboxScenario{
+      .file =
+          R"("faults": [{"kind": "slow", "part": "worker", "before": "commit", "by": "3 s", "job": 1}],)"});
   CHECK(contains(paused, "before the step “commit”"));
 
-  const std::string returned =
-      page_of({.queue = R"("redelivery": "lease", "lease": "5 s", "returns_after": "1 min",)",
-               .file = R"("faults": [{"kind": "fail", "part": "worker", "step": "effect", "job": 1}],)",
-               .protocol = "http2"});
+  const std::string returned = page_of(
+      InboxScenario{.queue = R"("redelivery": "lease", "lease": "5 s", "returns_after": "1 min",)",
+                    .file = R"("faults": [{"kind": "fail", "part": "worker", "step": "effect", "job": 1}],)",
+                    .protocol = "http2"});
   CHECK(contains(returned, "given it back with a delay"));
   CHECK_FALSE(contains(returned, "within the lease"));
 }

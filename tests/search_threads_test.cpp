@@ -61,7 +61,7 @@ TEST_CASE("many threads find on random boards what one finds") {
 TEST_CASE("many threads find the timings and share the episodes that one finds") {
   BoardDraft draft = three_parts();
   set(draft.parts[0], "jobs", std::int64_t{5});
-  set(draft.parts[0], "arrivals", Arrivals{.shape = Arrivals::Shape::every, .gap = 1s});
+  set(draft.parts[0], "arrivals", Arrivals{.shape = Arrivals::Shape::every, .gap = 1s, .times = {}});
   set(draft.parts[2], "workers", std::int64_t{2});
   set(draft.parts[2], "handler", handler_of({"check", "effect", "record", "ack"}));
   const Board board = must_make(draft);

@@ -146,6 +146,8 @@ std::string baseline_section(const Report& report) {
   const auto not_run = report.baseline["not_run"].size();
   std::string text = "\n### Compared with the baseline: " + regressions_text(report) + "\n";
   if (!report.lost_checks.empty()) text += "\n" + list_markdown(report.lost_checks, "❌ ", "regression");
+  if (report.baseline["regressions"].size() > report.lost_checks.size())
+    text += "\nA failure above that is new or worse is marked as a regression.\n";
   if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
   if (moved.empty()) return text;
   if (report.has_shrunk_margin)

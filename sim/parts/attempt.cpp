@@ -208,6 +208,7 @@ void Attempt::clean_up(std::uint8_t steps) {
 void Attempt::on_timer(Signal signal) {
   row_.event = kNone;
   if (signal == Signal::answer_overdue) {
+    if (!is_in(AttemptPhase::running)) return;
     const LinkId link = current_step().link;
     if (!closes_at_confirm_timeout(simulation_.board(), link)) return ask_again();
     // The attempt retries when it learns that the connection is gone.

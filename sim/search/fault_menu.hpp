@@ -22,7 +22,13 @@ class FaultMenu {
   }
 
   // From now on, offers the faults that may follow these.
-  void follow(std::span<const Injection> faults) { kinds_ = options_.kinds_after(board_, faults); }
+  void follow(std::span<const Injection> faults) {
+    if (faults.empty()) {
+      kinds_ = options_.kinds;  // reuses the memory
+    } else {
+      kinds_ = options_.kinds_after(board_, faults);
+    }
+  }
 
   // The questions at whose points the search tries any fault.
   [[nodiscard]] Questions questions() const {

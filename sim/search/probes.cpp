@@ -56,9 +56,12 @@ class ProbeFinder {
       events_[job] += is_probed ? 0 : 1;
       is_probed = true;
       if (menu_.kind_at(point) == nullptr) continue;
-      const bool is_pause = point.question == Question::pausing;
-      const Duration amount = is_pause ? assumed_.pause.value_or(0s) : menu_.amounts_at(point).front();
-      probes_.push_back({{point, amount}, simulation_.now(), !is_pause});
+      if (point.question == Question::pausing) {
+        probes_.push_back({{point, assumed_.pause.value_or(0s)}, simulation_.now(), false});
+        continue;
+      }
+      for (const Duration amount : menu_.amounts_at(point))
+        probes_.push_back({{point, amount}, simulation_.now(), true});
     }
     const bool is_timer = !has_job && board_.parts[index(event.part)].role != Role::publisher;
     return is_probed || (is_timer && events_without_job_++ < kMostEventsWithoutJob);
@@ -144,16 +147,26 @@ class ProbeFinder {
   std::vector<Probe> probes_;
 };
 
-// When the job's message has been dead-lettered and nothing of it runs any more, rounded up to a second.
-std::optional<Time> time_of_dead_letter(Simulation& simulation, const SearchOptions& options,
-                                        Injection failure) {
-  failure.at = kNever - 1ns;
-  simulation.reset({.seed = options.seed, .event_limit = 100 * usual_run_length(simulation.board())});
-  simulation.inject({&failure, 1});
-  while (simulation.step() && simulation.state().counters.dead_lettered == 0) {
+bool has_dead_letter_queue(const Part& part) {
+  return part.role == Role::broker && std::any_cast<const BrokerParams&>(part.params).dead_letter_queue;
+}
+
+// A redrive at the first whole second after the fault's last dead letter, or its first one if
+// `stops_at_first`. Nothing if the fault leaves no dead letter.
+std::optional<Injection> redrive_after(Simulation& simulation, std::uint64_t seed, const Injection& fault,
+                                       bool stops_at_first) {
+  simulation.reset({.seed = seed, .event_limit = 100 * usual_run_length(simulation.board())});
+  simulation.inject({&fault, 1});
+  const State& state = simulation.state();
+  while (simulation.step() && !(stops_at_first && state.counters.dead_lettered > 0)) {
   }
-  if (simulation.state().counters.dead_lettered == 0) return std::nullopt;
-  return later(simulation.now(), 1s - (simulation.now() - kStart) % 1s);
+  const MessageRow* last = nullptr;
+  for (const MessageRow& row : state.messages) {
+    if (row.state == MessageState::dead_lettered && (last == nullptr || row.since > last->since)) last = &row;
+  }
+  if (last == nullptr) return std::nullopt;
+  return fault_at_moment(Signal::dead_letters_back, index(last->broker),
+                         later(last->since, 1s - (last->since - kStart) % 1s), 0s);
 }
 
 }  // namespace
@@ -185,33 +198,36 @@ std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, c
 
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options) {
   std::vector<Schedule> schedules;
-  if (!is_searched_kind(options, "redrive")) return schedules;
+  if (!is_searched_kind(options, "redrive") ||
+      std::none_of(board.parts.begin(), board.parts.end(), has_dead_letter_queue))
+    return schedules;
+  Simulation simulation(board);
+  const auto add = [&](Injection fault, bool is_persistent) {
+    if (options.stop && options.stop()) return;
+    if (is_persistent) fault.at = kNever - 1ns;
+    const std::optional<Injection> redrive = redrive_after(simulation, options.seed, fault, is_persistent);
+    if (!redrive || !options.allows(redrive->point)) return;
+    if (is_persistent) fault.at = redrive->at;
+    schedules.push_back(with_duration({fault, *redrive}, options.assumed(board).redrive_within.value_or(0s)));
+  };
+  for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) add(probe.fault, false);
   SearchOptions failures;
   failures.seed = options.seed;
   failures.kinds = {find_fault_kind("fail")};
-  Simulation simulation(board);
   for (const Probe& probe : probes_at(board, failures, first_jobs(board, 1))) {
-    Injection failure = probe.fault;
-    const Part& part = board.parts[failure.point.place];
-    if (part.role != Role::consumer || failure.point.number != 1) continue;
-    const PartId broker = board.links[index(part.links.front())].server;
-    const Injection redrive = fault_at_moment(Signal::dead_letters_back, index(broker), kStart, 0s);
-    if (!board.params<BrokerParams>(broker).dead_letter_queue || !options.allows(redrive.point)) continue;
-    if (options.stop && options.stop()) break;
-    const std::optional<Time> at = time_of_dead_letter(simulation, options, failure);
-    if (!at) continue;
-    failure.at = *at;
-    schedules.push_back(
-        with_duration({failure, redrive}, options.assumed(board).redrive_within.value_or(0s)));
+    const FaultPoint& point = probe.fault.point;
+    if (board.parts[point.place].role == Role::consumer && point.number == 1) add(probe.fault, true);
   }
   return schedules;
 }
 
 Schedule with_duration(Schedule schedule, Duration duration) {
   Injection& last = schedule.back();
+  if (is_moment_of(last.point, Signal::dead_letters_back)) {
+    duration = std::min(duration, kLongestDuration / 2);
+    last.at = later(last.at - last.amount, duration);
+  }
   last.amount = duration;
-  if (is_moment_of(last.point, Signal::dead_letters_back))
-    last.at = std::min(later(schedule.front().at, duration), kStart + kLongestDuration);
   return schedule;
 }
 

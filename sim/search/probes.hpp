@@ -29,8 +29,9 @@ struct Probe {
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
                              std::span<const Injection> before = {});
 
-// A handler step fails at every delivery of a job until the message is dead-lettered, and an operator
-// redrives it. Each schedule has that failure, and then a redrive whose `amount` is its delay.
+// Each schedule has a fault that leaves a dead letter, and then a redrive whose `amount` is its delay. The
+// fault is a single one, or a handler step that fails at every delivery of a job until its message is
+// dead-lettered.
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options);
 
 // Returns the schedule with another duration for its last fault.

@@ -25,6 +25,11 @@ bool has_keyed_step(const Part& part) {
                      [](const BoardStep& step) { return step.key != KeyOf::none; });
 }
 
+// A longer pause is a fault of its own, and only one replica at a time is assumed to have such a pause.
+Duration longest_race_pause(const Board& board, const SearchOptions& options) {
+  return std::min(options.assumed(board).pause, with_defaults({}, board).pause).value_or(0s);
+}
+
 Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) {
   schedule.push_back({point, pause});
   return schedule;
@@ -36,7 +41,7 @@ Races::Races(const Board& board, const SearchOptions& options, const JobCycle* c
     : board_(board),
       options_(options),
       cycle_(cycle),
-      longest_pause_(options.assumed(board).pause.value_or(0s)),
+      longest_pause_(longest_race_pause(board, options)),
       can_race_(board.workers > 1 && longest_pause_ > 0s &&
                 std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step)),
       simulation_(board) {}
@@ -74,6 +79,12 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
     if (held != nullptr && now >= later(held->at, last.amount)) break;
     for (const FaultPoint& point : points_) {
       if ((point.question == Question::step_boundary && !point.after) || !uses_key(point)) continue;
+      // An attempt that the pause itself brought about is the work of a slow handler, and not a race of this
+      // fault.
+      const auto is_this = [&point](const Sighting& each) { return is_same_attempt(each.point, point); };
+      if (held != nullptr && is_rival(point, held->point) &&
+          std::none_of(unpaused_.begin(), unpaused_.end(), is_this))
+        return seen;
       const bool is_wanted =
           held == nullptr ||
           (is_rival(point, held->point) && (seen.empty() || is_same_attempt(point, seen.front().point)));
@@ -92,7 +103,8 @@ void Races::for_each_race(const Probe& probe, const std::function<bool(const Sch
   if (!can_race_) return;
   if (probe.fault.point.question == Question::asking_again && !place_repeat(probe, visit)) return;
   const Schedule schedule{probe.fault};
-  const std::vector<Sighting> seen = observe(schedule, nullptr);
+  unpaused_ = observe(schedule, nullptr);
+  const std::vector<Sighting>& seen = unpaused_;
   std::vector<JobId> jobs;
   std::vector<FaultPoint> attempts;
   for (auto first = seen.begin(); first != seen.end(); ++first) {

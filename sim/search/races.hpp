@@ -47,6 +47,7 @@ class Races {
   bool can_race_;
   Simulation simulation_;
   std::vector<FaultPoint> points_;
+  std::vector<Sighting> unpaused_;  // with the present fault alone
 };
 
 }  // namespace ackboard

@@ -196,4 +196,20 @@ TEST_CASE("a crash that makes an idle broker forget acknowledgments counts as a 
   CHECK(!contains(answer.error, "hit nothing"));
 }
 
+TEST_CASE("a retry that comes after the broker's deduplication window is raced too") {
+  CHECK(kinds_of(replayed(finding("search/retry-past-window"), {}, "duplicates")) == "repeat;slow;");
+}
+
+TEST_CASE("a dead letter that a single fault leaves is redriven") {
+  const json faults = replayed(finding("search/redrive-after-500"), {}, "duplicates");
+  CHECK(faults.back().at("kind") == "redrive");
+}
+
+TEST_CASE("costly pairs are skipped once a single fault fails") {
+  const Searched found = search_of(finding("search/outage"), {"--set", "search.assume.outage=40s"});
+  CHECK(found.status == 1);
+  CHECK(found.variant.at("skipped_pairs") == true);
+  CHECK(found.variant.at("depths").size() == 2);
+}
+
 }  // namespace ackboard::testing::search_findings_test
