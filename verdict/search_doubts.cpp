@@ -7,6 +7,8 @@
 
 #include "explain/story/story.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/search/timers.hpp"
 #include "verdict/run_doubts.hpp"
 
 namespace ackboard {
@@ -32,6 +34,26 @@ std::vector<std::string> untried_of(const Board& board, const SearchOptions& opt
     schedules += result.depths[faults].schedules;
   if (schedules == 0 && untried.empty()) untried.push_back("no fault of these kinds can occur on this board");
   return untried;
+}
+
+// `until` can end a run before a late retry or redrive meets an expired key, or before a fault is over.
+std::optional<std::string> doubt_about_until(const Board& board, const SearchOptions& options) {
+  if (board.until == kEndless) return std::nullopt;
+  const Assumptions assumed = options.assumed(board);
+  Duration needed{};
+  if (tries(options, "crash") && assumed.outage != kEndless) needed = assumed.outage.value_or(0s);
+  if (tries(options, "slow")) needed = std::max(needed, assumed.pause.value_or(0s));
+  const Duration latest = std::max(tries(options, "repeat") ? assumed.retry_within.value_or(0s) : 0s,
+                                   tries(options, "redrive") ? assumed.redrive_within.value_or(0s) : 0s);
+  std::vector<Duration> memories{board.longest_memory};
+  for (const Part& part : board.parts) memories.push_back(key_lifetime(part));
+  for (const Duration memory : memories) {
+    if (memory > 0s && memory <= latest) needed = std::max(needed, memory + 2s);
+  }
+  if (needed < board.until) return std::nullopt;
+  return "\"until\" ends each run before a fault of the assumed duration has had its effect; raise it "
+         "above " +
+         exact_text(needed) + ", or assume less";
 }
 
 // A consumer that does everything twice loses nothing, so a pass must cover the duplicates of every effect.
@@ -72,6 +94,7 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchO
 std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOptions& options,
                                           const SearchResult& result) {
   std::vector<std::string> doubts = untried_of(variant.board, options, result);
+  if (auto doubt = doubt_about_until(variant.board, options)) doubts.push_back(std::move(*doubt));
   for (std::string& doubt : doubts_about_duplicates(variant, options)) doubts.push_back(std::move(doubt));
   return doubts;
 }

@@ -75,7 +75,12 @@ class Comeback {
     // Given back by its handler: what led to that is of the delivery, not of its connection.
     if (has(What::failed) && chronicle_[chronicle_[delivery_.given_back()].cause].job == delivery_.job)
       return say_failure();
-    if (has(What::acknowledgment_lost)) {
+    const bool is_requeued_with_batch = has(What::marked) && chronicle_[cause].job == delivery_.job;
+    if (const EntryId failed = is_requeued_with_batch ? failure_in_batch() : kNoEntry;
+        chronicle_[failed].what == What::failed) {
+      draft_.say("its batch came to nothing {1}, for {2} failed",
+                 {at_time(failed), job_words(chronicle_[failed].job)});
+    } else if (has(What::acknowledgment_lost)) {
       draft_.say("its acknowledgment was lost with its connection {1}",
                  {at_time((*this)[What::acknowledgment_lost])});
     } else if (has(What::delivery_lost)) {

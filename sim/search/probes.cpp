@@ -10,7 +10,7 @@ namespace ackboard {
 namespace {
 
 // Bounds for a job that is retried without end, and for timers that belong to no job, such as lease renewals.
-constexpr std::size_t kMostEventsPerJob = 100, kMostEventsWithoutJob = 20;
+constexpr std::size_t kMostEventsOfJobAtPart = 60, kMostEventsWithoutJob = 20;
 
 bool is_searched_kind(const SearchOptions& options, std::string_view name) {
   return std::find(options.kinds.begin(), options.kinds.end(), find_fault_kind(name)) != options.kinds.end();
@@ -24,7 +24,8 @@ class ProbeFinder {
         jobs_(jobs),
         assumed_(options.assumed(board)),
         menu_(board, options, {}),
-        events_(jobs.size()),
+        events_(jobs.size() * board.parts.size()),
+        most_events_(kMostEventsOfJobAtPart * board.queues.size()),
         is_involved_(board.parts.size()),
         simulation_(board) {}
 
@@ -52,8 +53,10 @@ class ProbeFinder {
       has_job = has_job || point.job != kNoJob;
       const auto job =
           static_cast<std::size_t>(std::find(jobs_.begin(), jobs_.end(), point.job) - jobs_.begin());
-      if (job == jobs_.size() || events_[job] >= kMostEventsPerJob) continue;
-      events_[job] += is_probed ? 0 : 1;
+      if (job == jobs_.size()) continue;
+      std::size_t& events = events_[job * board_.parts.size() + index(event.part)];
+      if (events >= most_events_) continue;
+      events += is_probed ? 0 : 1;
       is_probed = true;
       if (menu_.kind_at(point) == nullptr) continue;
       if (point.question == Question::pausing) {
@@ -139,7 +142,8 @@ class ProbeFinder {
   const std::vector<JobId>& jobs_;
   Assumptions assumed_;
   FaultMenu menu_;
-  std::vector<std::size_t> events_;  // probed so far, for each of the jobs
+  std::vector<std::size_t> events_;  // probed so far, for each of the jobs at each component
+  std::size_t most_events_;
   std::size_t events_without_job_ = 0;
   std::vector<bool> is_involved_;  // by component, at the present instant
   Simulation simulation_;
@@ -214,7 +218,8 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
   SearchOptions failures;
   failures.seed = options.seed;
   failures.kinds = {find_fault_kind("fail")};
-  for (const Probe& probe : probes_at(board, failures, first_jobs(board, 1))) {
+  // A failing job can take earlier ones of its batch along.
+  for (const Probe& probe : probes_at(board, failures, first_jobs(board, 2))) {
     const FaultPoint& point = probe.fault.point;
     if (board.parts[point.place].role == Role::consumer && point.number == 1) add(probe.fault, true);
   }

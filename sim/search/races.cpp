@@ -16,18 +16,9 @@ bool is_same_attempt(const FaultPoint& one, const FaultPoint& other) {
          one.queue == other.queue;
 }
 
-bool is_rival(const FaultPoint& one, const FaultPoint& other) {
-  return one.job == other.job && !is_same_attempt(one, other);
-}
-
 bool has_keyed_step(const Part& part) {
   return std::any_of(part.steps.begin(), part.steps.end(),
                      [](const BoardStep& step) { return step.key != KeyOf::none; });
-}
-
-// A longer pause is a fault of its own, and only one replica at a time is assumed to have such a pause.
-Duration longest_race_pause(const Board& board, const SearchOptions& options) {
-  return std::min(options.assumed(board).pause, with_defaults({}, board).pause).value_or(0s);
 }
 
 Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) {
@@ -36,6 +27,10 @@ Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) 
 }
 
 }  // namespace
+
+Duration longest_race_pause(const Board& board, const SearchOptions& options) {
+  return std::min(options.assumed(board).pause, with_defaults({}, board).pause).value_or(0s);
+}
 
 Races::Races(const Board& board, const SearchOptions& options, const JobCycle* cycle)
     : board_(board),
@@ -53,17 +48,33 @@ bool Races::uses_key(const FaultPoint& point) const {
   return step.key != KeyOf::none || (step.role == StepRole::closes && has_keyed_step(part));
 }
 
-bool Races::has_rival_finished(const Sighting& held) const {
+// Attempts of different subscribers only meet at a key that both use.
+bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
+  if (one.job != other.job || is_same_attempt(one, other)) return false;
+  const std::vector<BoardStep>& own = board_.parts[one.place].steps;
+  const std::vector<BoardStep>& others = board_.parts[other.place].steps;
+  return one.queue == other.queue || std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
+                                                        [](const BoardStep& a, const BoardStep& b) {
+                                                          return a.key != KeyOf::none &&
+                                                                 b.key != KeyOf::none &&
+                                                                 a.key_space == b.key_space;
+                                                        }) != own.end();
+}
+
+bool Races::is_running(const FaultPoint& attempt) const {
   const State& state = simulation_.state();
-  return std::count_if(state.attempts.begin(), state.attempts.end(), [&](const AttemptRow& row) {
-           return row.is_active() &&
-                  state.messages[index(state.deliveries[row.delivery].message)].job == held.point.job;
-         }) < 2;
+  return std::any_of(state.attempts.begin(), state.attempts.end(), [&](const AttemptRow& row) {
+    if (!row.is_active()) return false;
+    const Passage whose = simulation_.passage_of(state.deliveries[row.delivery]);
+    return whose.job == attempt.job && whose.copy == attempt.copy && whose.number == attempt.number &&
+           whose.queue == attempt.queue;
+  });
 }
 
 // Without `held`, returns what all attempts do after the schedule's fault. With it, returns what one other
 // attempt of that job does while the schedule's last fault holds this one.
-std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held) {
+std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held,
+                                            std::uint8_t rival_queue) {
   simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
   simulation_.inject(schedule);
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
@@ -86,14 +97,14 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
           std::none_of(unpaused_.begin(), unpaused_.end(), is_this))
         return seen;
       const bool is_wanted =
-          held == nullptr ||
-          (is_rival(point, held->point) && (seen.empty() || is_same_attempt(point, seen.front().point)));
+          held == nullptr || (point.queue == rival_queue && is_rival(point, held->point) &&
+                              (seen.empty() || is_same_attempt(point, seen.front().point)));
       if (is_wanted) seen.push_back({point, now, now});
     }
     if (!queue.empty() && queue.next_time() == now) continue;
     for (; placed < seen.size(); ++placed)
       seen[placed].just_after = round_time_between(now, queue.empty() ? kNever : queue.next_time());
-    if (held != nullptr && !seen.empty() && has_rival_finished(*held)) break;
+    if (held != nullptr && !seen.empty() && !is_running(seen.front().point)) break;
     if (held == nullptr && cycle_ != nullptr && simulation_.is_at_arrival() && is_idle(simulation_)) break;
   }
   return seen;
@@ -110,19 +121,27 @@ void Races::for_each_race(const Probe& probe, const std::function<bool(const Sch
   for (auto first = seen.begin(); first != seen.end(); ++first) {
     const FaultPoint& point = first->point;
     if (point.question != Question::pausing) continue;
-    if (std::none_of(first, seen.end(), [&](const Sighting& each) { return is_rival(each.point, point); }))
-      continue;
+    std::vector<std::uint8_t> queues;  // of the attempts that it could meet
+    for (auto each = first; each != seen.end(); ++each) {
+      const std::uint8_t queue = each->point.queue;
+      if (std::find(queues.begin(), queues.end(), queue) == queues.end() && is_rival(each->point, point))
+        queues.push_back(queue);
+    }
+    if (queues.empty()) continue;
     const auto is_own = [&](const FaultPoint& each) { return is_same_attempt(each, point); };
     if (std::none_of(attempts.begin(), attempts.end(), is_own)) {
       if (std::find(jobs.begin(), jobs.end(), point.job) == jobs.end()) jobs.push_back(point.job);
-      const auto of_job = std::count_if(attempts.begin(), attempts.end(),
-                                        [&](const FaultPoint& each) { return each.job == point.job; });
+      const auto of_job = std::count_if(attempts.begin(), attempts.end(), [&](const FaultPoint& each) {
+        return each.job == point.job && each.queue == point.queue;
+      });
       const auto rank =
           static_cast<std::size_t>(std::find(jobs.begin(), jobs.end(), point.job) - jobs.begin());
       if (rank >= kMostRacedJobs || static_cast<std::size_t>(of_job) >= kMostRacedAttempts) continue;
       attempts.push_back(point);
     }
-    if (!pause_at(schedule, *first, visit)) return;
+    for (const std::uint8_t queue : queues) {
+      if (!pause_at(schedule, *first, queue, visit)) return;
+    }
   }
 }
 
@@ -143,16 +162,18 @@ bool Races::place_repeat(const Probe& probe, const std::function<bool(const Sche
   return true;
 }
 
-bool Races::pause_at(const Schedule& schedule, const Sighting& first,
+bool Races::pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
                      const std::function<bool(const Schedule&)>& visit) {
   Time judged = kNever;
-  for (const Sighting& second : observe(with_pause(schedule, first.point, longest_pause_), &first)) {
+  for (const Sighting& second :
+       observe(with_pause(schedule, first.point, longest_pause_), &first, rival_queue)) {
     if (second.just_after <= first.at) continue;
     const Schedule once = with_pause(schedule, first.point, second.just_after - first.at);
     if (std::exchange(judged, second.just_after) != second.just_after && !visit(once)) return false;
     if (second.point.question != Question::pausing) continue;
     Time resumed = kNever;
-    for (const Sighting& third : observe(with_pause(once, second.point, longest_pause_), &second)) {
+    for (const Sighting& third :
+         observe(with_pause(once, second.point, longest_pause_), &second, first.point.queue)) {
       if (third.point.question == Question::pausing || third.just_after <= second.at) continue;
       if (std::exchange(resumed, third.just_after) == third.just_after) continue;
       if (!visit(with_pause(once, second.point, third.just_after - second.at))) return false;

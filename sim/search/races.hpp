@@ -16,6 +16,9 @@ namespace ackboard {
 
 class JobCycle;
 
+// A longer pause is a fault of its own, and only one replica at a time is assumed to have such a pause.
+Duration longest_race_pause(const Board& board, const SearchOptions& options);
+
 // Each thread of a search has its own.
 class Races {
  public:
@@ -33,11 +36,12 @@ class Races {
     Time at;
     Time just_after;  // before the next event
   };
-  std::vector<Sighting> observe(const Schedule& schedule, const Sighting* held);
+  std::vector<Sighting> observe(const Schedule& schedule, const Sighting* held, std::uint8_t rival_queue = 0);
   [[nodiscard]] bool uses_key(const FaultPoint& point) const;
-  [[nodiscard]] bool has_rival_finished(const Sighting& held) const;
+  [[nodiscard]] bool is_rival(const FaultPoint& one, const FaultPoint& other) const;
+  [[nodiscard]] bool is_running(const FaultPoint& attempt) const;
   bool place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
-  bool pause_at(const Schedule& schedule, const Sighting& first,
+  bool pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
                 const std::function<bool(const Schedule&)>& visit);
 
   const Board& board_;

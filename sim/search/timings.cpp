@@ -40,6 +40,30 @@ void add_crashes_during_pause(const Board& board, SearchOptions options, const P
   }
 }
 
+// A write that has reached a store lands even if its client dies or loses its message meanwhile.
+void add_crashes_during_write(const Board& board, SearchOptions options, const Probe& slow,
+                              std::vector<TimingTask>& tasks) {
+  std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash && !kind->is_of_link; });
+  const std::vector<Probe> probes = probes_at(board, options, {slow.fault.point.job}, {&slow.fault, 1});
+  Time first = kNever;
+  for (const Probe& probe : probes) first = std::min(first, probe.fault.at);
+  for (const Probe& probe : probes) {
+    if (probe.fault.at == first && first != kNever && assumption_of(probe.fault) != &Assumptions::pause)
+      tasks.push_back({{slow.fault}, probe});
+  }
+}
+
+// Whether the point is a store's work on a commit, or on a write outside a transaction.
+bool is_lasting_write(const Board& board, const FaultPoint& point) {
+  if (point.question != Question::working || board.parts[point.place].role != Role::store) return false;
+  const Link& link = board.links[index(board.queues[point.queue].consumers.front())];
+  const std::vector<BoardStep>& steps = board.parts[index(link.client)].steps;
+  if (point.step >= steps.size()) return true;
+  const BoardStep& step = steps[point.step];
+  return step.role == StepRole::closes ||
+         (!step.is_inside && step.role != StepRole::opens && step.role != StepRole::looks_up);
+}
+
 std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& options, bool are_jobs_alike) {
   std::vector<JobId> jobs = first_jobs(board, kProbedJobs);
   // Only the last job's copies may meet if there is a backlog.
@@ -57,12 +81,13 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
     tasks.push_back({{redrive.front()}, {redrive.back()}});
   SearchOptions pauses;
   pauses.seed = options.seed;
-  pauses.assume = options.assume;
+  pauses.assume.pause = longest_race_pause(board, options);
   pauses.kinds = {find_fault_kind("slow")};
   for (const Probe& probe : probes_at(board, pauses, first_jobs(board, 1))) {
     const FaultPoint& point = probe.fault.point;
     if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
       add_crashes_during_pause(board, options, probe, tasks);
+    if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
   }
   return tasks;
 }

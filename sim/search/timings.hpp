@@ -3,7 +3,8 @@
 // - between any two events, where no injection point is (probes.hpp);
 // - with shorter durations than assumed, just past each timer (timers.hpp), and with a late retry or redrive;
 // - in the interleavings of two attempts of one job (races.hpp);
-// - while an attempt is paused whose message a later acknowledgment or offset commit covers.
+// - while an attempt is paused whose message a later acknowledgment or offset commit covers;
+// - while a store works on a write of the process that crashes or disconnects.
 #pragma once
 
 #include <cstdint>

@@ -170,6 +170,9 @@ TEST_CASE("the counterexample of a redrive replays") {
   const std::string purged = patched(finding("search/gate-record-kept-a-minute"),
                                      R"({"board": {"queue": {"tries": 1, "dead_letter_queue": true}}})");
   CHECK(kinds_of(replayed(purged, {"--kinds", "redrive"}, "duplicates")) == "fail;redrive;");
+  const std::string story = ackboard_says({"explain", "-"}, finding("search/redrive-batch")).out;
+  CHECK(contains(story, "its batch"));
+  CHECK(!contains(story, "connection"));
 }
 
 TEST_CASE("the counterexample of a crash during a pause replays") {
@@ -203,6 +206,25 @@ TEST_CASE("a retry that comes after the broker's deduplication window is raced t
 TEST_CASE("a dead letter that a single fault leaves is redriven") {
   const json faults = replayed(finding("search/redrive-after-500"), {}, "duplicates");
   CHECK(faults.back().at("kind") == "redrive");
+}
+
+TEST_CASE("a race is found beside another subscriber, behind many services, and around a slow commit") {
+  const std::string name =
+      GENERATE("race-fan-out", "chain-of-8", "slow-commit-crash", "slow-commit-disconnect");
+  INFO(name);
+  const Searched found = search_of(finding("search/" + name), {"--faults", "1"});
+  CHECK(found.status == 1);
+  CHECK(found.violated().starts_with("duplicates"));
+}
+
+TEST_CASE("a redrive brings back a committed job that was dead-lettered with its batch") {
+  CHECK(kinds_of(replayed(finding("search/redrive-batch"), {}, "duplicates")) == "fail;redrive;");
+}
+
+TEST_CASE("a search is inconclusive if until cuts off the assumed retry") {
+  const Searched found = search_of(finding("search/until-hides-retry"), {"--faults", "1"});
+  CHECK(found.status == 3);
+  CHECK(contains(found.variant.at("inconclusive_because").dump(), "raise it above 302 s"));
 }
 
 TEST_CASE("costly pairs are skipped once a single fault fails") {
