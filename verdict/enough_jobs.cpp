@@ -4,6 +4,7 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/patch.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/search/search.hpp"
@@ -34,7 +35,12 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
     needed = std::max(
         {needed, consumer.batch, consumer.ack_every, board.has_tag_keys || shares_offset ? second : 1});
   }
-  return static_cast<std::uint32_t>(std::min<std::int64_t>(needed, kMostAddedJobs));
+  // An overflow would be the added jobs' own doing.
+  for (const Part& part : board.parts) {
+    if (const auto* broker = std::any_cast<BrokerParams>(&part.params))
+      needed = std::min(needed, broker->length_limit.value_or(needed));
+  }
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(needed, 1, kMostAddedJobs));
 }
 
 void set_member(Node& object, const std::string& name, const std::string& text) {

@@ -38,12 +38,18 @@ JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options
   return judged;
 }
 
-SearchOptions options_for_burst(const Variant& burst, SearchOptions options) {
+// Pairs of faults are costly in a burst, so they are only tried in a small one whose single faults pass.
+JudgedSearch judge_burst(const Variant& burst, SearchOptions options) {
   constexpr std::uint32_t kMostJobsWithPairs = 16;
-  if (burst.board.jobs > kMostJobsWithPairs) options.most_faults = std::min(options.most_faults, 1U);
   options.given = nullptr;
   options.learned = nullptr;
-  return options;
+  SearchOptions singles = options;
+  singles.most_faults = std::min(options.most_faults, 1U);
+  JudgedSearch judged = judge_as_it_is(burst, singles);
+  if (options.most_faults < 2 || burst.board.jobs > kMostJobsWithPairs ||
+      conclusion_of(judged) != Conclusion::pass)
+    return judged;
+  return judge_as_it_is(burst, options);
 }
 
 }  // namespace
@@ -53,7 +59,7 @@ JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
   JudgedSearch judged = judge_as_it_is(variant, options);
   if (conclusion_of(judged) != Conclusion::pass || options.parts > 1) return judged;
   if (std::optional<Variant> burst = with_enough_jobs(variant, options.seed)) {
-    JudgedSearch again = judge_as_it_is(*burst, options_for_burst(*burst, options));
+    JudgedSearch again = judge_burst(*burst, options);
     const bool passes = conclusion_of(again) == Conclusion::pass;
     if (!passes) judged = std::move(again);
     judged.with_more_jobs = std::make_shared<const Variant>(std::move(*burst));

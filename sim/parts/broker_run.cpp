@@ -244,7 +244,8 @@ void Broker::take_dead_letters_back(const Event& event) {
     ++state.fault_hits[event.subject];
     --counters().dead_lettered;
     row.entry = note(What::redriven, message, row.deliveries, row.entry);
-    if (!kind_.keeps_expired && is_too_old(row)) {  // deleted there as in its queue
+    const bool is_kept = kind_.keeps_expired || params_.dead_letters_expired.value_or(false);
+    if (!is_kept && is_too_old(row)) {  // deleted there as in its queue
       row.entry = note(What::dropped, message, row.deliveries,
                        note(What::expired, message, row.deliveries, row.entry));
       row.state = MessageState::dropped;

@@ -40,7 +40,7 @@ class MarginFinder {
     const Assumption assumption = assumption_of(schedule.back());
     if (assumption == nullptr) return;
     Duration safe = (assumed_.*assumption).value_or(0s);
-    if (safe >= kLongestMargin || judge_.ask_to_stop()) return;
+    if (safe >= kLongestMargin || judge_.was_stopped() || judge_.ask_to_stop()) return;
     Margin& margin = margin_of(assumption, component_of(board_, schedule.back(), assumption));
     for (const Duration duration : durations_between(safe, margin.safe_up_to)) {
       const std::optional<MissedGoals> missed = judge(schedule, duration);
@@ -138,7 +138,8 @@ std::optional<std::vector<Margin>> find_margins(const Board& board, const std::v
   if (job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
   for (const Probe& probe : probes_at(board, options, jobs)) finder.add({probe.fault});
   for (const Schedule& redrive : redrive_probes(board, options)) finder.add(redrive);
-  return finder.take();
+  // A stop may have cut the list of redrives short.
+  return options.stop && options.stop() ? std::nullopt : finder.take();
 }
 
 }  // namespace ackboard

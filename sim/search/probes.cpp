@@ -1,6 +1,7 @@
 #include "sim/search/probes.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/parts/broker.hpp"
 #include "sim/search/fault_menu.hpp"
@@ -38,7 +39,10 @@ class ProbeFinder {
       const Event event = queue.next();
       points_.clear();
       if (!simulation_.step()) break;
-      if (simulation_.injections_hit() == before.size() && add_points(event)) involve(event);
+      if (simulation_.injections_hit() == before.size() && add_points(event)) {
+        if (before.empty() && !std::exchange(has_begun_, true)) add_idle_stalls();
+        involve(event);
+      }
       if (!queue.empty() && queue.next_time() == simulation_.now()) continue;
       add_moments(round_time_between(simulation_.now(), queue.empty() ? kNever : queue.next_time()));
     }
@@ -116,6 +120,19 @@ class ProbeFinder {
     std::fill(is_involved_.begin(), is_involved_.end(), false);
   }
 
+  // A consumer that stalls while it is idle still gets the next message.
+  void add_idle_stalls() {
+    const Duration pause = assumed_.pause.value_or(0s);
+    const Time at = simulation_.now() - std::min<Duration>(simulation_.now() - kStart, 1ms);
+    for (std::size_t part = 0; part < board_.parts.size() && pause > 0s; ++part) {
+      if (board_.parts[part].role != Role::consumer) continue;
+      add(fault_at_moment(Signal::freeze, part, at, pause));
+      Injection cut = fault_at_moment(Signal::disconnect, index(board_.parts[part].links.front()), at, pause);
+      cut.point.after = true;
+      add(cut);
+    }
+  }
+
   // An outage can hit one replica or all of them.
   template <class Places>
   void add_outage(Injection fault, const Places& places, std::size_t place) {
@@ -145,6 +162,7 @@ class ProbeFinder {
   std::vector<std::size_t> events_;  // probed so far, for each of the jobs at each component
   std::size_t most_events_;
   std::size_t events_without_job_ = 0;
+  bool has_begun_ = false;         // whether an event has been probed
   std::vector<bool> is_involved_;  // by component, at the present instant
   Simulation simulation_;
   std::vector<FaultPoint> points_;
@@ -206,8 +224,10 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
       std::none_of(board.parts.begin(), board.parts.end(), has_dead_letter_queue))
     return schedules;
   Simulation simulation(board);
+  bool is_stopped = false;
   const auto add = [&](Injection fault, bool is_persistent) {
-    if (options.stop && options.stop()) return;
+    is_stopped = is_stopped || (options.stop && options.stop());
+    if (is_stopped) return;
     if (is_persistent) fault.at = kNever - 1ns;
     const std::optional<Injection> redrive = redrive_after(simulation, options.seed, fault, is_persistent);
     if (!redrive || !options.allows(redrive->point)) return;

@@ -53,6 +53,18 @@ void add_crashes_during_write(const Board& board, SearchOptions options, const P
   }
 }
 
+// A provider can go down in the middle of a request for which it has already answered a retry.
+void add_crashes_of_slow_server(const Board& board, SearchOptions options, const Probe& slow,
+                                std::vector<TimingTask>& tasks) {
+  std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash; });
+  for (const Probe& probe : probes_at(board, options, {slow.fault.point.job}, {&slow.fault, 1})) {
+    const Injection& crash = probe.fault;
+    if (is_moment_of(crash.point, Signal::crash) && crash.point.place == slow.fault.point.place &&
+        crash.at < later(slow.at, slow.fault.amount))
+      tasks.push_back({{slow.fault}, probe});
+  }
+}
+
 // Whether the point is a store's work on a commit, or on a write outside a transaction.
 bool is_lasting_write(const Board& board, const FaultPoint& point) {
   if (point.question != Question::working || board.parts[point.place].role != Role::store) return false;
@@ -88,6 +100,8 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
     if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
       add_crashes_during_pause(board, options, probe, tasks);
     if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
+    if (point.question == Question::working && board.parts[point.place].role == Role::called)
+      add_crashes_of_slow_server(board, options, probe, tasks);
   }
   return tasks;
 }

@@ -125,7 +125,7 @@ TEST_CASE("a scenario states the assumptions of its search") {
   CHECK(says(error(R"({"expect": {"miss": "duplicate"}})"), "did you mean \"duplicates\""));
 }
 
-TEST_CASE("--restart-after overrides the assumed outage, also through shards") {
+TEST_CASE("the option --restart-after overrides the assumed outage, also through shards") {
   const Designs designs;
   const std::string file =
       designs.add("a.json", payment("business_id", R"(, "search": {"assume": {"outage": "3 s"}})"));

@@ -227,6 +227,26 @@ TEST_CASE("a search is inconclusive if until cuts off the assumed retry") {
   CHECK(contains(found.variant.at("inconclusive_because").dump(), "raise it above 302 s"));
 }
 
+TEST_CASE("a search stalls a consumer before its first message arrives") {
+  const std::string name = GENERATE("idle-silent", "zero-rtt-freeze");
+  INFO(name);
+  const Searched found = search_of(finding("search/" + name), {"--faults", "1"});
+  CHECK(found.status == 1);
+  CHECK(found.violated().starts_with("lost_writes;"));
+}
+
+TEST_CASE("a worker that takes a 409 for success loses the payment if the provider then crashes") {
+  CHECK(kinds_of(replayed(finding("search/ack-on-409-slow-crash"), {}, "lost_writes")) == "slow;crash;");
+}
+
+TEST_CASE("the jobs that a search adds do not overflow the queue") {
+  CHECK(search_of(finding("search/burst-overflow"), {"--faults", "1"}).status == 0);
+}
+
+TEST_CASE("a dead-letter queue that receives expired messages does not expire them again") {
+  CHECK(search_of(finding("search/redrive-ttl-sb"), {"--faults", "1"}).status == 0);
+}
+
 TEST_CASE("costly pairs are skipped once a single fault fails") {
   const Searched found = search_of(finding("search/outage"), {"--set", "search.assume.outage=40s"});
   CHECK(found.status == 1);
