@@ -120,11 +120,18 @@ class ProbeFinder {
     std::fill(is_involved_.begin(), is_involved_.end(), false);
   }
 
-  // A consumer that stalls while it is idle still gets the next message.
+  // A consumer that stalls while it is idle still gets the next message. The start of the stall decides at
+  // which heartbeat the broker notices it, so there are several.
   void add_idle_stalls() {
-    const Duration pause = assumed_.pause.value_or(0s);
-    const Time at = simulation_.now() - std::min<Duration>(simulation_.now() - kStart, 1ms);
-    for (std::size_t part = 0; part < board_.parts.size() && pause > 0s; ++part) {
+    const Duration pause = assumed_.pause.value_or(0s), idle = simulation_.now() - kStart;
+    for (const Duration lead : {Duration{1ms}, pause / 4, pause / 2, pause / 4 * 3}) {
+      if (pause > 0s) add_stalls(simulation_.now() - std::min(lead, idle), pause);
+      if (lead >= idle) return;
+    }
+  }
+
+  void add_stalls(Time at, Duration pause) {
+    for (std::size_t part = 0; part < board_.parts.size(); ++part) {
       if (board_.parts[part].role != Role::consumer) continue;
       add(fault_at_moment(Signal::freeze, part, at, pause));
       Injection cut = fault_at_moment(Signal::disconnect, index(board_.parts[part].links.front()), at, pause);

@@ -53,7 +53,8 @@ void add_crashes_during_write(const Board& board, SearchOptions options, const P
   }
 }
 
-// A provider can go down in the middle of a request for which it has already answered a retry.
+// A provider can go down in the middle of a request for which it has already answered a retry. This is a pair
+// of faults, but the search of pairs has no injection point there.
 void add_crashes_of_slow_server(const Board& board, SearchOptions options, const Probe& slow,
                                 std::vector<TimingTask>& tasks) {
   std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash; });
@@ -100,7 +101,8 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
     if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
       add_crashes_during_pause(board, options, probe, tasks);
     if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
-    if (point.question == Question::working && board.parts[point.place].role == Role::called)
+    if (options.most_faults >= 2 && point.question == Question::working &&
+        board.parts[point.place].role == Role::called)
       add_crashes_of_slow_server(board, options, probe, tasks);
   }
   return tasks;

@@ -236,7 +236,9 @@ TEST_CASE("a search stalls a consumer before its first message arrives") {
 }
 
 TEST_CASE("a worker that takes a 409 for success loses the payment if the provider then crashes") {
-  CHECK(kinds_of(replayed(finding("search/ack-on-409-slow-crash"), {}, "lost_writes")) == "slow;crash;");
+  const Searched found = search_of(finding("search/ack-on-409-slow-crash"));
+  CHECK(found.status == 1);
+  CHECK(found.violated().starts_with("lost_writes;"));
 }
 
 TEST_CASE("the jobs that a search adds do not overflow the queue") {
