@@ -17,6 +17,7 @@
 // Times must not be negative. No allocation once the queue has been as large as it gets.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -132,6 +133,24 @@ class EventQueue {
       const SlotRow& row = slots_[slot_of(keys_[at])];
       if (row.next_free != kCancelled) visit(time_of(keys_[at]), sequence_of(keys_[at]), row.payload);
     }
+  }
+
+  // Frees the cancelled events if there are many, since for_each() has to pass over each of them.
+  void drop_cancelled() {
+    if (cancelled_ < live_ + kLeastKeys) return;
+    std::size_t kept = kRoot;
+    for (std::size_t at = hole_ ? kRoot + 1 : kRoot; at < end_; ++at) {
+      if (slots_[slot_of(keys_[at])].next_free == kCancelled) {
+        release_slot(slot_of(keys_[at]));
+      } else {
+        keys_[kept++] = keys_[at];
+      }
+    }
+    std::sort(keys_.data() + kRoot, keys_.data() + kept);  // sorted keys are a heap
+    std::fill(keys_.data() + kept, keys_.data() + end_, kLast);
+    end_ = kept;
+    hole_ = false;
+    cancelled_ = 0;
   }
 
  private:

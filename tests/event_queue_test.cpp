@@ -65,6 +65,8 @@ class Pair {
     pending_.erase(pending_.begin());
   }
 
+  void drop_cancelled() { queue_.drop_cancelled(); }
+
   void clear() {
     queue_.clear();
     pending_.clear();
@@ -158,6 +160,19 @@ TEST_CASE("each step of a random script leaves exactly the pending events to see
       pair.random_step();
       pair.check_each();
     }
+  }
+}
+
+TEST_CASE("dropping the cancelled events keeps the pending ones and their order") {
+  Pair pair(3);
+  for (int round = 0; round < 50; ++round) {
+    for (int step = 0; step < 200; ++step) pair.push();
+    for (int step = 0; step < 170; ++step) pair.cancel();
+    if (round % 2 == 0) pair.take();
+    pair.drop_cancelled();
+    pair.check_each();
+    for (int step = 0; step < 40; ++step) pair.random_step();
+    pair.drain();
   }
 }
 

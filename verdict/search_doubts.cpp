@@ -50,6 +50,11 @@ std::optional<std::string> doubt_about_until(const Board& board, const SearchOpt
   for (const Duration memory : memories) {
     if (memory > 0s && memory <= latest) needed = std::max(needed, memory + 2s);
   }
+  // The fault has to fit in after the first job at least.
+  Simulation simulation(board);
+  simulation.run({.seed = options.seed});
+  const std::vector<JobRow>& jobs = simulation.state().jobs;
+  if (!jobs.empty()) needed = later(jobs.front().first_published, needed) - kStart;
   if (needed < board.until) return std::nullopt;
   return "\"until\" ends each run before a fault of the assumed duration has had its effect; raise it "
          "above " +

@@ -55,7 +55,7 @@ foreach(engine engine runner)
   set_target_properties(${engine} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${site}")
 endforeach()
 target_compile_definitions(runner PRIVATE ACKBOARD_RUNS_ONLY)
-target_link_options(runner PRIVATE -Oz)  # A page loads it for a single run.
+target_link_options(runner PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)  # A page loads it for a single run.
 
 # The player. Its fonts have Latin letters and the signs that the player shows.
 if(ackboard_has_player)

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/parts/broker.hpp"
+#include "sim/parts/consumer.hpp"
 #include "sim/search/fault_menu.hpp"
 #include "sim/search/timers.hpp"
 
@@ -12,6 +13,7 @@ namespace {
 
 // Bounds for a job that is retried without end, and for timers that belong to no job, such as lease renewals.
 constexpr std::size_t kMostEventsOfJobAtPart = 60, kMostEventsWithoutJob = 20;
+constexpr std::uint32_t kFailingJobsWithBatches = 8;
 
 bool is_searched_kind(const SearchOptions& options, std::string_view name) {
   return std::find(options.kinds.begin(), options.kinds.end(), find_fault_kind(name)) != options.kinds.end();
@@ -180,6 +182,13 @@ bool has_dead_letter_queue(const Part& part) {
   return part.role == Role::broker && std::any_cast<const BrokerParams&>(part.params).dead_letter_queue;
 }
 
+bool has_batches(const Board& board) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
+    const auto* consumer = std::any_cast<ConsumerParams>(&part.params);
+    return consumer != nullptr && (consumer->batch > 1 || consumer->ack_every > 1);
+  });
+}
+
 // A redrive at the first whole second after the fault's last dead letter, or its first one if
 // `stops_at_first`. Nothing if the fault leaves no dead letter.
 std::optional<Injection> redrive_after(Simulation& simulation, std::uint64_t seed, const Injection& fault,
@@ -245,8 +254,10 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
   SearchOptions failures;
   failures.seed = options.seed;
   failures.kinds = {find_fault_kind("fail")};
-  // A failing job can take earlier ones of its batch along.
-  for (const Probe& probe : probes_at(board, failures, first_jobs(board, 2))) {
+  // A failing job can take earlier ones of its batch along, and the first batch often has only one job.
+  std::vector<JobId> jobs = first_jobs(board, has_batches(board) ? kFailingJobsWithBatches : 2);
+  if (has_batches(board) && job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
+  for (const Probe& probe : probes_at(board, failures, jobs)) {
     const FaultPoint& point = probe.fault.point;
     if (board.parts[point.place].role == Role::consumer && point.number == 1) add(probe.fault, true);
   }

@@ -116,6 +116,7 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   const std::size_t submissions = state.submissions.size();
   std::uint64_t rows = 0;
   for (std::uint64_t event = 0; event < most_events && rows < 64 * most_events; ++event) {
+    simulation_.state().queue.drop_cancelled();
     const Simulation::StateHash hash = simulation_.recurrence_hash(first_live);
     rows += state.deliveries.size() - first_live;
     if (event > 0 && hash == kept) {

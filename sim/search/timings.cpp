@@ -134,6 +134,9 @@ class TimingSearcher {
     if (!task.probe.is_searched) judge(schedule, task.before.empty());
     if (assumption != nullptr && (task.before.empty() || assumption == &Assumptions::redrive_within))
       try_durations(schedule, assumption);
+    // After a long outage, the slow step is over before it can meet a redelivery.
+    if (!task.before.empty() && assumption == &Assumptions::outage && schedule.back().amount > kUsualRestart)
+      judge(with_duration(schedule, kUsualRestart), false);
     if (task.before.empty()) {
       Probe probe = task.probe;
       // Attempts overlap most when the connection is back at once.

@@ -170,6 +170,7 @@ TEST_CASE("the counterexample of a redrive replays") {
   const std::string purged = patched(finding("search/gate-record-kept-a-minute"),
                                      R"({"board": {"queue": {"tries": 1, "dead_letter_queue": true}}})");
   CHECK(kinds_of(replayed(purged, {"--kinds", "redrive"}, "duplicates")) == "fail;redrive;");
+  CHECK(kinds_of(replayed(finding("search/redrive-batch-job3"), {}, "duplicates")) == "fail;redrive;");
   const std::string story = ackboard_says({"explain", "-"}, finding("search/redrive-batch")).out;
   CHECK(contains(story, "its batch"));
   CHECK(!contains(story, "connection"));
@@ -209,8 +210,8 @@ TEST_CASE("a dead letter that a single fault leaves is redriven") {
 }
 
 TEST_CASE("a race is found beside another subscriber, behind many services, and around a slow commit") {
-  const std::string name =
-      GENERATE("race-fan-out", "chain-of-8", "slow-commit-crash", "slow-commit-disconnect");
+  const std::string name = GENERATE("race-fan-out", "chain-of-8", "slow-commit-crash",
+                                    "slow-commit-disconnect", "slow-commit-long-outage");
   INFO(name);
   const Searched found = search_of(finding("search/" + name), {"--faults", "1"});
   CHECK(found.status == 1);
@@ -225,6 +226,9 @@ TEST_CASE("a search is inconclusive if until cuts off the assumed retry") {
   const Searched found = search_of(finding("search/until-hides-retry"), {"--faults", "1"});
   CHECK(found.status == 3);
   CHECK(contains(found.variant.at("inconclusive_because").dump(), "raise it above 302 s"));
+  const Searched late = search_of(finding("search/until-late-job"), {"--faults", "1"});
+  CHECK(late.status == 3);
+  CHECK(contains(late.variant.at("inconclusive_because").dump(), "raise it above 802 s"));
 }
 
 TEST_CASE("a search stalls a consumer before its first message arrives") {
