@@ -61,8 +61,9 @@ std::optional<std::string> doubt_about_until(const Board& board, const SearchOpt
          exact_text(needed) + ", or assume less";
 }
 
-// A consumer that does everything twice loses nothing, so a pass must cover the duplicates of every effect.
-std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchOptions options) {
+}  // namespace
+
+std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant) {
   const std::vector<std::string_view> uncovered = effects_without_duplicate_goal(variant);
   if (uncovered.empty()) return {};
   const bool are_all = uncovered.size() == effect_names(variant.board).size();
@@ -71,6 +72,12 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchO
     const std::string name = are_all ? "duplicates" : "duplicates of " + std::string(uncovered[at]);
     goals.push_back({.measure = find_measure_kind(name), .least = {}, .most = 0, .text = "none"});
   }
+  return goals;
+}
+
+std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchOptions options) {
+  const std::vector<Goal> goals = goals_on_uncovered_duplicates(variant);
+  if (goals.empty()) return {};
   options.given = nullptr;
   options.learned = nullptr;
   options.progress = nullptr;
@@ -94,13 +101,10 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchO
   return doubts;
 }
 
-}  // namespace
-
 std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOptions& options,
                                           const SearchResult& result) {
   std::vector<std::string> doubts = untried_of(variant.board, options, result);
   if (auto doubt = doubt_about_until(variant.board, options)) doubts.push_back(std::move(*doubt));
-  for (std::string& doubt : doubts_about_duplicates(variant, options)) doubts.push_back(std::move(doubt));
   return doubts;
 }
 

@@ -11,9 +11,15 @@ namespace ackboard {
 
 // For a complete search without a violation. Each doubt is the end of a sentence:
 // - the search has not tried what its kinds ask for;
-// - `until` cuts off faults that it assumes;
-// - faults duplicate an effect that no goal covers.
+// - `until` cuts off faults that it assumes.
 std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOptions& options,
                                           const SearchResult& result);
+
+// A consumer that does everything twice loses nothing, so a pass must cover the duplicates of every effect.
+// These are the goals that the variant lacks for that.
+std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant);
+
+// Searches with those goals, and returns a doubt for each one that is violated.
+std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchOptions options);
 
 }  // namespace ackboard

@@ -22,8 +22,42 @@ SearchOptions options_for(const Variant& variant, SearchOptions options) {
 
 namespace {
 
+struct WideResult {
+  SearchResult result;
+  bool covers_duplicates = false;
+};
+
+// Saves a second search for uncovered duplicates by adding their goals to the first. A failure is searched
+// again, since its counts must be those of the variant's own goals.
+WideResult search_with_duplicates(const Variant& variant, const SearchOptions& options) {
+  std::vector<Goal> goals = goals_on_uncovered_duplicates(variant);
+  const bool is_whole = options.learned == nullptr && options.given == nullptr && options.parts == 1;
+  if (goals.empty() || !is_whole || goals.size() + variant.goals.size() > kMostSearchedGoals)
+    return {search(variant.board, variant.goals, options)};
+  const MissedGoals added = ((MissedGoals{1} << goals.size()) - 1) << variant.goals.size();
+  goals.insert(goals.begin(), variant.goals.begin(), variant.goals.end());
+  const auto is_stopped = [&options](const SearchResult& result) {
+    return !result.exhausted && options.stop && options.stop();
+  };
+  // Most failures show with a plain single fault.
+  SearchOptions singles = options;
+  singles.most_faults = std::min(options.most_faults, 1U);
+  singles.timings = Timings::none;
+  singles.progress = nullptr;
+  SearchResult wide = search(variant.board, goals, singles);
+  if (wide.breaks.empty() && !is_stopped(wide)) wide = search(variant.board, goals, options);
+  if (wide.breaks.empty()) return {std::move(wide), true};
+  SearchResult own = search(variant.board, variant.goals, options);
+  if (!own.breaks.empty() || !is_stopped(own)) return {std::move(own)};
+  // A stop must not lose a counterexample.
+  std::erase_if(wide.breaks, [added](const Break& found) { return (found.bit & added) != 0; });
+  wide.exhausted = false;
+  return {wide.breaks.empty() ? std::move(own) : std::move(wide)};
+}
+
 JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options) {
-  JudgedSearch judged{search(variant.board, variant.goals, options)};
+  auto [result, covers_duplicates] = search_with_duplicates(variant, options);
+  JudgedSearch judged{std::move(result)};
   if (judged.result.endless && judged.result.breaks.empty())
     judged.doubts.emplace_back(
         "one run never finishes, so not all of its injection points were tried; add \"until\"");
@@ -32,6 +66,9 @@ JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options
   judged.draws = report.draws;
   judged.doubts = doubts_of(variant, report);
   for (std::string& each : doubts_of_search(variant, options, judged.result))
+    judged.doubts.push_back(std::move(each));
+  if (covers_duplicates) return judged;
+  for (std::string& each : doubts_about_duplicates(variant, options))
     judged.doubts.push_back(std::move(each));
   // A stop may have cut short the search for duplicates that no goal covers.
   if (judged.doubts.empty() && options.stop && options.stop()) judged.result.exhausted = false;
