@@ -173,7 +173,7 @@ TEST_CASE("the untimed checker judges the textbook handlers as the textbooks do"
   CHECK(verdicts({{begin, record, call, commit, ack}, true, false, false}) ==
         "safe; duplicate; safe; duplicate; ");
   const std::vector check_then_insert{begin, check, effect, record, commit, ack};
-  CHECK(verdicts({check_then_insert, false, false}) == "duplicate; safe; duplicate; safe; ");
+  CHECK(verdicts({check_then_insert, false, false}) == "duplicate; duplicate; duplicate; safe; ");
   CHECK(verdicts({check_then_insert, false, true}) == "safe; safe; safe; safe; ");
 }
 

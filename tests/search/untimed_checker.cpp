@@ -12,12 +12,14 @@ struct Worker {
   std::size_t next_step = 0;
   bool is_busy = false;
   bool owns_message = false;  // the broker waits for its acknowledgment
+  bool is_dead = false;       // but the commit that it sent is still to land
   bool in_transaction = false;
   bool has_read = false, has_recorded = false, has_written = false;  // in the open transaction
 
   [[nodiscard]] std::uint32_t code() const {
     auto bits = static_cast<std::uint32_t>(next_step);
-    for (const bool bit : {is_busy, owns_message, in_transaction, has_read, has_recorded, has_written})
+    for (const bool bit :
+         {is_busy, owns_message, is_dead, in_transaction, has_read, has_recorded, has_written})
       bits = 2 * bits + (bit ? 1U : 0U);
     return bits;
   }
@@ -94,8 +96,20 @@ class Checker {
     } else if (trouble_ == Trouble::disconnect) {
       release_message(world, worker);
     } else {
+      if (trouble_ == Trouble::crash) crash_during_commit(world, who);
       abandon(world, worker);
     }
+    reach(world);
+  }
+
+  void crash_during_commit(World world, std::size_t who) {
+    Worker& worker = world.workers.at(who);
+    if (!worker.is_busy) return;
+    const Step step = design_.steps[worker.next_step];
+    const bool commits_alone = !worker.in_transaction && (step == Step::record || step == Step::effect);
+    if (step != Step::commit && !commits_alone) return;
+    release_message(world, worker);
+    worker.is_dead = true;
     reach(world);
   }
 
@@ -106,7 +120,7 @@ class Checker {
       const bool waits_for_lock = design_.has_unique_key && world.workers.at(1 - who).has_recorded;
       if (step == Step::record && waits_for_lock) return;
       perform(step, world, worker);
-      if (worker.next_step == design_.steps.size()) worker = {};
+      if (worker.is_dead || worker.next_step == design_.steps.size()) worker = {};
     } else if (world.ready > 0) {
       --world.ready;
       worker.is_busy = worker.owns_message = true;

@@ -14,7 +14,7 @@ enum class Step : std::uint8_t { begin, check, record, effect, call, commit, ack
 // A run has at most one fault.
 enum class Trouble : std::uint8_t {
   repeat,      // the payment is published again, at any time
-  crash,       // a worker dies between two steps
+  crash,       // a worker dies between two steps, or while its commit is on the way
   disconnect,  // the broker requeues a worker's delivery, and the handler works on
   fail,        // a step throws instead of running
 };
