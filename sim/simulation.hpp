@@ -138,8 +138,9 @@ class Simulation {
   }
 
   // Faults at exactly these points, besides those of the board, until reset(). The span must outlive the run.
-  // Faults at a moment must be injected once, before the first event.
+  // Faults at a moment must be injected once. After the first event, call schedule_injected_moments() too.
   void inject(std::span<const Injection> injections);
+  void schedule_injected_moments();
   // Appends every point of these questions that the run comes to, until reset() or watch(nullptr).
   void watch(std::vector<FaultPoint>* points, Questions questions = kAllQuestions);
   // How many of the injections were hit since inject().
@@ -359,7 +360,6 @@ class Simulation {
   void count_deliveries();
   void connect_if_both_up(LinkId link, EntryId cause);
   void schedule_moments();
-  void schedule_injected_moments();
   [[nodiscard]] bool is_hit_at_moment(const Injection& injection, bool hits_link, std::size_t place) const;
   void schedule_moment(Signal signal, bool hits_link, std::uint16_t place, Time at, std::size_t fault);
 

@@ -33,13 +33,39 @@ RunOptions RunJudge::run_options() const {
 }
 
 std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, std::uint64_t most_events) {
-  simulation_.reset(run_options());
-  simulation_.inject(faults);
+  if (faults.size() != 1 || !resume_at_last_job(faults)) {
+    simulation_.reset(run_options());
+    simulation_.inject(faults);
+  }
   if (cycle_ != nullptr && ends_idle(faults)) {
     last_ending_ = Ending::drained;
     return cycle_->missed(cycle_->damage_of(simulation_, cycle_->arrived(simulation_), fault_));
   }
   return judge_up_to(most_events == 0 ? event_limit_ : std::min(most_events, event_limit_));
+}
+
+// Skips the earlier jobs if the one fault comes after the last job's arrival. Returns false if it does not.
+bool RunJudge::resume_at_last_job(std::span<const Injection> faults) {
+  const Injection& fault = faults.front();
+  const bool is_moment = fault.point.question == Question::moment;
+  if (cycle_ == nullptr || board_.jobs < 2 || (!is_moment && fault.point.job != JobId{board_.jobs - 1}))
+    return false;
+  RunOptions options = run_options();
+  options.has_long_faults = options.has_long_faults || fault.amount > kLongFault;
+  std::optional<LastArrival>& last = last_arrivals_.at(options.has_long_faults ? 1 : 0);
+  if (!last) {
+    simulation_.reset(options);
+    while (simulation_.run_to_arrival() && cycle_->arrived(simulation_) + 1 < board_.jobs) simulation_.step();
+    last.emplace();
+    if (simulation_.is_at_arrival()) last->at = simulation_.state().queue.next_time();
+    simulation_.save(last->before);
+  }
+  if (last->at == kNever || (is_moment && fault.at <= last->at)) return false;
+  simulation_.reset(options);
+  simulation_.restore(last->before);
+  simulation_.inject(faults);
+  simulation_.schedule_injected_moments();
+  return true;
 }
 
 // Runs until the board is idle after the last job that a fault names, unless the run ends or takes long.

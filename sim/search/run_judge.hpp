@@ -1,6 +1,7 @@
 // Runs a fault schedule to its end and checks the goals. It recognizes a run that loops.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -52,6 +53,11 @@ class RunJudge {
     std::uint64_t events = 0;  // of one round
     bool has_effects = false;
   };
+  struct LastArrival {
+    Time at = kNever;
+    Simulation::Snapshot before;
+  };
+  bool resume_at_last_job(std::span<const Injection> faults);
   bool ends_idle(std::span<const Injection> faults);
   std::optional<MissedGoals> judge_up_to(std::uint64_t most_events);
   bool run_to(std::uint64_t events);
@@ -69,6 +75,7 @@ class RunJudge {
   bool judges_settled_;  // a goal says whether a run must finish
   bool may_skip_;        // no goal depends on the number of a loop's rounds
   Simulation simulation_;
+  std::array<std::optional<LastArrival>, 2> last_arrivals_;  // without and with RunOptions::has_long_faults
   Ending last_ending_ = Ending::drained;
   std::string fault_;
   bool stopped_ = false;

@@ -17,7 +17,7 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
       note(What::transaction_begun, errand);
       return StepResult::go_on;
     case StepRole::looks_up:
-      return look_up(errand, key);
+      return look_up(errand, step, key);
     case StepRole::records:
       return record(errand, step, key);
     case StepRole::saves:
@@ -48,10 +48,11 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
   return StepResult::go_on;
 }
 
-StepResult Store::look_up(const Errand& errand, std::uint64_t key) {
+// Outside a transaction, the worker's row may still be that of an earlier commit that has not landed.
+StepResult Store::look_up(const Errand& errand, const BoardStep& step, std::uint64_t key) {
   forget_old_rows();
   if (simulation_.key_row(key) == kCommitted) return StepResult::repeat;
-  transaction(errand).looked_up = key;
+  if (step.is_inside) transaction(errand).looked_up = key;
   note(What::key_not_found, errand);
   return StepResult::go_on;
 }

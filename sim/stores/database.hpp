@@ -98,7 +98,7 @@ class Store {
   void roll_back(const Errand& errand);
 
  private:
-  StepResult look_up(const Errand& errand, std::uint64_t key);
+  StepResult look_up(const Errand& errand, const BoardStep& step, std::uint64_t key);
   StepResult record(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void save_result(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there);

@@ -218,6 +218,18 @@ TEST_CASE("a race is found beside another subscriber, behind many services, and 
   CHECK(found.violated().starts_with("duplicates"));
 }
 
+TEST_CASE("a check outside a serializable transaction does not abort a commit that is still on its way") {
+  const Run run = run_board(R"({"version": 1, "name": "late-commit",
+    "board": {"shop": {"kind": "users", "jobs": 1}, "q": {"kind": "broker"},
+              "w": {"kind": "worker", "handler": ["check", "begin", "record", "effect", "commit", "ack"]},
+              "db": {"kind": "database", "unique_record": false, "isolation": "serializable"}},
+    "links": [{"from": "shop", "to": "q", "protocol": "amqp"}, {"from": "q", "to": "w", "protocol": "amqp"},
+              {"from": "w", "to": "db", "protocol": "sql"}],
+    "faults": [{"kind": "slow", "part": "db", "nth": 5, "by": "15 s"},
+               {"kind": "crash", "part": "w", "at": "100 ms"}]})");
+  CHECK(run.count("duplicates") == 1);
+}
+
 TEST_CASE("a redrive brings back a committed job that was dead-lettered with its batch") {
   CHECK(kinds_of(replayed(finding("search/redrive-batch"), {}, "duplicates")) == "fail;redrive;");
 }
