@@ -50,7 +50,7 @@ class SteadyScenario {
 
   // The values are written without their quotes.
   void word(std::uint64_t one_in, const std::string& name, Choices values) {
-    for (std::string& value : values) value = '"' + value + '"';
+    for (std::string& value : values) value.insert(0, 1, '"').push_back('"');
     sometimes(one_in, name, values);
   }
 
@@ -174,6 +174,12 @@ struct Coverage {
   std::uint64_t boards = 0, qualified = 0, reduced = 0, with_pairs = 0;
 };
 
+void check_same(const SearchResult& one, const SearchResult& other) {
+  const std::string difference = first_difference(text_of_search(one), text_of_search(other));
+  INFO(difference);
+  CHECK(difference.empty());
+}
+
 // Pairs are compared if there are at most that many single faults.
 void compare_on_board(std::uint64_t number, std::uint64_t most_singles, Coverage& coverage) {
   const std::string text = SteadyScenario(number).text();
@@ -193,12 +199,11 @@ void compare_on_board(std::uint64_t number, std::uint64_t most_singles, Coverage
   const SearchResult reused = search(variant.board, variant.goals, options);
   CHECK(reused.fault.empty());
   options.threads = 3;
-  CHECK(first_difference(text_of_search(search(variant.board, variant.goals, options)),
-                         text_of_search(reused)) == "");
+  check_same(search(variant.board, variant.goals, options), reused);
   options.threads = 1;
   options.reuses_episodes = false;
   const SearchResult naive = search(variant.board, variant.goals, options);
-  CHECK(first_difference(text_of_search(reused), text_of_search(naive)) == "");
+  check_same(reused, naive);
   coverage.reduced += simulated(reused) < simulated(naive) ? 1U : 0U;
 }
 

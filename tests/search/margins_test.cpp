@@ -26,7 +26,9 @@ Variant shop(const std::string& patch) {
 }
 
 Conclusion conclusion_assuming(Variant variant, Assumption assumption, Duration duration) {
-  variant.assume.*assumption = duration;
+  Assumptions assume = variant.assume;
+  assume.*assumption = duration;
+  variant.assume = assume;
   return conclusion_of(judge_search(variant, usual_search(1)));
 }
 
