@@ -56,7 +56,7 @@ bool RunJudge::resume_at_last_job(std::span<const Injection> faults) {
   if (!last) {
     simulation_.reset(options);
     while (simulation_.run_to_arrival() && cycle_->arrived(simulation_) + 1 < board_.jobs) simulation_.step();
-    last.emplace();
+    last = LastArrival{kNever, {}};
     if (simulation_.is_at_arrival()) last->at = simulation_.state().queue.next_time();
     simulation_.save(last->before);
   }

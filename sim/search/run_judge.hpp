@@ -54,7 +54,7 @@ class RunJudge {
     bool has_effects = false;
   };
   struct LastArrival {
-    Time at = kNever;
+    Time at;  // kNever if the run ends before it
     Simulation::Snapshot before;
   };
   bool resume_at_last_job(std::span<const Injection> faults);
