@@ -148,6 +148,7 @@ void compare_designs(std::size_t stride, Layout layout) {
       safe.at(kind) += possible.duplicate || possible.lost_write ? 0 : 1;
     }
   }
+  if (kOneIn > 1) return;  // the sample of a sanitizer build is too small to have a safe design
   for (std::size_t kind = 0; kind < kTroubleNames.size(); ++kind) {
     INFO(kTroubleNames.at(kind) << ": " << duplicates.at(kind) << " with a duplicate, " << losses.at(kind)
                                 << " with a lost write, " << safe.at(kind) << " safe");
