@@ -132,7 +132,7 @@ target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)
 if(EMSCRIPTEN)
   set(before_a_run ${sim_sources})
   list(FILTER before_a_run INCLUDE REGEX
-       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|stores/(all|store_kind)|faults/.*|queues/(products|offset)|parts/(broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
+       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|delay|entities|stores/(all|store_kind|cache|load)|faults/.*|queues/(products|offset|webhook)|parts/(consumer_order|worker_params|broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   list(REMOVE_ITEM sim_sources ${before_a_run})
   ackboard_library(ackboard_sim_small SOURCES ${before_a_run} LINK ackboard_headers)
   target_compile_options(ackboard_sim_small PRIVATE -Oz)

@@ -35,6 +35,8 @@ std::string_view type_name(ParamType type) {
       return "processors";
     case ParamType::money:
       return "money";
+    case ParamType::rate:
+      return "rate";
     case ParamType::probability:
       return "probability";
     case ParamType::choice:

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/param.hpp"
+#include "sim/parts/consumer_order.hpp"
 #include "sim/random.hpp"
 
 namespace ackboard {
@@ -32,6 +33,8 @@ class BoardMaker {
     add_parts();
     add_links();
     assign_roles();
+    for (std::size_t at = 0; at < board_.parts.size(); ++at)
+      board_.parts[at].kind->adapt(board_, PartId{static_cast<std::uint16_t>(at)});
     links_are_sound_ = problems_.empty();
     check_parts();
     if (problems_.empty()) lay_out();
@@ -131,10 +134,12 @@ class BoardMaker {
     if (!from || !to) return;
     const auto talk = talk_between(*board_.parts[index(*from)].kind, *board_.parts[index(*to)].kind);
     if (!talk) {
-      complain(path, {"cannot join `{1}` to `{2}`; a link goes from users to a broker, from a broker to a "
-                      "consumer, from a consumer to a database, service, payment provider or broker, or from "
-                      "a relay to a database or broker",
-                      {draft.from, draft.to}});
+      complain(
+          path,
+          {"cannot join `{1}` to `{2}`; a link goes from users to a broker, from a broker to a "
+           "consumer, from a consumer to a database, cache, service, payment provider or broker, or from "
+           "a relay to a database or broker",
+           {draft.from, draft.to}});
       return;
     }
     if (!draft.queue.empty() && *talk != Talk::consuming)
@@ -161,6 +166,7 @@ class BoardMaker {
     link.server = serves ? from : to;
     link.protocol = draft.protocol;
     link.round_trip = draft.round_trip;
+    link.spread = draft.spread;
     link.heartbeat = draft.heartbeat;
     link.name_hash = hash_name(link.name);
     const int request = draft.protocol->request_round_trips,
@@ -247,6 +253,12 @@ class BoardMaker {
         board_.parts[at].kind->lay_out(board_, PartId{static_cast<std::uint16_t>(at)});
       }
     }
+    for (Part& part : board_.parts) {
+      if (part.role == Role::consumer) lay_out_requirements(board_, part);
+      part.values_at = board_.record_rows;
+      board_.record_rows += std::size_t{part.entities} * board_.most_effects;
+    }
+    check_orders(board_, problems_);
     if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
     if (board_.most_effects > kMostEffects) complain("board", "has more than 200 effects per job");
   }
@@ -318,6 +330,10 @@ class BoardMaker {
 }  // namespace
 
 const Part& Board::record_keeper(const Part& consumer) const {
+  for (const BoardStep& step : consumer.steps) {
+    if (step.role == StepRole::records && step.link != kNoLink)
+      return parts[index(links[index(step.link)].server)];
+  }
   for (const LinkId link : consumer.links) {
     const Part& server = parts[index(links[index(link)].server)];
     if (server.kind->is_transactional) return server;
@@ -360,11 +376,10 @@ bool Board::place_at_link(Fault& fault, std::string_view name) const {
   return true;
 }
 
-const std::vector<Effect>& Board::effects_of(JobId job) const {
-  const auto users = std::find_if(parts.begin(), parts.end(), [job](const Part& part) {
+const Part& Board::users_of(JobId job) const {
+  return *std::find_if(parts.begin(), parts.end(), [job](const Part& part) {
     return job >= part.first_job && index(job) < index(part.first_job) + part.jobs;
   });
-  return effects_of(*users);
 }
 
 std::int64_t Board::monthly_cost_micro_usd() const {

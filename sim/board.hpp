@@ -31,7 +31,8 @@ struct LinkDraft {
   const ProtocolKind* protocol = nullptr;
   Duration round_trip = 1ms;
   std::string queue{};  // of a link to a consumer: which queue of the broker; empty: the one without a name
-  Duration heartbeat = 60s;  // of its connection: two that do not come end it
+  Duration heartbeat = 60s;       // of its connection: two that do not come end it
+  std::optional<Delay> spread{};  // if the round trip varies; `round_trip` is then its median or mean
 };
 
 struct FaultDraft {
@@ -53,6 +54,7 @@ struct Effect {
   std::string name;       // charge, ledger
   std::string_view done;  // of a job that has it: charged
   QueueId queue{};        // whose consumers have it
+  bool sets = false;      // it sets a value, so it can be stale
   // Of a card. Only these count as `jobs_charged_twice`.
   [[nodiscard]] bool is_charge() const { return name == "charge"; }
   // Whoever charges it, a payment is to be charged once; all else each subscriber has for itself.
@@ -64,19 +66,22 @@ struct Effect {
 // A step of a handler, ready to run.
 struct BoardStep {
   const StepKind* kind = nullptr;
-  StepRole role{};              // of its kind
-  std::uint8_t kind_index = 0;  // in step_kinds()
-  std::uint8_t effect = 0;      // of a step that has one: its place in Part::effects of the broker
-  bool takes_time = false;      // else it is done at once
-  bool handling = false;        // takes the consumer's handling time
-  bool charges = false;         // at a provider that hosts the handler
-  bool waits = false;           // of an acknowledgment: for its answer
-  bool sets = false;            // of an effect: a repeat changes nothing
-  bool awaits_result = false;   // of a record: a later step saves the result
-  bool is_inside = false;       // it joins an open transaction, and does nothing after a rollback
-  Duration takes{};             // else this
-  LinkId link = kNoLink;        // over which it asks; kNoLink: it is done inside the part
-  LinkId topic = kNoLink;       // to which it publishes within the transaction of its position
+  StepRole role{};                         // of its kind
+  std::uint8_t kind_index = 0;             // in step_kinds()
+  std::uint8_t effect = 0;                 // of a step that has one: its place in Part::effects of the broker
+  bool takes_time = false;                 // else it is done at once
+  bool handling = false;                   // takes the consumer's handling time
+  bool charges = false;                    // at a provider that hosts the handler
+  bool waits = false;                      // of an acknowledgment: for its answer
+  bool sets = false;                       // of an effect: a repeat changes nothing
+  bool awaits_result = false;              // of a record: a later step saves the result
+  bool is_inside = false;                  // it joins an open transaction, and does nothing after a rollback
+  bool only_if_newer = false;              // see HandlerStep
+  std::uint8_t required = kNoRequirement;  // the effect that must be committed first
+  std::optional<IfMissing> if_missing{};
+  Delay takes{};
+  LinkId link = kNoLink;   // over which it asks; kNoLink: it is done inside the part
+  LinkId topic = kNoLink;  // to which it publishes within the transaction of its position
   KeyOf key = KeyOf::business_id;
   std::uint16_t key_space = 0;  // of that key
   std::size_t record_at = 0;    // of business ids: KeySpace::record_at
@@ -84,6 +89,7 @@ struct BoardStep {
   Duration timeout{};           // of a call, for its answer
   AfterAnswer on_409 = AfterAnswer::retry, on_422 = AfterAnswer::refuse, on_error = AfterAnswer::retry;
   std::array<std::int64_t, kMostStepOptions> options{};  // see option_number()
+  static constexpr std::uint8_t kNoRequirement = 0xFF;
 };
 
 // Where keys mean the same: in one store, for one subscriber.
@@ -129,6 +135,12 @@ struct Part {
   std::vector<BoardStep> steps;    // of a consumer: its handler
   std::uint32_t first_worker = 0;  // of a consumer: its rows of State::attempts
   std::uint32_t workers = 0;
+  std::uint32_t entities = 0;     // of users; 0: their jobs are unrelated
+  std::size_t values_at = 0;      // the rows of State::record that hold the values of those entities
+  std::uint32_t concurrency = 0;  // of a store or called part; 0: unlimited
+  Duration request_gap{};         // one over its rate limit; 0: it has none
+  std::size_t load_at = 0;        // its rows of State::load
+  PartId notifies = kNoPart;      // the broker to which a provider sends an event for each charge
 };
 
 // What crosses a link.
@@ -149,6 +161,7 @@ struct Link {
   Talk talk{};
   const ProtocolKind* protocol = nullptr;
   Duration round_trip{};
+  std::optional<Delay> spread{};  // see LinkDraft
   Duration heartbeat{};
   std::uint64_t name_hash = 0;
   Duration way{};                    // how long what crosses the link takes
@@ -186,6 +199,8 @@ class Board {
   std::uint32_t partitions = 0;  // of all queues
   std::uint32_t positions = 0;   // of all consumers in groups, one for each partition
   std::size_t record_rows = 0;
+  std::size_t load_rows = 0;
+  bool has_entities = false;
   bool has_tag_keys = false;         // a step uses the delivery tag as its key
   bool has_blocking_client = false;  // a consumer sends no heartbeats while its handler runs
   // The longest lease, poll interval or store timeout, which a slow handler can exceed; 0: there is none.
@@ -200,8 +215,9 @@ class Board {
   std::uint16_t relayed = 0;  // brokers without users of their own
   std::uint16_t known = 0;    // brokers that drop repeated publishes
 
+  [[nodiscard]] const Part& users_of(JobId job) const;
   // What that job is to have.
-  [[nodiscard]] const std::vector<Effect>& effects_of(JobId job) const;
+  [[nodiscard]] const std::vector<Effect>& effects_of(JobId job) const { return effects_of(users_of(job)); }
   // Of users and consumers: the same, of the jobs that they ask for or handle.
   [[nodiscard]] const std::vector<Effect>& effects_of(const Part& part) const {
     return parts[index(origin_of(part))].effects;
@@ -210,7 +226,7 @@ class Board {
   [[nodiscard]] PartId origin_of(const Part& part) const {
     return parts[index(links[index(part.links.front())].server)].origin;
   }
-  // The consumer's database, or the consumer itself if it has none. That part holds its deduplication table.
+  // The part that holds the consumer's deduplication table: a cache, its database, or the consumer itself.
   [[nodiscard]] const Part& record_keeper(const Part& consumer) const;
   // By its own name, or the first replica of the part or link that the draft calls so.
   [[nodiscard]] std::optional<PartId> find_part(std::string_view name) const;

@@ -15,20 +15,13 @@
 #include <variant>
 #include <vector>
 
+#include "sim/delay.hpp"
 #include "sim/handler.hpp"
 #include "sim/sentence.hpp"
 #include "sim/shared_list.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
-
-// How long something takes: always the same, or exponentially distributed around its mean.
-struct Delay {
-  enum class Shape : std::uint8_t { fixed, exponential };
-  Shape shape = Shape::fixed;
-  Duration mean{};
-  friend bool operator==(const Delay&, const Delay&) = default;
-};
 
 // When users ask for their jobs. The first job is asked for at the start, but for `times`, which lists all
 // moments. The gaps of `poisson` are exponential.
@@ -45,7 +38,7 @@ enum class ParamType : std::uint8_t {
   boolean,      // bool
   count,        // std::int64_t
   duration,     // Duration
-  durations,    // SharedList<Duration>, at least one
+  durations,    // SharedList<Duration>; at least one, unless the default is the empty list
   delay,        // Delay
   memory,       // std::int64_t bytes
   processors,   // std::int64_t thousandths of a virtual processor
@@ -57,6 +50,7 @@ enum class ParamType : std::uint8_t {
   part,         // std::string: the name of a part of the board
   link,         // std::string: the name of a link, "from->to"
   name,         // std::string: a name that the file gives, such as that of a queue
+  rate,         // std::int64_t millionths per second
 };
 
 // A value on its way between text and a typed struct. monostate: not set, the rule of ParamSpec::unset

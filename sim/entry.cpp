@@ -107,6 +107,22 @@ std::span<const EventKind> event_kinds() {
       {What::redriven, "redriven", "had it moved out of its dead-letter queue", warning},
       {What::frozen, "frozen", "froze", warning, false, "{1} froze {2}"},
       {What::thawed, "thawed", "ran again", connection},
+      {What::send_failed, "send_failed", "got no 2xx response for it", warning},
+      {What::timed_out, "timed_out", "reached its timeout and was killed", warning, false,
+       "{1} reached its timeout {2}"},
+      {What::keys_erased, "keys_erased", "lost its records and claims", warning, false,
+       "{1} lost its records and claims {2}"},
+      {What::effect_missing, "effect_missing", "did not find the effect that its step requires", warning,
+       false, "{1} did not find the effect that it requires {2}"},
+      {What::rewritten, "rewritten", "wrote its value again", warning, kEndsStep},
+      {What::overwrote, "overwrote", "overwrote a newer version with it", damage},
+      {What::kept_newer, "kept_newer", "skipped its write, because a newer version was there", warning},
+      {What::throttled, "throttled", "answered 429, because it was over its rate limit", warning, false,
+       "{1} answered 429 {2}"},
+      {What::queued, "queued", "was at its concurrency limit, so the request waited", warning, false,
+       "{1} was at its concurrency limit {2}"},
+      {What::renewal_ended, "renewal_ended", "stopped renewing its lease", warning, false,
+       "{1} stopped renewing the lease {2}"},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
   static const std::vector<EventKind> kinds = [] {

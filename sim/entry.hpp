@@ -88,7 +88,25 @@ enum class What : std::uint8_t {
   redriven = 73,         // somebody has moved this message out of the dead-letter queue
   frozen = 74,           // the process stops running, but keeps its memory and its connections
   thawed = 75,
-  end_of_built_in,  // not an event; stays last
+  send_failed =
+      76,  // a webhook attempt got no 2xx; `detail`: a SendFailure; `kept_by`: how far the handler came
+  timed_out = 77,       // the worker's `timeout` killed the invocation
+  keys_erased = 78,     // a crash erased the records and claims of a cache or worker
+  effect_missing = 79,  // the effect that a step requires is not committed; `detail`: that effect
+  rewritten = 80,       // a repeated `set` effect changed its entity's value
+  overwrote = 81,       // the write before this entry replaced a newer version; `detail`: the effect
+  kept_newer = 82,      // the conditional write before this entry was skipped; `detail`: the effect
+  throttled = 83,       // a rate limit refused the request
+  queued = 84,          // the request waits for one of the part's `concurrency` slots
+  renewal_ended = 85,   // the consumer has renewed this lease for `max_renewal`, and stops
+  end_of_built_in,      // not an event; stays last
+};
+
+enum class SendFailure : std::uint8_t {
+  timeout,  // no response came in time
+  error,    // the response was not 2xx
+  refused,  // no endpoint was reachable
+  reset,    // the connection closed during the request
 };
 
 // Decides how a view shows an event for which it has no special case. Job timelines, the player's log and

@@ -16,6 +16,8 @@ enum class Signal : std::uint8_t {
   acknowledgment_arrives,  // broker: subject is a delivery; aux: an AcknowledgmentAux
   lease_check,             // broker: the lease that was read first may have ended
   session_over,            // broker: a consumer of a group has been away for too long, if it still is
+  response_overdue,        // webhook sender: subject is a delivery; aux: a SendFailure
+  retry_due,               // webhook sender: subject is the delivery that failed
   member_news,             // broker: number is a process of the consumer, which says so; aux: a MemberNews
   dispatch,                // broker: hand out what is ready
   delivery_arrives,        // consumer: subject is a delivery
@@ -25,6 +27,7 @@ enum class Signal : std::uint8_t {
   commit_due,              // consumer: it commits positions by itself; number: as above
   poll_overdue,            // consumer: subject is an attempt that keeps it from asking for more
   heartbeats_overdue,      // consumer: the same, and from sending heartbeats over that link
+  invocation_overdue,      // consumer: subject is an attempt that has reached the timeout
   step_done,               // consumer: subject is an attempt; the time of its step has passed
   answer_arrives,          // consumer: subject is a call; aux: an Answer
   answer_overdue,          // consumer: subject is an attempt; it waits for the answer no longer
@@ -37,7 +40,7 @@ enum class Signal : std::uint8_t {
   outbox_asked,            // database: subject is the first row that was not sent yet; kNone: it shall say
   outbox_read,             // relay: subject is the same; number: how many rows there are now
   message_expires,         // broker: the first message that waits may be too old
-  dead_letters_back,  // broker: somebody moves them into their queues again; subject is a fault of the board
+  dead_letters_back,       // broker: a redrive; subject is a fault of the board, or kNone for `redrive_every`
   // From here on the same for every kind of part (wire.cpp).
   connected,             // the client of a link: its connection is up again
   connection_closed,     // the server of a link: it learns that the connection was lost

@@ -48,6 +48,8 @@ constexpr Questions only(Question question) {
   return static_cast<Questions>(1U << static_cast<unsigned>(question));
 }
 inline constexpr Questions kAllQuestions = 0xFFFF;
+// Marks a consumer whose steps have requirements, so that other consumers need no test of their own for that.
+inline constexpr Questions kHasRequirements = 0x8000;
 // Asked of what crosses a link, so FaultPoint::place is one; else it is a part.
 constexpr bool is_of_link(Question question) { return question <= Question::travelling; }
 

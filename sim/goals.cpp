@@ -8,12 +8,13 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<ImpliedGoal, 3> kImplied{{
+constexpr std::array<ImpliedGoal, 4> kImplied{{
     {"applied", "every job must be applied", "\"applied\": \"at least %\""},
     {"settled", "the run must finish by itself, because nothing after its end is checked",
      "\"settled\": \"any\""},
     {"told_wrong", "a job that took effect must not be reported to its user as failed",
      "\"told_wrong\": \"any\""},
+    {"stale", "each entity must end with the value of its newest event", "\"stale\": \"any\""},
 }};
 
 }  // namespace
@@ -45,16 +46,18 @@ bool Goal::met_by(std::optional<std::int64_t> value) const {
 void add_implied_goals(std::vector<Goal>& goals, const Board& board) {
   for (const ImpliedGoal& implied : kImplied) {
     const MeasureKind* measure = find_measure_kind(implied.measure);
+    if (implied.measure == "stale" && !board.has_entities) continue;
+    const bool must_be_zero = implied.measure == "told_wrong" || implied.measure == "stale";
     // A bound on the other side says nothing: at most 20 jobs applied would let none pass.
-    const bool is_written = std::any_of(goals.begin(), goals.end(), [measure](const Goal& goal) {
-      const bool bounds = measure->name == "told_wrong" ? goal.most.has_value() : goal.least.has_value();
+    const bool is_written = std::any_of(goals.begin(), goals.end(), [&](const Goal& goal) {
+      const bool bounds = must_be_zero ? goal.most.has_value() : goal.least.has_value();
       return goal.measure == measure && (bounds || goal.is_any());
     });
     if (is_written) continue;
     Goal goal{.measure = measure, .least = {}, .most = {}, .text = {}, .is_implied = true};
     if (implied.measure == "applied") goal.least = board.jobs;
     if (implied.measure == "settled") goal.least = goal.most = 1;
-    if (implied.measure == "told_wrong") goal.least = goal.most = 0;
+    if (must_be_zero) goal.least = goal.most = 0;
     goals.push_back(std::move(goal));
   }
 }

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "sim/step_kind.hpp"
+#include "sim/stores/store_kind.hpp"
 
 namespace ackboard {
 namespace {
 
-const std::vector<HandlerPreset>& presets() {
-  static const std::vector<HandlerPreset> all{
+std::vector<HandlerPreset> built_in_presets() {
+  return {
       {"every_delivery_runs_the_effect",
        "No deduplication: every delivery applies the effect.",
        {"effect", "ack"}},
@@ -36,7 +36,18 @@ const std::vector<HandlerPreset>& presets() {
        "relay publishes the message.",
        {"begin", "record", "effect", "publish", "commit", "ack"}},
   };
-  return all;
+}
+
+const std::vector<HandlerPreset>& presets() {
+  static const std::vector<HandlerPreset> kAll = [] {
+    std::vector<HandlerPreset> all = built_in_presets();
+    for (const StoreKind* store : store_kinds()) {
+      if (store->presets == nullptr) continue;
+      for (HandlerPreset& preset : store->presets()) all.push_back(std::move(preset));
+    }
+    return all;
+  }();
+  return kAll;
 }
 
 }  // namespace
@@ -49,6 +60,11 @@ std::span<const std::string_view> key_names() {
 
 std::span<const std::string_view> after_answer_names() {
   static constexpr std::string_view kNames[] = {"retry", "requeue", "refuse", "ack"};
+  return kNames;
+}
+
+std::span<const std::string_view> if_missing_names() {
+  static constexpr std::string_view kNames[] = {"ack", "requeue", "refuse"};
   return kNames;
 }
 
@@ -71,6 +87,7 @@ std::optional<Handler> handler_preset(std::string_view name) {
       if (step.kind->role == StepRole::calls) step.key = preset.call_key;
       handler.steps.push_back(std::move(step));
     }
+    if (preset.configure != nullptr) preset.configure(handler);
     return handler;
   }
   return std::nullopt;
@@ -89,6 +106,10 @@ std::vector<HandlerFault> check_handler(const Handler& handler) {
     };
     if (kind.if_repeated != nullptr && comes_after(kind.name)) faults.push_back({at, kind.if_repeated});
     if (kind.if_first != nullptr && !comes_after(kind.follows)) faults.push_back({at, kind.if_first});
+    if (steps[at].only_if_newer && !steps[at].sets)
+      faults.push_back({at, "{1} has \"only_if\", which needs \"does\": \"set\""});
+    if (steps[at].if_missing && steps[at].required.empty())
+      faults.push_back({at, "{1} has \"if_missing\", but no \"requires\" names an effect"});
     if (kind.role == StepRole::opens) {
       if (begun_at) faults.push_back({at, "{1} begins a transaction inside a transaction"});
       begun_at = at;

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/delay.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
@@ -38,6 +39,10 @@ enum class AfterAnswer : std::uint8_t {
 };
 std::span<const std::string_view> after_answer_names();  // by AfterAnswer
 
+// What a handler does if the effect that a step requires is not committed.
+enum class IfMissing : std::uint8_t { ack, requeue, refuse };
+std::span<const std::string_view> if_missing_names();
+
 // Of a call that states none: how often it asks at most, and how long it waits for each answer.
 inline constexpr std::int64_t kUsualRequests = 3;
 inline constexpr Duration kUsualTimeout = 10s;
@@ -46,8 +51,7 @@ inline constexpr std::size_t kMostStepOptions = 4;
 
 struct HandlerStep {
   const StepKind* kind = nullptr;
-  std::optional<Duration>
-      takes;                   // stated by the board; else the consumer's handling time if the kind takes it
+  std::optional<Delay> takes;  // stated by the board; else the consumer's handling time if the kind takes it
   std::string name{};          // of its effect; empty: what its part calls it, such as `charge`
   std::string to{};            // the part that it asks; empty: the only one that it can ask
   std::optional<KeyOf> key{};  // not set: business_id for the record, none for a call
@@ -59,6 +63,9 @@ struct HandlerStep {
   bool sets = false;       // of an effect: it sets a value, so that a repeat changes nothing; else it adds
   bool is_shared = false;  // of the record: its key does not name the subscriber
   std::array<std::optional<std::int64_t>, kMostStepOptions> options{};  // in the order of StepKind::options
+  bool only_if_newer = false;             // a `set` effect does not overwrite a newer version of its entity
+  std::string required{};                 // an effect of the same job that must be committed first
+  std::optional<IfMissing> if_missing{};  // not set: the handler fails
   friend bool operator==(const HandlerStep&, const HandlerStep&) = default;
 };
 
@@ -75,7 +82,9 @@ struct HandlerPreset {
   std::string_view name;
   std::string_view meaning;
   std::vector<std::string_view> steps;
-  std::optional<KeyOf> call_key{};  // of its call
+  std::optional<KeyOf> call_key{};        // of its call
+  void (*configure)(Handler&) = nullptr;  // sets the options of its steps
+  bool calls_if_linked = false;           // its `effect` becomes a `call` if the worker has a part to call
 };
 
 // The presets of which all steps are declared.

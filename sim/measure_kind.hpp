@@ -61,6 +61,7 @@ enum class ToldBy : std::uint8_t {
   duplicate,  // the story of one
   lost_write,
   dead_letter,
+  stale,
   nothing,  // no job decides it
 };
 

@@ -24,12 +24,12 @@ Amount amount(const std::optional<Time>& moment) {
   return moment->time_since_epoch().count();
 }
 
-// The nearest rank: the least latency that at least `percent` of the applied jobs do not exceed.
-template <std::size_t Percent>
+// The nearest rank: the least latency that at least that many thousandths of the applied jobs do not exceed.
+template <std::size_t PerMille>
 Amount latency(const Tally& tally, const Board&) {
   if (tally.latencies.empty()) return std::nullopt;
   std::vector<Duration> sorted = tally.latencies;
-  const std::size_t rank = std::max<std::size_t>((sorted.size() * Percent + 99) / 100, 1);
+  const std::size_t rank = std::max<std::size_t>((sorted.size() * PerMille + 999) / 1000, 1);
   const auto at = sorted.begin() + static_cast<std::ptrdiff_t>(rank - 1);
   std::nth_element(sorted.begin(), at, sorted.end());
   return at->count();
@@ -166,25 +166,25 @@ constexpr MeasureKind kMeasures[] = {
      .label = "Latency p50",
      .meaning = "Median time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
-     .of = latency<50>,
+     .of = latency<500>,
      .told_by = ToldBy::slowest},
     {.name = "latency_p95",
      .label = "Latency p95",
      .meaning = "95th percentile of the time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
-     .of = latency<95>,
+     .of = latency<950>,
      .told_by = ToldBy::slowest},
     {.name = "latency_p99",
      .label = "Latency p99",
      .meaning = "99th percentile of the time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
-     .of = latency<99>,
+     .of = latency<990>,
      .told_by = ToldBy::slowest},
     {.name = "latency_max",
      .label = "Latency max",
      .meaning = "Longest time from a job's first publish until it is fully applied.",
      .unit = Unit::duration,
-     .of = latency<100>,
+     .of = latency<1000>,
      .told_by = ToldBy::slowest},
     {.name = "queue_peak",
      .label = "Queue peak",
@@ -230,6 +230,21 @@ constexpr MeasureKind kMeasures[] = {
      .unit = Unit::truth,
      .of = [](const Tally& tally, const Board&) { return Amount(tally.counters.order_kept); },
      .told_by = ToldBy::out_of_order},
+    {.name = "stale",
+     .label = "Stale",
+     .meaning = "Entities whose final value is older than their newest accepted event; undefined unless the "
+                "users state `entities`.",
+     .unit = Unit::count,
+     .counted = "entities",
+     .of = [](const Tally& tally,
+              const Board& board) { return board.has_entities ? amount(tally.stale) : std::nullopt; },
+     .told_by = ToldBy::stale},
+    {.name = "latency_p999",
+     .label = "Latency p99.9",
+     .meaning = "99.9th percentile of the time from a job's first publish until it is fully applied.",
+     .unit = Unit::duration,
+     .of = latency<999>,
+     .told_by = ToldBy::slowest},
 };
 
 constexpr std::string_view kOf = " of ";

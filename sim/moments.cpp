@@ -128,7 +128,9 @@ void Simulation::on_freeze(const Event& event) {
 // its owner can still cancel it.
 bool Simulation::defers_while_frozen(const Event& event) {
   const Time until = state_.parts[index(event.part)].frozen_until;
-  const bool comes_from_outside = event.signal >= Signal::crash && event.signal != Signal::silence_noticed;
+  const bool comes_from_outside =
+      (event.signal >= Signal::crash && event.signal != Signal::silence_noticed) ||
+      event.signal == Signal::invocation_overdue;
   if (state_.now >= until || comes_from_outside) return false;
   state_.queue.push(until, event);
   return true;

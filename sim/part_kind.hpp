@@ -46,6 +46,7 @@ struct PartKind {
   Role role{};
   bool can_crash = true;
   bool is_transactional = false;  // a store with transactions, a deduplication table and an outbox
+  bool keeps_records = false;     // a store that serves those steps too, but outside any transaction
   bool can_be_called = false;     // a handler may call it, if no broker delivers to it
   EffectWords effect = {};
   std::string_view simplification =
@@ -60,6 +61,8 @@ struct PartKind {
     std::string_view where;
     Sentence message;
   };
+  // Sets the defaults that depend on the part's links. It runs before any check.
+  void (*adapt)(Board&, PartId) = do_nothing;
   void (*check)(const Board&, PartId, std::vector<Complaint>&) = nullptr;
   // Appends where the part's parameters become rows: jobs of users, workers and steps of consumers.
   void (*lay_out)(Board&, PartId) = do_nothing;

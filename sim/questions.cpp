@@ -19,6 +19,16 @@ std::size_t Simulation::place_of(const FaultPoint& point) const {
 void Simulation::mark_questions() {
   asked_of_board_.assign(board_.links.size() * kCrossings + board_.parts.size(), 0);
   for (const Fault& fault : board_.faults) mark(fault);
+  // A link whose latency varies is crossed like one that a fault slows.
+  for (std::size_t at = 0; at < parts_asked_at_; ++at) {
+    if (board_.links[at / kCrossings].spread) asked_of_board_[at] |= only(Question::travelling);
+  }
+  for (std::size_t at = 0; at < board_.parts.size(); ++at) {
+    for (const BoardStep& step : board_.parts[at].steps) {
+      if (step.required != BoardStep::kNoRequirement)
+        asked_of_board_[parts_asked_at_ + at] |= kHasRequirements;
+    }
+  }
   remark();
 }
 
@@ -248,7 +258,8 @@ bool Simulation::names_a_point(const Event& event, FaultPoint& point) {
     case Signal::request_arrives:
       return names_call(Handled::request, state_.calls[event.subject]);
     case Signal::work_done:
-      return names_call(Handled::work, state_.calls[event.subject]);
+      return board_.parts[index(event.part)].role != Role::consumer &&
+             names_call(Handled::work, state_.calls[event.subject]);
     case Signal::connection_closed:
       return names_session(Handled::connection_loss, event.session);
     case Signal::subscription_arrives:

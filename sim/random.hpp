@@ -20,7 +20,7 @@
 namespace ackboard {
 
 // What a draw is for. The numbers enter every draw, so they are never changed or reused.
-enum class Purpose : std::uint8_t { arrival = 1, handling = 2, fault = 3, unseed = 4, test = 5 };
+enum class Purpose : std::uint8_t { arrival = 1, handling = 2, fault = 3, unseed = 4, test = 5, latency = 6 };
 
 std::uint64_t hash_name(std::string_view name);
 

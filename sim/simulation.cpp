@@ -48,6 +48,7 @@ Simulation::Simulation(const Board& board) : board_(board) {
   initial_.attempts.resize(board.workers);
   initial_.transactions.resize(board.workers);
   initial_.record.resize(board.record_rows, 0);
+  initial_.load.resize(board.load_rows);
   initial_.ready.resize(board.partitions);
   initial_.unsettled.resize(board.partitions, 0);
   initial_.positions.resize(board.positions);

@@ -270,6 +270,9 @@ class Simulation {
   [[nodiscard]] double exponential(const Stream& stream, std::uint64_t job, std::uint32_t attempt) {
     return stream.exponential(job, attempt, 0, state_.counters.draws);
   }
+  [[nodiscard]] Duration draw(const Delay& delay, PartId part, DrawKey key) {
+    return draw_delay(delay, streams_[index(part)], key, state_.counters.draws);
+  }
   [[nodiscard]] const Stream& stream(PartId part) const { return streams_[index(part)]; }
 
   // Connections (wire.cpp).
@@ -313,6 +316,7 @@ class Simulation {
   Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
   Sent send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost, Event& event,
                          EntryId& entry);
+  Duration way_of(const Link& link, const Passage& passage);
   void arrive(Crossing what, Duration way, const Event& event);
   [[nodiscard]] bool is_dead(LinkId link) const;
   void cut_link(LinkId link, Duration lasts, EntryId cause);

@@ -127,11 +127,21 @@ enum class BrokerSide : std::uint8_t { unsettled, settled, expired, returned };
 enum class ClientSide : std::uint8_t { travelling, buffered, running, done, lost };
 
 // What is to become of a delivery when the batch that it came in is over.
-enum class InBatch : std::uint8_t { unhandled, handled, to_acknowledge, to_give_back };
+enum class InBatch : std::uint8_t {
+  unhandled,
+  handled,
+  to_acknowledge,
+  to_give_back,
+  // With `"commits": "lowest_open"`, these two wait for an earlier offset:
+  acknowledged,
+  refused
+};
 
 struct DeliveryRow {
   Time lease_end{};
   std::uint64_t lease_sequence = 0;  // reserved when it was read
+  Time received{};                   // by a consumer that has a `max_renewal`
+  std::uint32_t timer = kNone;       // slot of a webhook sender's pending timeout or retry
   MessageId message{};
   std::uint32_t number = 1;                      // which delivery of the message
   std::uint32_t tag = 1;                         // which delivery of the connection
@@ -143,7 +153,7 @@ struct DeliveryRow {
   BrokerSide broker_side = BrokerSide::unsettled;
   ClientSide client_side = ClientSide::travelling;
   InBatch in_batch = InBatch::unhandled;
-  bool is_delayed = false;  // requeued and hidden for `returns_after`; the `detail` of its lease_ended
+  bool is_delayed = false;  // waits for `returns_after` or a webhook retry; the `detail` of its lease_ended
   // Whether the broker or the consumer can still act on it.
   [[nodiscard]] bool is_live() const {
     return broker_side == BrokerSide::unsettled || client_side < ClientSide::done;
@@ -154,11 +164,12 @@ struct DeliveryRow {
     to.add_delivery(*this);
     to.add(link, session, broker_side, client_side, is_delayed);
     to.add_exact(lease_end, in_batch);
+    if (received != kStart) to.add(received);
     if (client_side == ClientSide::buffered) to.add_delivery(next_buffered);
     if (broker_side == BrokerSide::unsettled && lease_sequence != 0) to.add_lease(*this);
   }
 };
-static_assert(sizeof(DeliveryRow) == 56);
+static_assert(sizeof(DeliveryRow) == 64);
 
 // Partitions, members and positions are only where consumers form groups (sim/queues/offset.cpp).
 
@@ -213,6 +224,7 @@ struct AttemptRow {  // one for each worker
   std::uint32_t batch = kNone;          // the first delivery of its batch; kNone: it has none
   std::uint32_t poll_timer = kNone;     // slot of the pending poll_overdue
   std::uint32_t silence_timer = kNone;  // the same of heartbeats_overdue
+  std::uint32_t kill_timer = kNone;     // slot of the pending invocation_overdue
   EntryId kept_by = kNoEntry;           // why its last request had no result
   std::uint8_t step = 0;
   std::uint8_t requests = 0;  // of a call that is repeated
@@ -235,7 +247,7 @@ struct AttemptRow {  // one for each worker
     to.add_batch(batch);
   }
 };
-static_assert(sizeof(AttemptRow) == 64);
+static_assert(sizeof(AttemptRow) == 72);
 
 // Of the store, not of the attempt: it stays open until the store has heard that its client is gone.
 struct TransactionRow {  // one for each worker, and one for each commit that a worker left behind
@@ -292,10 +304,12 @@ static_assert(sizeof(KeptRow) == 32);
 struct StoreRow {
   std::uint64_t key = 0;
   PartId store{};
+  Time expires = kNever;  // on the clock of State::now + State::skipped
   void (*hash_bytes)(const std::byte*, StateHasher&) = nullptr;
   alignas(std::uint64_t) std::array<std::byte, 32> bytes{};
   void hash(StateHasher& to) const {
     to.add(key);
+    to.add_exact(expires);  // RunJudge works out when an expiry ends a loop
     hash_bytes(bytes.data(), to);
   }
 };
@@ -371,10 +385,11 @@ struct State {
   std::vector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
   std::vector<WaitingRow> waiting;           // for keys, in the order in which they came
   std::vector<CallRow> calls;
-  std::vector<std::uint32_t> record;  // key space x job: keys that are business ids
+  std::vector<std::uint32_t> record;  // key space x job: keys that are business ids; then entity x effect
   std::vector<KeyRow> keys;           // all others, sorted
   std::vector<KeptRow> kept;
   std::vector<StoreRow> store_rows;
+  std::vector<Time> load;                // see stores/load.cpp
   std::vector<ReadySet> ready;           // places, one for each partition of each queue
   std::vector<std::uint32_t> unsettled;  // the same: how many of it consumers hold, where that is limited
   std::vector<StagedRow> staged;

@@ -16,7 +16,8 @@ bool is_before(const PendingEvent& a, const PendingEvent& b) {
 void hash_event(const PendingEvent& pending, StateHasher& hash) {
   const auto& [part, signal, aux, link, session, subject, number, cause] = pending.event;
   hash.add(pending.at, part, signal, aux, link, session, number);
-  if (signal == Signal::delivery_arrives || signal == Signal::acknowledgment_arrives)
+  if (signal == Signal::delivery_arrives || signal == Signal::acknowledgment_arrives ||
+      signal == Signal::response_overdue || signal == Signal::retry_due)
     return hash.add_delivery(subject);
   const bool is_call = signal == Signal::request_arrives || signal == Signal::answer_arrives ||
                        signal == Signal::work_done || signal == Signal::store_timer;
@@ -83,9 +84,9 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   // A new member of State does not compile until it is named here. Four are not hashed: `places`, `ready` and
   // `unsettled` follow from the messages, and a row of `calls` is hashed wherever something refers to it.
   const auto& [now, skipped, queue, jobs, submissions, effects, relayed, known, outbox, messages, places,
-               deliveries, attempts, transactions, waiting, calls, record, keys, kept, store_rows, ready,
-               unsettled, staged, next_consumer, partitions, members, positions, links, parts, part_bytes,
-               fault_hits, counters, fingerprint, failed_check] = state_;
+               deliveries, attempts, transactions, waiting, calls, record, keys, kept, store_rows, load,
+               ready, unsettled, staged, next_consumer, partitions, members, positions, links, parts,
+               part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
     hashed_events_.push_back({at, sequence, event});
@@ -99,6 +100,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
               std::span(deliveries).subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, hash);
   for (const Time first : known) hash.add_exact(first);
+  for (const Time until : load) hash.add(std::max(until, now));
   for (const std::uint32_t value : record) hash.add(value);
   for (const std::uint32_t next : next_consumer) hash.add(next);
   for (std::size_t at = 0; at < board_.faults.size(); ++at) {

@@ -49,13 +49,20 @@ struct StepKind {
   const char* if_first = nullptr;     // the error for a handler that lacks that earlier step
 
   // The remaining members apply to StepRole::custom.
-  // Up to kMostStepOptions booleans, counts, choices or durations, each with a default. A duration is a
-  // timeout, so the `slow` fault of a search outlasts it.
+  bool runs_in_worker = false;  // if the worker has no store for it, or `to` names the worker
+  // Up to kMostStepOptions booleans, counts, choices or durations, each with a default. A search tries
+  // faults that last just longer than each duration.
   std::span<const ParamSpec> (*options)() = [] { return std::span<const ParamSpec>(); };
   void (*serve)(Request&) = nullptr;     // runs at the store after the step's time; must answer or wait
   void (*on_timer)(Request&) = nullptr;  // runs when a timer from Request::start_timer() expires
   // Whether the worker sends the step again, as a cleanup, if the handler fails after it.
   bool (*runs_on_failure)(const BoardStep&) = [](const BoardStep&) { return false; };
+  bool ends_cleanup = false;  // a failure at or after this step does not clean up the step that it follows
+  // How long the step holds something that a slow handler can lose, or kEndless. The pause that a search
+  // assumes by default outlasts it.
+  Duration (*hold)(const Handler&, const BoardStep&) = [](const Handler&, const BoardStep&) {
+    return kEndless;
+  };
 };
 
 std::span<const StepKind* const> step_kinds();

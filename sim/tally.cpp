@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/entities.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -93,6 +94,7 @@ void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_
     count_effects(job, broker, first_sum);
     if (row.missing > 0) count_missing(job, broker, first_sum);
   }
+  if (users.entities > 0) tally_.stale += count_stale_entities(*this, users);
 }
 
 // Its messages at brokers that have no users.

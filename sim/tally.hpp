@@ -71,6 +71,7 @@ struct Tally {
   std::uint64_t duplicates = 0;
   std::uint64_t jobs_charged_twice = 0;
   std::uint64_t lost_writes = 0;  // effects that accepted jobs lack and that nothing will bring
+  std::uint64_t stale = 0;        // entities
   // Accepted jobs by the first class that holds: applied, held, dead-lettered, lost. They sum up to
   // `accepted`.
   std::uint64_t accepted_applied = 0, accepted_held = 0, accepted_dead_lettered = 0, accepted_lost = 0;

@@ -54,7 +54,7 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
   }
   const bool is_commit = link.has_positions && what == Crossing::acknowledgment;
   if (is_commit && asked(Question::membership).hits) entry = take_for_dead(event.link, entry);
-  Duration way = link.way;
+  Duration way = way_of(link, passage);
   if (const Verdict slow = asked(Question::travelling); slow.hits) {
     way = sum_of(way * slow.factor, slow.amount);
     entry = note(What::slowed, from, passage.job, passage.message, number, entry);
@@ -62,6 +62,16 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
   event.cause = entry;
   arrive(what, way, event);
   return Sent::on_its_way;
+}
+
+// A message and its response share one draw, so that their sum has the stated percentiles.
+Duration Simulation::way_of(const Link& link, const Passage& passage) {
+  if (!link.spread || link.way == Duration::zero()) return link.way;
+  const DrawKey key{(std::uint64_t{passage.copy} << 32U) | index(passage.job),
+                    (passage.number << 8U) | passage.request, passage.step};
+  return draw_delay(*link.spread, Stream(seed_, link.name_hash, Purpose::latency), key,
+                    state_.counters.draws) /
+         2;
 }
 
 void Simulation::tell_server(Event event) {
@@ -89,10 +99,9 @@ void Simulation::arrive(Crossing what, Duration way, const Event& event) {
   if ((asked_[crossing_place(what, event.link)] & kHoldsUp) == 0) return void(schedule(way, event));
   LinkRow& row = state_.links[index(event.link)];
   Time at = later(std::max(state_.now, row.silent_until), way);
-  if (!board_.links[index(event.link)].loses_one_alone) {
-    Time& earliest = goes_to_server(what) ? row.to_server : row.to_client;
-    at = earliest = std::max(at, earliest);
-  }
+  Time& earliest = goes_to_server(what) ? row.to_server : row.to_client;
+  at = std::max(at, earliest);
+  if (!board_.links[index(event.link)].loses_one_alone) earliest = at;
   state_.queue.push(at, event);
 }
 
@@ -192,6 +201,8 @@ void Simulation::on_connected(const Event& event) {
   row.connecting = kNone;
   row.client_up = true;
   row.connected_at = state_.now;
+  // A fast request must not overtake the connection that it is sent on.
+  if (link.spread) row.to_server = later(state_.now, link.one_way);
   const PartKind* kind = board_.parts[index(link.client)].kind;
   const EntryId reconnected =
       note(What::reconnected, link.client, kNoJob, kNoMessage, 0, event.cause, link_detail(event.link));

@@ -25,7 +25,7 @@ std::string text_of(const Handler& handler) {
   std::string out;
   for (const HandlerStep& step : handler.steps) {
     out += (out.empty() ? "" : ",") + std::string(step.kind->name);
-    if (step.takes) out += "(" + text_of(*step.takes) + ")";
+    if (step.takes) out += "(" + text_of(step.takes->mean) + ")";
   }
   return '[' + out + ']';
 }

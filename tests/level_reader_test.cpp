@@ -90,7 +90,7 @@ TEST_CASE("a level is read with all that it says") {
   CHECK(lesson.par.goals[1].most == 1);
   REQUIRE(lesson.may_change.size() == 3);
   CHECK(lesson.may_change[0].steps.size() == 6);
-  CHECK(lesson.may_change[0].steps[1].takes == Duration{1'000'000});
+  CHECK(lesson.may_change[0].steps[1].takes == fixed_delay(1ms));
   CHECK(amount_of(lesson.may_change[1].one_of[2]) == 10);
   CHECK(lesson.may_change[2].one_of.size() == lesson.may_change[2].spec->choices.size());
   CHECK(read.level->answers[1].name == "first");

@@ -507,7 +507,7 @@ Handler random_handler(Dice& dice, bool may_call) {
     } else {
       for (std::uint64_t steps = 1 + dice.below(7); steps-- > 0;) {
         HandlerStep step{kinds[dice.below(kinds.size())], std::nullopt};
-        if (dice.one_in(4)) step.takes = some_time(dice, 10ms);
+        if (dice.one_in(4)) step.takes = fixed_delay(some_time(dice, 10ms));
         handler.steps.push_back(step);
       }
     }

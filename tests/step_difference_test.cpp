@@ -50,7 +50,7 @@ TEST_CASE("a step in another place has moved, which is one change") {
 
 TEST_CASE("a step with another time is another step: one removed, one added") {
   std::vector<HandlerStep> slow = steps("effect ack");
-  slow[0].takes = Duration{1'000'000};
+  slow[0].takes = fixed_delay(1ms);
   CHECK(step_changes(steps("effect ack"), slow).size() == 2);
 }
 

@@ -77,7 +77,10 @@ Json amount_schema(const ParamSpec& spec, Quantity quantity) {
   const UnitRow* bare = bare_unit(quantity_row(quantity));
   if (bare != nullptr) forms.push_back(bare_number(spec, *bare));
   if (quantity != Quantity::count) forms.push_back(wrapped_reference(definition_name(quantity)));
-  if (spec.type == ParamType::delay) forms.push_back(wrapped_reference("exponential"));
+  if (spec.type == ParamType::delay) {
+    forms.push_back(wrapped_reference("exponential"));
+    forms.push_back(wrapped_reference("percentiles"));
+  }
   if (!spec.endless.empty()) forms.push_back(choice_schema({&spec.endless, 1}));
   return any_of(std::move(forms));
 }
@@ -97,7 +100,8 @@ Json form_schema(const ParamSpec& spec) {
     case ParamType::choice:
       return choice_schema(spec.choices);
     case ParamType::durations:
-      return {{"type", "array"}, {"items", reference_to("duration")}, {"minItems", 1}};
+      return {
+          {"type", "array"}, {"items", reference_to("duration")}, {"minItems", may_be_empty(spec) ? 0 : 1}};
     case ParamType::arrivals:
       return wrapped_reference("arrivals");
     case ParamType::handler:
@@ -226,10 +230,15 @@ Json goal_schema(const MeasureKind& measure) {
 
 Json value_definitions() {
   Json definitions = Json::object();
-  for (const Quantity quantity :
-       {Quantity::duration, Quantity::memory, Quantity::processors, Quantity::money, Quantity::ratio})
+  for (const Quantity quantity : {Quantity::duration, Quantity::memory, Quantity::processors, Quantity::money,
+                                  Quantity::ratio, Quantity::rate})
     definitions[definition_name(quantity)] = text_like(amount_pattern(quantity));
   definitions["exponential"] = amount_after("exponential", Quantity::duration);
+  Json percentiles = Json::object();
+  for (const Percentile& each : kPercentiles) percentiles[std::string(each.name)] = reference_to("duration");
+  definitions["percentiles"] =
+      object_of("A latency by its percentiles.", std::move(percentiles), Json::array({"p50"}));
+  definitions["percentiles"]["minProperties"] = 2;
   definitions["arrivals"] = arrivals_schema();
   for (const Quantity quantity :
        {Quantity::count, Quantity::duration, Quantity::money, Quantity::ratio, Quantity::rate})

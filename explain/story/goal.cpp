@@ -294,6 +294,7 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
     case ToldBy::half_done:
       if (deciders.half_done) return story(deciders.half_done).tell_without_effect();
       break;
+    case ToldBy::stale:
     case ToldBy::out_of_order:
       if (deciders.out_of_order) return story(deciders.out_of_order).tell_overtaken(*deciders.overtaker);
       break;

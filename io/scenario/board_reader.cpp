@@ -89,6 +89,18 @@ Value get_protocol(const std::any& link) {
   return found == kinds.end() ? Value{} : Value{static_cast<std::int64_t>(found - kinds.begin())};
 }
 
+void set_round_trip(std::any& draft, const Value& value) {
+  auto& link = std::any_cast<LinkDraft&>(draft);
+  const auto& delay = std::get<Delay>(value);
+  link.round_trip = delay.mean;
+  link.spread = delay.is_fixed() ? std::nullopt : std::optional(delay);
+}
+
+Value get_round_trip(const std::any& draft) {
+  const auto& link = std::any_cast<const LinkDraft&>(draft);
+  return link.spread.value_or(fixed_delay(link.round_trip));
+}
+
 bool crosses_no_network(const ProtocolKind& protocol) {
   return protocol.request_round_trips == 0 && protocol.acknowledgment_round_trips == 0;
 }
@@ -127,15 +139,17 @@ std::vector<ParamSpec> declared_params() {
            .required = true,
            .set = set_protocol,
            .get = get_protocol},
-          param<LinkDraft, &LinkDraft::round_trip>(
-              {.name = "rtt",
-               .type = ParamType::duration,
-               .standard = LinkDraft{}.round_trip,
-               .least = Duration::zero(),
-               .most = kLongestRoundTrip,
-               .meaning = "The round-trip time. Use 0 s if the link crosses no network.",
-               .source = "two machines in one region",
-               .in_vain = only_for_reconnecting}),
+
+          {.name = "rtt",
+           .type = ParamType::delay,
+           .standard = fixed_delay(LinkDraft{}.round_trip),
+           .least = Duration::zero(),
+           .most = kLongestRoundTrip,
+           .meaning = "The round-trip time. Use 0 s if the link crosses no network.",
+           .source = "two machines in one region",
+           .in_vain = only_for_reconnecting,
+           .set = set_round_trip,
+           .get = get_round_trip},
           param<LinkDraft, &LinkDraft::queue>(
               {.name = "queue",
                .type = ParamType::name,

@@ -34,6 +34,7 @@ const StepKind* read_step_kind(const Spot& spot) {
 
 bool is_any(StepRole) { return true; }
 bool has_own_effect(StepRole role) { return role == StepRole::applies; }
+bool may_require(StepRole role) { return role != StepRole::acknowledges; }
 bool calls(StepRole role) { return role == StepRole::calls; }
 bool looks_at_record(StepRole role) { return role == StepRole::looks_up || role == StepRole::records; }
 
@@ -67,12 +68,13 @@ std::string word_text(std::span<const std::string_view> words, const HandlerStep
   return step.*Field ? in_quotes(words[static_cast<std::size_t>(*(step.*Field))]) : "";
 }
 
+template <std::string HandlerStep::*Field>
 void read_effect_name(const ParamSpec&, const Spot& spot, HandlerStep& step) {
   if (!spot.expect(Node::Kind::string, "a string, the name of the effect")) return;
   if (!is_effect_name(spot.node.text))
     return spot.complain_expected(
         "a name of up to 40 lower-case letters and digits, with \"_\" between them, such as \"ledger_row\"");
-  step.name = spot.node.text;
+  step.*Field = spot.node.text;
 }
 
 constexpr std::string_view kWaysToDo[] = {"add", "set"};
@@ -87,6 +89,8 @@ void read_does(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
 constexpr std::string_view kOnlyCalls = "Only a call waits for a response and retries";
 constexpr std::string_view kOnlyRecord =
     "Only a step that uses the deduplication table has a subscriber in its key";
+constexpr std::string_view kConditions[] = {"newer"};
+constexpr std::string_view kOnlyWork = "Only a step that does work can require an effect";
 constexpr std::string_view kOnlyEffects = "Only a step that has an effect names it";
 
 const StepMember kStepMembers[] = {
@@ -97,16 +101,20 @@ const StepMember kStepMembers[] = {
       .unset = "the part's own effect, such as `charge`"},
      has_effect,
      kOnlyEffects,
-     read_effect_name,
+     read_effect_name<&HandlerStep::name>,
      [](const HandlerStep& step) { return step.name.empty() ? "" : in_quotes(step.name); }},
     {{.name = "takes",
-      .type = ParamType::duration,
+      .type = ParamType::delay,
       .meaning = "How long the step takes. Its work is done at the end.",
       .unset = "`handling_time` for an effect, otherwise 0 s"},
      is_any,
      {},
-     read_number<Duration, &HandlerStep::takes>,
-     [](const HandlerStep& step) { return step.takes ? in_quotes(exact_text(*step.takes)) : ""; }},
+     [](const ParamSpec& spec, const Spot& spot, HandlerStep& step) { step.takes = read_delay(spec, spot); },
+     [](const HandlerStep& step) {
+       if (!step.takes) return std::string();
+       return step.takes->shape == Delay::Shape::percentiles ? delay_text(*step.takes)
+                                                             : in_quotes(delay_text(*step.takes));
+     }},
     {{.name = "does",
       .type = ParamType::choice,
       .meaning =
@@ -119,7 +127,7 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return std::string(step.sets ? "\"set\"" : ""); }},
     {{.name = "to",
       .type = ParamType::part,
-      .meaning = "The database, service, provider or broker that the step uses.",
+      .meaning = "The database, cache, service, provider or broker that the step uses.",
       .unset = "the only suitable linked part"},
      is_any,
      {},
@@ -197,6 +205,37 @@ const StepMember kStepMembers[] = {
      kOnlyCalls,
      read_word<&HandlerStep::on_error>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_error>(after_answer_names(), step); }},
+    {{.name = "only_if",
+      .type = ParamType::choice,
+      .meaning = "newer: a conditional write, which is skipped if the entity has a newer version. A skipped "
+                 "write counts as applied.",
+      .unset = "the last write wins",
+      .choices = kConditions},
+     has_own_effect,
+     "Only an effect has a condition",
+     [](const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
+       step.only_if_newer = read_value(spec, spot).has_value();
+     },
+     [](const HandlerStep& step) { return std::string(step.only_if_newer ? "\"newer\"" : ""); }},
+    {{.name = "requires",
+      .type = ParamType::name,
+      .meaning = "Another effect of the same job that must be committed when this step starts, such as the "
+                 "order that it updates.",
+      .unset = "none"},
+     may_require,
+     kOnlyWork,
+     read_effect_name<&HandlerStep::required>,
+     [](const HandlerStep& step) { return step.required.empty() ? "" : in_quotes(step.required); }},
+    {{.name = "if_missing",
+      .type = ParamType::choice,
+      .meaning = "What happens to the delivery if the required effect is not committed. The remaining steps "
+                 "do not run.",
+      .unset = "the handler fails",
+      .choices = if_missing_names()},
+     may_require,
+     kOnlyWork,
+     read_word<&HandlerStep::if_missing>,
+     [](const HandlerStep& step) { return word_text<&HandlerStep::if_missing>(if_missing_names(), step); }},
 };
 
 // The inverse of option_number().

@@ -80,6 +80,8 @@ std::optional<Quantity> quantity_of(ParamType type) {
       return Quantity::money;
     case ParamType::probability:
       return Quantity::ratio;
+    case ParamType::rate:
+      return Quantity::rate;
     default:
       return std::nullopt;
   }
@@ -112,7 +114,32 @@ std::optional<Duration> read_duration(const ParamSpec& spec, std::string_view te
   return amount ? std::optional(Duration{*amount}) : std::nullopt;
 }
 
+namespace {
+
+std::optional<Delay> read_percentiles(const ParamSpec& spec, const Spot& object) {
+  const std::size_t problems = object.problems.size();
+  std::vector<std::string_view> names;
+  for (const Percentile& percentile : kPercentiles) names.push_back(percentile.name);
+  object.refuse_others(names);
+  Delay delay{Delay::Shape::percentiles};
+  ParamSpec one{.name = spec.name, .type = ParamType::duration, .least = Duration{1}, .most = spec.most};
+  for (std::size_t at = 0; at < names.size(); ++at) {
+    const std::optional<Spot> stated = object.find(names[at]);
+    const std::optional<std::int64_t> amount =
+        stated ? read_amount(one, Quantity::duration, *stated) : std::nullopt;
+    // No percentile may be less than the one before it.
+    if (amount) one.least = delay.percentiles[at] = Duration{*amount};
+  }
+  if (object.problems.size() == problems && (object.node.members.size() < 2 || !object.find(names.front())))
+    object.complain(say("A latency needs \"p50\" and at least one higher percentile, such as \"p99\"."));
+  delay.mean = delay.percentiles.front();
+  return object.problems.size() == problems ? std::optional(delay) : std::nullopt;
+}
+
+}  // namespace
+
 std::optional<Delay> read_delay(const ParamSpec& spec, const Spot& spot) {
+  if (spot.node.kind == Node::Kind::object) return read_percentiles(spec, spot);
   const std::optional<std::string> text = after_word(spot.node.text, kExponential);
   if (!text) {
     const std::optional<std::int64_t> amount = read_amount(spec, Quantity::duration, spot);
@@ -123,6 +150,15 @@ std::optional<Delay> read_delay(const ParamSpec& spec, const Spot& spot) {
 }
 
 std::string delay_text(const Delay& delay) {
+  if (delay.shape == Delay::Shape::percentiles) {
+    std::string text;
+    for (std::size_t at = 0; at < kPercentiles.size(); ++at) {
+      if (delay.percentiles[at] == Duration::zero()) continue;
+      text += (text.empty() ? "{" : ", ") + in_quotes(kPercentiles[at].name) + ": " +
+              in_quotes(exact_text(delay.percentiles[at]));
+    }
+    return text + '}';
+  }
   const bool exponential = delay.shape == Delay::Shape::exponential;
   return (exponential ? std::string(kExponential) + ' ' : std::string()) + exact_text(delay.mean);
 }
@@ -197,6 +233,10 @@ std::int64_t rate_of(Duration gap) {
 
 }  // namespace
 
+bool may_be_empty(const ParamSpec& spec) {
+  return std::holds_alternative<SharedList<Duration>>(spec.standard);
+}
+
 std::string durations_text(const SharedList<Duration>& list) {
   std::string text;
   for (const Duration each : list) text += (text.empty() ? "\"" : ", \"") + exact_text(each) + '"';
@@ -204,7 +244,7 @@ std::string durations_text(const SharedList<Duration>& list) {
 }
 
 std::optional<SharedList<Duration>> read_durations(const ParamSpec& spec, const Spot& spot) {
-  if (spot.node.kind != Node::Kind::array || spot.node.items.empty()) {
+  if (spot.node.kind != Node::Kind::array || (spot.node.items.empty() && !may_be_empty(spec))) {
     spot.complain_expected(form_text(spec));
     return std::nullopt;
   }

@@ -24,6 +24,8 @@ std::string delay_text(const Delay& delay);
 
 // A list of at least one.
 std::optional<SharedList<Duration>> read_durations(const ParamSpec& spec, const Spot& spot);
+// A list may be empty if that is its default.
+bool may_be_empty(const ParamSpec& spec);
 std::string durations_text(const SharedList<Duration>& list);
 
 inline constexpr std::string_view kArrivalsForm =

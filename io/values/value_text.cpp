@@ -65,7 +65,7 @@ struct Writer {
   std::string operator()(const Arrivals& value) const { return arrivals_text(value); }
   std::string operator()(const Handler& value) const { return handler_text(value); }
   std::string operator()(const SharedList<Duration>& value) const {
-    return value.empty() ? std::string() : durations_text(value);
+    return value.empty() && !may_be_empty(spec) ? std::string() : durations_text(value);
   }
 };
 
@@ -76,7 +76,9 @@ std::string base_form(const ParamSpec& spec) {
     case ParamType::choice:
       return choice_text(spec.choices);
     case ParamType::delay:
-      return say("a duration, such as \"150 ms\" or \"exponential 150 ms\"");
+      return say(
+          "a duration, such as \"150 ms\", \"exponential 150 ms\" or {\"p50\": \"150 ms\", \"p99\": \"1 "
+          "s\"}");
     case ParamType::durations:
       return say("a list of durations, such as [\"1 s\", \"10 s\"]");
     case ParamType::arrivals:

@@ -66,7 +66,14 @@ Json json_of(const HandlerStep& step) {
   };
   if (!step.name.empty()) stated["name"] = step.name;
   if (!step.to.empty()) stated["to"] = step.to;
-  if (step.takes) stated["takes"] = step.takes->count();
+  if (step.takes) stated["takes"] = step.takes->mean.count();
+  if (step.takes && !step.takes->is_fixed()) {
+    Json& spread = stated["spread"] = Json::array();
+    for (const Duration percentile : step.takes->percentiles) spread.push_back(percentile.count());
+  }
+  if (step.only_if_newer) stated["only_if"] = "newer";
+  if (!step.required.empty()) stated["requires"] = step.required;
+  add("if_missing", step.if_missing, if_missing_names());
   if (step.timeout) stated["timeout"] = step.timeout->count();
   if (step.requests) stated["requests"] = *step.requests;
   if (step.sets) stated["does"] = "set";

@@ -37,6 +37,7 @@ std::vector<std::string_view> members_for(ParamType type) {
       return {kOneOf};
     case ParamType::durations:
     case ParamType::delay:
+    case ParamType::rate:
     case ParamType::probability:
     case ParamType::arrivals:
     case ParamType::part:

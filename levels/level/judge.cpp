@@ -28,6 +28,7 @@ struct LinkAsWritten {
   std::string from, to;
   const ProtocolKind* protocol;
   Duration round_trip;
+  std::optional<Delay> spread;
 };
 
 std::vector<LinkAsWritten> links_as_written(const Board& board) {
@@ -36,14 +37,14 @@ std::vector<LinkAsWritten> links_as_written(const Board& board) {
     const Link& link = board.links[at];
     if (link.first_replica != at) continue;
     links.push_back({board.parts[index(link.from)].drafted, board.parts[index(link.to)].drafted,
-                     link.protocol, link.round_trip});
+                     link.protocol, link.round_trip, link.spread});
   }
   return links;
 }
 
 bool same_link(const LinkAsWritten& left, const LinkAsWritten& right) {
   return left.from == right.from && left.to == right.to && left.protocol == right.protocol &&
-         left.round_trip == right.round_trip;
+         left.round_trip == right.round_trip && left.spread == right.spread;
 }
 
 bool same_fault(const Fault& left, const Fault& right) {

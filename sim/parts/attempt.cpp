@@ -32,6 +32,7 @@ void Attempt::start(DeliveryId id) {
           .batch = row_.batch,
           .poll_timer = row_.poll_timer,
           .silence_timer = row_.silence_timer,
+          .kill_timer = row_.kill_timer,
           .phase = AttemptPhase::running,
           .acknowledged = params_.auto_ack};
   delivery.client_side = ClientSide::running;
@@ -73,10 +74,22 @@ bool Attempt::pauses() {
   return true;
 }
 
-// Returns whether a fault pauses the handler or crashes the part before the current step. Also decides
-// whether the step will throw.
+bool Attempt::misses_requirement() {
+  const BoardStep& step = current_step();
+  if (step.required == BoardStep::kNoRequirement) return false;
+  if (simulation_.effect_row(message_of(row_.delivery).job, step.required).effects > 0) return false;
+  row_.kept_by = note(What::effect_missing, row_, step.required);
+  fail(!step.if_missing                       ? params_.on_failure
+       : step.if_missing == IfMissing::ack    ? OnFailure::ack
+       : step.if_missing == IfMissing::refuse ? OnFailure::refuse
+                                              : retry_later());
+  return true;
+}
+
+// Returns whether a fault pauses the handler or crashes the part before the current step, or the step lacks
+// what it requires. Also decides whether the step will throw.
 bool Attempt::is_hit_before() {
-  if (pauses() || crashes_at(false)) return true;
+  if (pauses() || crashes_at(false) || misses_requirement()) return true;
   row_.throws =
       (asked_ & only(Question::answering)) != 0 && simulation_.hit(point_at(Question::answering)).hits;
   return false;
@@ -105,6 +118,9 @@ bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
     stage(step.topic);
   } else if (step.role == StepRole::acknowledges) {
     if (!row_.acknowledged) Subscription(*this).acknowledge(row_, &step == &part_.steps.back());
+  } else if (step.role == StepRole::custom) {
+    ask_itself(row_.step);
+    return false;
   } else {
     result = own_store().run(errand, step, row_.step, step.key == KeyOf::none ? 0 : key_of(step));
   }
@@ -155,12 +171,11 @@ bool Attempt::crashes_at(bool after) {
   return verdict.hits;
 }
 
-Duration Attempt::time_of(const BoardStep& step) {
-  if (!step.handling) return step.takes;
-  if (params_.handling_time.shape == Delay::Shape::fixed) return params_.handling_time.mean;
-  const JobId job = message_of(row_.delivery).job;
-  return scaled(params_.handling_time.mean,
-                simulation_.exponential(simulation_.stream(part_id_), index(job), row_.number));
+// Each step has a draw of its own, except that the steps with an exponential `handling_time` share one.
+Duration Attempt::draw_time(const BoardStep& step) {
+  const bool is_shared = step.handling && step.takes.shape == Delay::Shape::exponential;
+  const auto use = static_cast<std::uint16_t>(is_shared ? 0 : &step - part_.steps.data() + 1);
+  return simulation_.draw(step.takes, part_id_, {index(message_of(row_.delivery).job), row_.number, use});
 }
 
 // Returns the key that the step sends in that request, or 0 if it has none.
@@ -198,7 +213,12 @@ void Attempt::clean_up(std::uint8_t steps) {
   row_.call = kNone;
   while (steps-- > 0) {
     const BoardStep& step = part_.steps[steps];
-    if (step.kind->runs_on_failure(step) && send_request(step.link, steps, false)) return;
+    const auto ends_it = [&step](const BoardStep& each) {
+      return each.kind->ends_cleanup && each.kind->follows == step.kind->name;
+    };
+    if (!step.kind->runs_on_failure(step) || std::any_of(&step, &current_step() + 1, ends_it)) continue;
+    if (step.link == kNoLink) return ask_itself(steps);
+    if (send_request(step.link, steps, false)) return;
   }
   const bool waits =
       OnFailure{row_.failure} == OnFailure::requeue && !(row_.batch != kNone && params_.lists_failures);

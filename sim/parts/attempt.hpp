@@ -19,6 +19,8 @@ class Attempt : ConsumerContext {
   void on_step_done();
   void on_answer(std::uint32_t call, Answer answer, const Event& event);
   void on_timer(Signal signal);
+  // A request that the worker serves in its own memory is due, or so is its timer.
+  void on_own_request(const Event& event);
   void on_connection_up(LinkId link);
   void on_connection_lost(LinkId link, EntryId cause);
 
@@ -27,6 +29,7 @@ class Attempt : ConsumerContext {
   void advance();
   bool is_hit_before();
   bool pauses();
+  bool misses_requirement();
   Duration begin_work(const BoardStep& step);
   bool complete_step(const BoardStep& step, const Errand& errand);
   bool finish_step(const BoardStep& step, StepResult result);
@@ -37,11 +40,15 @@ class Attempt : ConsumerContext {
   void end(bool fails_batch = false);
   void become_idle(ClientSide outcome);
   FaultPoint point_at(Question question);
-  Duration time_of(const BoardStep& step);
+  Duration time_of(const BoardStep& step) {
+    return step.takes.is_fixed() ? step.takes.mean : draw_time(step);
+  }
+  Duration draw_time(const BoardStep& step);
   std::uint64_t key_of(const BoardStep& step, std::uint32_t call = kNone);
 
   // Requests (attempt_requests.cpp).
   void ask();
+  void ask_itself(std::uint8_t step);
   void ask_again();
   bool send_request(LinkId over, std::uint8_t step, bool rolls_back);
   void publish(std::uint32_t call);
@@ -52,6 +59,10 @@ class Attempt : ConsumerContext {
 
   bool is_in(AttemptPhase phase) {
     return simulation_.require(row_.phase == phase, "an attempt was in the wrong phase for an event");
+  }
+  // A function on a lease broker has no way to nack, so its failed delivery returns when the lease ends.
+  [[nodiscard]] OnFailure retry_later() const {
+    return params_.on_failure == OnFailure::leave ? OnFailure::leave : OnFailure::requeue;
   }
   void track_transaction(const BoardStep& step) {
     if (step.role == StepRole::opens || step.role == StepRole::closes)

@@ -29,6 +29,26 @@ void Attempt::ask() {
   row_.phase = AttemptPhase::reconnecting;
 }
 
+// Runs a custom step in the worker's memory. The step's time has passed already.
+void Attempt::ask_itself(std::uint8_t step) {
+  std::vector<CallRow>& calls = simulation_.state().calls;
+  row_.call = static_cast<std::uint32_t>(calls.size());
+  calls.push_back({.key = key_of(part_.steps[step], row_.call),
+                   .attempt = id_,
+                   .delivery = row_.delivery,
+                   .entry = row_.entry,
+                   .link = link_id_,
+                   .step = step,
+                   .request = row_.phase == AttemptPhase::failing ? Request::kCleanup : std::uint8_t{1}});
+  on_own_request({.part = part_id_, .signal = Signal::work_done, .subject = row_.call});
+}
+
+void Attempt::on_own_request(const Event& event) {
+  Request request(simulation_, event);
+  if (event.signal == Signal::store_timer) return request.step().kind->on_timer(request);
+  if (row_.is_active() && row_.call == request.id) request.step().kind->serve(request);
+}
+
 // Returns false if the connection is down. A rollback gets no response.
 bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
   if (!link_row(over).client_up) return false;
@@ -99,7 +119,8 @@ Passage Attempt::note_published(SubmissionId id, LinkId link) {
 
 void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
   const CallRow& call = simulation_.state().calls[id];
-  if (!link_row(call.link).client_up || link_row(call.link).client_session != event.session) return;
+  const LinkRow& link = link_row(call.link);
+  if (event.link != kNoLink && (!link.client_up || link.client_session != event.session)) return;
   if (!row_.is_active() || row_.call != id) return;  // the attempt no longer waits for this request
   cancel_event();
   row_.call = kNone;
@@ -114,7 +135,8 @@ void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
     return advance();
   }
   row_.kept_by = event.cause;
-  if (is_store(step.link)) return fail(params_.on_failure);
+  if (step.link == kNoLink || is_store(step.link))
+    return fail(answer == Answer::busy ? retry_later() : params_.on_failure);
   const AfterAnswer then = answer == Answer::busy       ? step.on_409
                            : answer == Answer::mismatch ? step.on_422
                            : answer == Answer::error    ? step.on_error

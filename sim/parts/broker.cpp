@@ -10,10 +10,6 @@
 namespace ackboard {
 namespace {
 
-const QueueKind& kind_of_queues(const BrokerParams& params) {
-  return *queue_kinds()[static_cast<std::size_t>(params.redelivery)];
-}
-
 // What is stated is stronger than the product, but no product has queues of two kinds.
 void check_product(const BrokerParams& params, std::vector<PartKind::Complaint>& complaints) {
   if (!params.product) return;
@@ -26,8 +22,16 @@ void check_product(const BrokerParams& params, std::vector<PartKind::Complaint>&
 }
 
 void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
-  check_product(board.params<BrokerParams>(id), complaints);
-  bool serves = false, fed = false;
+  const auto& params = board.params<BrokerParams>(id);
+  check_product(params, complaints);
+  kind_of_queues(params).check(board, id, complaints);
+  if (params.redrive_every && !params.dead_letter_queue)
+    complaints.push_back(
+        {"redrive_every", "has no dead letters to send again; set \"dead_letter_queue\" to true"});
+  if (params.redrive_every && kind_of_queues(params).has_positions)
+    complaints.push_back(
+        {"redrive_every", "is not simulated for an offset broker, whose dead letters are in another topic"});
+  bool serves = false, fed = !notifiers_of(board, id).empty();
   for (const LinkId link : board.parts[index(id)].links) {
     serves = serves || board.links[index(link)].from == id;
     fed = fed || board.links[index(link)].to == id;
@@ -35,7 +39,7 @@ void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint
   for (const LinkId link : board.parts[index(id)].links) {
     const Link& row = board.links[index(link)];
     const QueueKind& kind = kind_of_queues(board.params<BrokerParams>(id));
-    if (kind.is_timed() || row.from != id || !row.protocol->needs_lease) continue;
+    if (kind.is_timed() || kind.is_sender || row.from != id || !row.protocol->needs_lease) continue;
     complaints.push_back({"redelivery",
                           {"is `{1}`, but the protocol `{2}` needs a lease broker; set it to `lease`",
                            {std::string(kind.name), std::string(row.protocol->name)}}});
@@ -81,6 +85,7 @@ void lay_out_broker(Board& board, PartId id) {
   }
   part.spares_some = !params.counts_given_back;
   lay_out_sources(board, id);
+  part.queue_kind->lay_out(board, id);
   if (part.queue_kind->is_timed()) {
     const Duration longest = params.backoff.empty()
                                  ? params.lease
@@ -98,6 +103,10 @@ void lay_out_broker(Board& board, PartId id) {
 }
 
 }  // namespace
+
+const QueueKind& kind_of_queues(const BrokerParams& params) {
+  return *queue_kinds()[static_cast<std::size_t>(params.redelivery)];
+}
 
 extern const PartKind broker_part;
 const PartKind broker_part = part_kind<BrokerParams, BrokerState>({

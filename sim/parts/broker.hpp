@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "sim/part_kind.hpp"
 #include "sim/parts/machine.hpp"
@@ -12,6 +13,8 @@
 #include "sim/time.hpp"
 
 namespace ackboard {
+
+struct QueueKind;
 
 // What an acknowledgment does that arrives after the lease ended.
 enum class LateAck : std::uint8_t {
@@ -98,6 +101,10 @@ struct BrokerParams : Machine {
   bool returns_at_disconnect = false;
   Duration saves_acks_after{};
   OutlivesCrash outlives_crash = OutlivesCrash::persistent;
+  Duration response_timeout = 10s;
+  SharedList<Duration> retry_schedule;
+  std::optional<Duration> redrive_every;  // not set: dead letters stay
+  bool states_tries = false;
 };
 
 struct BrokerState {
@@ -109,11 +116,14 @@ struct BrokerState {
   Time lease_timer_at;
   std::uint64_t held;  // messages, ready and unsettled
   bool dispatch_pending;
+  bool redrive_pending;
   void hash(StateHasher& to) const {
-    to.add(dispatch_pending, std::max(sweep_at, to.now()), sweep_at < to.now() ? 0U : swept);
+    to.add(dispatch_pending, redrive_pending, std::max(sweep_at, to.now()), sweep_at < to.now() ? 0U : swept);
   }
 };
 static_assert(sizeof(BrokerState) == 56);
+
+const QueueKind& kind_of_queues(const BrokerParams& params);
 
 // What a scenario may say of it (broker_params.cpp). PartKind::params and lacks.
 std::span<const ParamSpec> broker_params();
@@ -122,5 +132,7 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
 // Where its messages come from (broker_sources.cpp).
 void check_sources(const Board& board, PartId broker, std::vector<PartKind::Complaint>& complaints);
 void lay_out_sources(Board& board, PartId broker);
+// The providers whose `notifies` names this broker.
+std::vector<PartId> notifiers_of(const Board& board, PartId broker);
 
 }  // namespace ackboard

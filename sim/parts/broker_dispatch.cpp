@@ -15,10 +15,10 @@ void Broker::dispatch_after_this_instant() {
   simulation_.instant_is_over() ? dispatch() : dispatch_soon();
 }
 
-void Broker::dispatch_soon() {
+void Broker::dispatch_soon(Duration after) {
   if (state_.dispatch_pending || !is_up()) return;
   state_.dispatch_pending = true;
-  simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::dispatch});
+  simulation_.schedule(after, {.part = part_id_, .signal = Signal::dispatch});
 }
 
 bool Broker::has_ready(QueueId id) const {
@@ -113,7 +113,7 @@ void Broker::dispatch(QueueId id) {
   if (kind_.reader_of == nullptr) {
     while (ReadySet* const ready = next_ready(id)) {
       const LinkId link = next_consumer_with_room(id);
-      if (link == kNoLink) return;
+      if (link == kNoLink) return kind_.is_sender ? send_to_nobody(id) : void();
       params_.message_groups ? send_batch(link, id) : send(link, simulation_.state().places[ready->first()]);
     }
     return;
@@ -129,6 +129,12 @@ void Broker::dispatch(QueueId id) {
       next = at;
     }
   }
+}
+
+// A webhook sender uses up an attempt even if no endpoint is reachable.
+void Broker::send_to_nobody(QueueId id) {
+  while (ReadySet* const ready = next_ready(id))
+    send(queue_row(id).consumers.front(), simulation_.state().places[ready->first()]);
 }
 
 // One read may return several messages of a group. A client that polls into a buffer asks for more than its

@@ -108,6 +108,7 @@ Sentence needs_who_reads_a_topic(const Board& board, std::size_t part) {
 // A handler that gives nothing back needs no rule for that.
 Sentence needs_somebody_who_gives_back(const Board& board, std::size_t part) {
   if (Sentence why = needs_tries(board, part); !why.empty()) return why;
+  if (board.parts[part].queue_kind->is_sender) return "does nothing: a webhook sender counts every attempt";
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
   return params.tries == INT64_MAX ? "does nothing with unlimited tries" : "";
 }
@@ -257,6 +258,15 @@ void add_limit_params(std::vector<ParamSpec>& all) {
            "RabbitMQ dead-letters them; optional in Service Bus; SQS, Pub/Sub and JetStream delete them",
        .unset = "true on a connection broker, otherwise false",
        .in_vain = needs_a_queue_that_lets_go}));
+  all.push_back(param<BrokerParams, &BrokerParams::redrive_every>(
+      {.name = "redrive_every",
+       .type = ParamType::duration,
+       .least = Duration{1s},
+       .most = kLongestDuration,
+       .meaning = "The interval of a scheduled job that sends the dead letters again. It is part of the "
+                  "design, so a search keeps it.",
+       .source = "GitHub recommends such a script for failed webhook deliveries",
+       .unset = "never"}));
   all.push_back(param<BrokerParams, &BrokerParams::names_messages>(
       {.name = "names_messages",
        .type = ParamType::boolean,
@@ -421,9 +431,10 @@ std::span<const ParamSpec> broker_params() {
             {.name = "redelivery",
              .type = ParamType::choice,
              .standard = std::int64_t{0},
-             .meaning = "When an unacknowledged message is redelivered. connection: when its connection "
-                        "closes. lease: when its lease expires. offset: when a consumer resumes from the "
-                        "last committed offset.",
+             .meaning =
+                 "When an unacknowledged message is redelivered. connection: when its connection "
+                 "closes. lease: when its lease expires. offset: when a consumer resumes from the "
+                 "last committed offset. webhook: after a failed HTTP request, on the sender's own schedule.",
              .source = "connection: RabbitMQ; lease: SQS, Service Bus, Pub/Sub, JetStream; offset: Kafka",
              .choices = queue_kind_names()}),
         param<BrokerParams, &BrokerParams::tries>(
@@ -535,9 +546,15 @@ std::span<const ParamSpec> broker_params() {
              .choices = kRequeueTo,
              .in_vain = needs_a_queue}),
     };
+    std::find_if(all.begin(), all.end(), [](const ParamSpec& spec) { return spec.name == "tries"; })->set =
+        [](std::any& params, const Value& value) {
+          set_param<BrokerParams, &BrokerParams::tries>(params, value);
+          std::any_cast<BrokerParams&>(params).states_tries = true;
+        };
     add_limit_params(all);
     add_product_quirks(all);
     add_topic_params(all);
+    for (const QueueKind* kind : queue_kinds()) kind->add_params(all);
     add_machine_params<BrokerParams>(all, 1000, 1'000'000'000);
     return all;
   }();

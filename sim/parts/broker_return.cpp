@@ -80,8 +80,8 @@ void Broker::take_new_place(MessageRow& message) {
 }
 
 void Broker::on_negative_acknowledgment(DeliveryId delivery, AcknowledgmentAux kind, EntryId cause) {
-  // Refused for good: away at once, whatever tries are left.
-  if (kind == AcknowledgmentAux::refuses)
+  // Refused for good: away at once, whatever tries are left. A webhook sender retries a 4xx too.
+  if (kind == AcknowledgmentAux::refuses && !kind_.is_sender)
     return set_aside(delivery_row(delivery).message, take_back(delivery, What::rejected, cause));
   if (kind_.on_given_back != nullptr) return kind_.on_given_back(*this, delivery, cause);
   MessageRow& message = message_row(delivery_row(delivery).message);
@@ -113,9 +113,7 @@ void Broker::end_transaction(DeliveryId delivery, bool commits, EntryId cause) {
     const Link& link = simulation_.board().links[index(row.link)];
     const SubmissionRow& submission = state.submissions[index(row.submission)];
     if (commits) {
-      Broker topic(simulation_, link.server);
-      topic.take_in(row.submission, submission.entry);
-      topic.dispatch_soon();
+      Broker(simulation_, link.server).accept(row.submission);
     } else {
       simulation_.note(What::publish_lost, link.client, submission.job, kNoMessage, submission.publishes,
                        submission.entry == kNoEntry ? cause : submission.entry);
@@ -160,6 +158,17 @@ void Broker::set_aside(MessageId message, EntryId cause, bool has_tries) {
   row.entry = note(is_kept ? What::dead_lettered : What::dropped, message, row.deliveries, cause);
   ++(is_kept ? counters().dead_lettered : counters().dropped);
   let_go_of(message, is_kept ? MessageState::dead_lettered : MessageState::dropped, row.entry);
+  if (is_kept && params_.redrive_every) schedule_redrive();
+}
+
+EntryId Broker::progress_of(DeliveryId delivery) const {
+  if (!simulation_.keeps_entries()) return kNoEntry;
+  const State& state = simulation_.state();
+  for (const AttemptRow& row : state.attempts) {
+    if (!row.is_active() || row.delivery != static_cast<std::uint32_t>(delivery)) continue;
+    return row.call == kNone ? row.entry : state.calls[row.call].entry;
+  }
+  return kNoEntry;
 }
 
 bool Broker::is_too_old(const MessageRow& message) const {

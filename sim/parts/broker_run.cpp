@@ -1,6 +1,9 @@
 #include "sim/parts/broker_run.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "sim/entities.hpp"
 
 namespace ackboard {
 
@@ -27,6 +30,8 @@ void Broker::on_event(const Event& event) {
     case Signal::lease_check:
     case Signal::session_over:
     case Signal::member_news:
+    case Signal::response_overdue:
+    case Signal::retry_due:
       return kind_.on_event(*this, event);
     case Signal::message_expires:
       return on_expiry(MessageId{event.subject});
@@ -78,6 +83,11 @@ EntryId Broker::take_in(SubmissionId submission, EntryId cause) {
   EntryId stored = kNoEntry;
   for (const QueueId queue : part_.queues) stored = store(submission, queue, cause);
   return stored;
+}
+
+void Broker::accept(SubmissionId submission) {
+  take_in(submission, simulation_.state().submissions[index(submission)].entry);
+  dispatch_soon();
 }
 
 bool Broker::has_no_queue(const Event& publish) {
@@ -161,7 +171,8 @@ EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
   state.places.push_back(message);
   row.entry = note(What::stored, message, 0, cause);
   std::uint32_t partition = queue_row(queue).partitions - 1;
-  if (params_.message_groups) partition = (job_number(row.job) - 1) % queue_row(queue).partitions;
+  if (params_.message_groups)
+    partition = (ordering_key(simulation_.board(), row.job) - 1) % queue_row(queue).partitions;
   if (kind_.partition_of != nullptr) partition = kind_.partition_of(*this, row);
   row.partition = static_cast<std::uint8_t>(partition);
   begin_to_wait(message);
@@ -233,15 +244,25 @@ void Broker::forget_acknowledgments(EntryId cause) {
   }
 }
 
+// The redrive job runs at each multiple of its interval, but only a run that finds a dead letter is an event.
+void Broker::schedule_redrive() {
+  if (std::exchange(state_.redrive_pending, true)) return;
+  const Duration every = params_.redrive_every.value_or(kEndless);
+  simulation_.schedule(every - (simulation_.now() - kStart) % every,
+                       {.part = part_id_, .signal = Signal::dead_letters_back, .subject = kNone});
+}
+
 // Somebody has seen to what kept them from being handled, so their tries begin anew.
 void Broker::take_dead_letters_back(const Event& event) {
   State& state = simulation_.state();
-  if (!is_up()) return;
+  const bool is_scheduled = event.subject == kNone;
+  if (is_scheduled) state_.redrive_pending = false;
+  if (!is_up()) return is_scheduled ? schedule_redrive() : void();
   for (std::size_t at = 0; at < state.messages.size(); ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     if (row.broker != part_id_ || row.state != MessageState::dead_lettered) continue;
-    ++state.fault_hits[event.subject];
+    if (!is_scheduled) ++state.fault_hits[event.subject];
     --counters().dead_lettered;
     row.entry = note(What::redriven, message, row.deliveries, row.entry);
     const bool is_kept = kind_.keeps_expired || params_.dead_letters_expired.value_or(false);

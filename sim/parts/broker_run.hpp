@@ -50,7 +50,11 @@ class Broker {
   // At once, unless a burst is being stored.
   void dispatch();
   void dispatch_after_this_instant();
-  void dispatch_soon();
+  void dispatch_soon(Duration after = Duration::zero());
+  // Stores a message that crosses no link. This works even while the broker is down.
+  void accept(SubmissionId submission);
+  // The last trace entry of the attempt that handles the delivery, or of its pending request.
+  [[nodiscard]] EntryId progress_of(DeliveryId delivery) const;
   // `with`: the acknowledgment of another one, which stands for this one too.
   void settle(DeliveryId delivery, EntryId cause, EntryId with = kNoEntry);
   void return_deliveries_of(LinkId link, std::uint16_t session, EntryId cause);
@@ -88,6 +92,7 @@ class Broker {
   void forget_unconfirmed_messages(EntryId cause);
   void forget_acknowledgments(EntryId cause);
   void take_dead_letters_back(const Event& event);
+  void schedule_redrive();
   void begin_to_wait(MessageId message);
   void end_transaction(DeliveryId delivery, bool commits, EntryId cause);
 
@@ -106,6 +111,7 @@ class Broker {
   ReadySet* next_allowed(QueueId queue, const Groups* in_batch);
   ReadySet* first_of_groups(QueueId queue, const Groups* open);
   void send_batch(LinkId link, QueueId queue);
+  void send_to_nobody(QueueId queue);
   void dispatch(QueueId queue);
   LinkId next_consumer_with_room(QueueId queue);
   [[nodiscard]] bool has_room(LinkId link) const;

@@ -15,14 +15,15 @@ struct Sources {
   std::vector<QueueId> queues;  // whose consumers publish
 };
 
-bool publishes(const Board& board, PartId consumer) {
+bool has_step_of_role(const Board& board, PartId consumer, StepRole role) {
   const std::vector<HandlerStep>& steps = board.params<ConsumerParams>(consumer).handler.steps;
   return std::any_of(steps.begin(), steps.end(),
-                     [](const HandlerStep& step) { return step.kind->role == StepRole::publishes; });
+                     [role](const HandlerStep& step) { return step.kind->role == role; });
 }
 
-void add_consumer(const Board& board, PartId consumer, Sources& sources) {
-  if (board.parts[index(consumer)].role != Role::consumer || !publishes(board, consumer)) return;
+void add_consumer(const Board& board, PartId consumer, Sources& sources,
+                  StepRole role = StepRole::publishes) {
+  if (board.parts[index(consumer)].role != Role::consumer || !has_step_of_role(board, consumer, role)) return;
   for (const LinkId id : board.parts[index(consumer)].links) {
     const Link& link = board.links[index(id)];
     const bool is_there =
@@ -52,6 +53,10 @@ Sources sources_of(const Board& board, PartId broker) {
     if (role == Role::consumer) add_consumer(board, link.client, sources);
     if (role == Role::relay) add_writers(board, link.client, sources);
   }
+  for (const PartId provider : notifiers_of(board, broker)) {
+    for (const LinkId id : board.parts[index(provider)].links)
+      add_consumer(board, board.links[index(id)].client, sources, StepRole::calls);
+  }
   return sources;
 }
 
@@ -73,12 +78,24 @@ constexpr std::size_t kMostBrokersInARow = 8;
 
 }  // namespace
 
+std::vector<PartId> notifiers_of(const Board& board, PartId broker) {
+  std::vector<PartId> providers;
+  for (std::size_t at = 0; at < board.parts.size(); ++at) {
+    const auto* params = std::any_cast<ConsumerParams>(&board.parts[at].params);
+    if (params != nullptr && params->notifies == board.parts[index(broker)].name)
+      providers.push_back(PartId{static_cast<std::uint16_t>(at)});
+  }
+  return providers;
+}
+
 void check_sources(const Board& board, PartId broker, std::vector<PartKind::Complaint>& complaints) {
   const Sources sources = sources_of(board, broker);
   if (sources.are_users && !sources.queues.empty())
     return complaints.push_back(
         {"", "receives messages from both users and handlers; split it into two brokers"});
   if (sources.are_users) return;
+  if (sources.queues.empty() && !notifiers_of(board, broker).empty())
+    return complaints.push_back({"", "receives no events: no handler calls the provider that notifies it"});
   if (sources.queues.empty())
     return complaints.push_back({"", "receives no messages: no upstream handler has the step \"publish\""});
   if (origin_of(board, broker, kMostBrokersInARow) == kNoPart)

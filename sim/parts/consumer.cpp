@@ -46,6 +46,11 @@ void Consumer::on_event(const Event& event) {
       return Subscription(*this).on_poll_overdue(event);
     case Signal::heartbeats_overdue:
       return on_heartbeats_overdue(event);
+    case Signal::invocation_overdue:
+      return on_timeout(event.subject);
+    case Signal::work_done:
+    case Signal::store_timer:
+      return Attempt(*this, simulation_.state().calls[event.subject].attempt).on_own_request(event);
     default:
       simulation_.require(false, "a consumer received an event for another kind of part");
   }
@@ -82,11 +87,36 @@ void Consumer::start_attempts() {
     }
     if (link_.has_positions) Subscription(*this).begin_poll(attempt, delivery);
     if (params_.blocks_connection) fall_silent(attempt);
+    if (params_.timeout) {
+      row_at(attempt).kill_timer = simulation_.schedule(
+          *params_.timeout, {.part = part_id_, .signal = Signal::invocation_overdue, .subject = attempt});
+    }
     Attempt(*this, attempt).start(delivery);
     if (takes_batches()) go_on_with_batch(attempt);
   }
   if (state_.kept > 0) Subscription(*this).flush_if_idle();
   is_starting_ = false;
+}
+
+// A killed invocation cleans nothing up. The platform leaves a leased message alone, and fails any other.
+void Consumer::on_timeout(std::uint32_t attempt) {
+  AttemptRow& row = row_at(attempt);
+  row.kill_timer = kNone;
+  if (!simulation_.require(row.is_active(), "an idle worker reached its timeout")) return;
+  const EntryId asked = row.call == kNone ? kNoEntry : simulation_.state().calls[row.call].entry;
+  const EntryId killed = note(What::timed_out, row, 0, asked);
+  const bool is_leased = simulation_.board().parts[index(link_.server)].queue_kind->is_timed();
+  row.failure = static_cast<std::uint8_t>(is_leased ? OnFailure::leave : OnFailure::requeue);
+  Attempt(*this, attempt).stop(killed);
+  // The next delivery starts in an event of its own, which waits if the process is frozen.
+  state_.batch_pending = true;
+  simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::batch_due});
+  if (row.batch == kNone) {
+    Subscription(*this).settle_failed(row, OnFailure{row.failure});
+  } else {
+    Subscription(*this).drop_buffered(delivery_row(row.delivery).next_buffered, killed);
+  }
+  on_attempt_ended(attempt, true);
 }
 
 // As many as wait, up to its size: a list of its own.
@@ -169,9 +199,11 @@ void Consumer::end_batch(std::uint32_t attempt, bool has_failed) {
 void Consumer::free_worker(std::uint32_t attempt) {
   AttemptRow& row = row_at(attempt);
   row.batch = kNone;
-  for (std::uint32_t* timer : {&row.poll_timer, &row.silence_timer}) {
-    if (*timer != kNone) simulation_.state().queue.cancel(*timer);
-    *timer = kNone;
+  if ((row.poll_timer & row.silence_timer & row.kill_timer) != kNone) {
+    for (std::uint32_t* timer : {&row.poll_timer, &row.silence_timer, &row.kill_timer}) {
+      if (*timer != kNone) simulation_.state().queue.cancel(*timer);
+      *timer = kNone;
+    }
   }
   row.next_free = state_.first_free;
   state_.first_free = attempt;
@@ -192,6 +224,7 @@ void Consumer::on_connection(LinkId link, bool up, EntryId cause) {
 
 void Consumer::on_crash(EntryId cause) {
   drop_what_it_holds(cause);
+  if (params_.outlives_crash == Survives::nothing) erase_keys(simulation_, part_id_, cause);
   state_.renewal_pending = false;
   state_.kept = 0;
   if (!link_.has_positions) return;

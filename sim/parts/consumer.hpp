@@ -36,6 +36,12 @@ enum class Renews : std::uint8_t {
   running,  // only of what its handler works on
 };
 
+// Which offset a consumer commits when a handler acknowledges.
+enum class Commits : std::uint8_t {
+  own_offset,   // that of the delivery, which covers all earlier ones
+  lowest_open,  // none beyond a message that is still in progress
+};
+
 struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::int64_t replicas = 1;
   std::int64_t workers = 1;
@@ -61,6 +67,12 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::optional<Duration> renew_every;  // not set: never
   Renews renews = Renews::held;
   Duration retry_pause = 500ms;
+  std::optional<Duration> max_renewal;  // not set: as the clients of its broker's product have it
+  Commits commits = Commits::own_offset;
+  std::optional<std::int64_t> runtime;  // a worker's `product`
+  std::optional<Duration> timeout;
+  Survives outlives_crash = Survives::everything;
+  bool states_batch = false;
 };
 
 // What an acknowledgment event means to the broker.
@@ -155,6 +167,7 @@ class Consumer : public ConsumerContext {
  private:
   void on_delivery(const Event& event);
   void start_attempts();
+  void on_timeout(std::uint32_t attempt);
   void take_batch(std::uint32_t attempt);
   void go_on_with_batch(std::uint32_t attempt);
   void end_batch(std::uint32_t attempt, bool has_failed);

@@ -7,7 +7,6 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/consumer_params.hpp"
-#include "sim/queues/products.hpp"
 
 namespace ackboard {
 namespace {
@@ -38,14 +37,45 @@ const HandlerStep& leader_of(const Part& part, const HandlerStep& step) {
   return step;
 }
 
+const Part& server_of(const Board& board, LinkId link) {
+  return board.parts[index(board.links[index(link)].server)];
+}
+
+// The links to stores that keep a deduplication table, but have no transactions.
+std::vector<LinkId> cache_links(const Board& board, const Part& part) {
+  std::vector<LinkId> found = part.links;
+  std::erase_if(found, [&](LinkId link) { return !server_of(board, link).kind->keeps_records; });
+  return found;
+}
+
+// The step's own `to`, or that of the step that it follows.
+const std::string& destination_of(const Part& part, const HandlerStep& step) {
+  return step.to.empty() ? leader_of(part, step).to : step.to;
+}
+
+// The links among which a step chooses. Without `to`, a custom step prefers a cache to a database, and a
+// deduplication table is in a cache only if there is no database.
+std::vector<LinkId> candidates_for(const Board& board, const Part& part, const HandlerStep& step) {
+  std::vector<LinkId> links = links_for(board, part, *step.kind);
+  const StepRole role = step.kind->role;
+  const bool is_named = !destination_of(part, step).empty();
+  const auto is_database = [&](LinkId link) { return server_of(board, link).kind->is_transactional; };
+  if (role == StepRole::custom && !is_named && !std::all_of(links.begin(), links.end(), is_database))
+    std::erase_if(links, is_database);
+  const bool uses_table = role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves;
+  if (is_named ? uses_table || role == StepRole::applies : uses_table && links.empty()) {
+    for (const LinkId link : cache_links(board, part)) links.push_back(link);
+  }
+  return links;
+}
+
 // Whom a step asks; kNoLink: nobody, or it does not say which of several.
 LinkId link_of_step(const Board& board, const Part& part, const HandlerStep& step) {
-  const std::vector<LinkId> links = links_for(board, part, *step.kind);
-  const std::string& to = step.to.empty() ? leader_of(part, step).to : step.to;
+  const std::vector<LinkId> links = candidates_for(board, part, step);
+  const std::string& to = destination_of(part, step);
   if (to.empty()) return links.size() == 1 ? links.front() : kNoLink;
-  const auto named = std::find_if(links.begin(), links.end(), [&](LinkId link) {
-    return board.parts[index(board.links[index(link)].server)].drafted == to;
-  });
+  const auto named = std::find_if(links.begin(), links.end(),
+                                  [&](LinkId link) { return server_of(board, link).drafted == to; });
   return named == links.end() ? kNoLink : *named;
 }
 
@@ -101,8 +131,13 @@ void check_effects(const Board& board, PartId id, std::vector<PartKind::Complain
 void check_asked(const Board& board, const Part& part, std::size_t at, const HandlerStep& step,
                  std::vector<PartKind::Complaint>& complaints) {
   const StepRole role = step.kind->role;
-  const bool needs_link = role == StepRole::calls || role == StepRole::publishes || role == StepRole::custom;
-  if (link_of_step(board, part, step) != kNoLink || (!needs_link && step.to.empty())) return;
+  const bool needs_link = role == StepRole::calls || role == StepRole::publishes ||
+                          (role == StepRole::custom && !step.kind->runs_in_worker);
+  const std::string& to = destination_of(part, step);
+  const bool is_ambiguous = to.empty() && (role == StepRole::custom || cache_links(board, part).size() > 1) &&
+                            candidates_for(board, part, step).size() > 1;
+  if (link_of_step(board, part, step) != kNoLink || (step.kind->runs_in_worker && to == part.drafted)) return;
+  if (!needs_link && step.to.empty() && !is_ambiguous) return;
   const std::string place = std::to_string(at + 1), name(step.kind->name);
   if (!step.to.empty()) {
     return complaints.push_back(
@@ -112,7 +147,7 @@ void check_asked(const Board& board, const Part& part, std::size_t at, const Han
   const char* message = role == StepRole::calls
                             ? "step {1}, `{2}`, could call several parts: add \"to\""
                             : "step {1}, `{2}`, has several possible destinations: add \"to\"";
-  if (links_for(board, part, *step.kind).empty()) {
+  if (candidates_for(board, part, step).empty()) {
     message =
         role == StepRole::custom  ? "step {1}, `{2}`, has no store: link this part to one that supports it"
         : role == StepRole::calls ? "step {1}, `{2}`, has nothing to call: add a link from this part to a "
@@ -128,7 +163,7 @@ void check_asked(const Board& board, const Part& part, std::size_t at, const Han
 std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step, const HandlerStep& stated) {
   const Part& part = board.parts[index(consumer)];
   const PartId keeper = step.link == kNoLink ? consumer : board.links[index(step.link)].server;
-  const bool names_subscriber = step.kind->role != StepRole::calls && !stated.is_shared;
+  const bool names_subscriber = step.kind->role != StepRole::calls && !leader_of(part, stated).is_shared;
   const QueueId queue = link_of(board, index(consumer)).queue;
   const auto subscriber = static_cast<std::uint8_t>(names_subscriber ? index(queue) + 1 : 0);
   std::string operation = step.role == StepRole::calls ? effect_of_step(board, part, stated).name : "";
@@ -151,13 +186,13 @@ KeyOf key_of_step(const Part& part, const HandlerStep& step) {
       .key.value_or(step.kind->role == StepRole::calls ? KeyOf::none : KeyOf::business_id);
 }
 
-void lay_out_options(Board& board, const HandlerStep& step, BoardStep& row) {
+void lay_out_options(Board& board, const Handler& handler, const HandlerStep& step, BoardStep& row) {
   const std::span<const ParamSpec> specs = step.kind->options();
   for (std::size_t at = 0; at < specs.size(); ++at) {
     row.options.at(at) = step.options.at(at).value_or(option_number(specs[at].standard));
-    if (specs[at].type == ParamType::duration && Duration{row.options[at]} != kEndless)
-      board.longest_hold = std::max(board.longest_hold, Duration{row.options[at]});
   }
+  const Duration hold = step.kind->hold(handler, row);
+  if (hold != kEndless) board.longest_hold = std::max(board.longest_hold, hold);
 }
 
 BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const HandlerStep& step) {
@@ -167,7 +202,9 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
                 .kind_index = step.kind->number,
                 .handling = step.kind->takes_handling_time && !step.takes,
                 .sets = step.sets,
-                .takes = step.takes.value_or(Duration::zero()),
+                .only_if_newer = step.only_if_newer,
+                .if_missing = step.if_missing,
+                .takes = step.takes.value_or(Delay{}),
                 .link = link_of_step(board, part, step),
                 .key = key_of_step(part, step),
                 .requests = static_cast<std::uint8_t>(step.requests.value_or(kUsualRequests)),
@@ -187,11 +224,12 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
   row.charges = step.kind->takes_handling_time && board.params<ConsumerParams>(consumer).is_provider;
   row.waits =
       row.role == StepRole::acknowledges && link_of(board, index(consumer)).protocol->answers_acknowledgments;
-  row.takes_time = row.handling || row.charges || row.waits || row.takes > Duration::zero();
+  if (row.handling) row.takes = board.params<ConsumerParams>(consumer).handling_time;
+  row.takes_time = row.handling || row.charges || row.waits || row.takes.mean > Duration::zero();
   row.awaits_result = step.kind->role == StepRole::records &&
                       std::any_of(handler.steps.begin(), handler.steps.end(),
                                   [](const HandlerStep& each) { return each.kind->role == StepRole::saves; });
-  lay_out_options(board, step, row);
+  lay_out_options(board, handler, step, row);
   if (row.key == KeyOf::delivery_tag) board.has_tag_keys = true;
   if (row.key != KeyOf::none) {
     row.key_space = key_space_of(board, consumer, row, step);
@@ -229,6 +267,32 @@ void check_ack_every(const Board& board, PartId id, std::vector<PartKind::Compla
                          {std::to_string(params.ack_every), std::to_string(*params.prefetch)}}});
 }
 
+void check_commits(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
+  const auto& params = board.params<ConsumerParams>(id);
+  if (params.commits != Commits::lowest_open) return;
+  if (!kind_of_queues(board.params<BrokerParams>(link_of(board, index(id)).server)).has_positions)
+    return complaints.push_back(
+        {"commits", "needs offsets to commit, so a broker with \"redelivery\": \"offset\""});
+  if (params.auto_ack)
+    complaints.push_back(
+        {"commits", "cannot wait for open messages, because `auto_ack` stores each offset on delivery"});
+}
+
+// A transaction without a database would run on the worker's own table, and leave the cache unused.
+void check_transactions(const Board& board, const Part& part, std::vector<PartKind::Complaint>& complaints) {
+  const std::size_t databases = links_for(board, part, *find_step_kind("begin")).size();
+  if (databases > 1)
+    complaints.push_back(
+        {"", {"can use only one database; it has links to {1}", {std::to_string(databases)}}});
+  const std::vector<LinkId> caches = cache_links(board, part);
+  const std::vector<HandlerStep>& steps = std::any_cast<const ConsumerParams&>(part.params).handler.steps;
+  const auto opens = [](const HandlerStep& step) { return step.kind->role == StepRole::opens; };
+  if (databases > 0 || caches.empty() || std::none_of(steps.begin(), steps.end(), opens)) return;
+  complaints.push_back({"handler",
+                        {"begins a transaction, but the cache `{1}` has none; link this part to a database",
+                         {server_of(board, caches.front()).drafted}}});
+}
+
 // Whether a delivery could be unsettled for longer than its broker allows, though it were the last of all
 // jobs. Where it cannot, no clock runs for it.
 bool may_hold_for_long(const Board& board, const Part& part) {
@@ -238,8 +302,10 @@ bool may_hold_for_long(const Board& board, const Part& part) {
   if (params.handling_time.shape != Delay::Shape::fixed || params.on_failure == OnFailure::leave) return true;
   Duration each = params.requeue_after;
   for (const BoardStep& step : part.steps) {
-    each = sum_of(each, step.handling ? params.handling_time.mean : step.takes);
-    if (step.role == StepRole::custom) return true;  // it may wait for a key
+    each = sum_of(each, step.takes.mean);
+    if (step.role == StepRole::custom || !step.takes.is_fixed())
+      return true;  // a custom step may wait for a key
+    if (step.link != kNoLink && server_of(board, step.link).concurrency > 0) return true;
     if (step.requests > 1 && step.link != kNoLink && !board.links[index(step.link)].to_store)
       each = sum_of(each, (step.timeout + 10 * params.retry_pause) * step.requests);
   }
@@ -275,9 +341,9 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
   } else {
     check_effects(board, id, complaints);
     check_ack_every(board, id, complaints);
+    check_commits(board, id, complaints);
   }
-  if (const std::size_t stores = links_for(board, part, *find_step_kind("begin")).size(); stores > 1)
-    complaints.push_back({"", {"can use only one database; it has links to {1}", {std::to_string(stores)}}});
+  check_transactions(board, part, complaints);
   for (const HandlerFault& fault : check_handler(params.handler)) {
     const bool at_step = fault.step < params.handler.steps.size();
     const std::string who = at_step ? "step " + std::to_string(fault.step + 1) + ", `" +
@@ -298,9 +364,7 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
 void lay_out_consumer(Board& board, PartId id) {
   Part& part = board.parts[index(id)];
   auto& params = std::any_cast<ConsumerParams&>(part.params);
-  const BrokerParams& broker = board.params<BrokerParams>(link_of(board, index(id)).server);
-  if (broker.product && !params.states_on_failure)
-    params.on_failure = usual_on_failure(*broker.product).value_or(params.on_failure);
+  board.longest_hold = std::max(board.longest_hold, params.timeout.value_or(0s));
   part.workers = static_cast<std::uint32_t>(params.workers);
   part.first_worker = board.workers;
   board.workers += part.workers;
@@ -313,7 +377,9 @@ void lay_out_consumer(Board& board, PartId id) {
     // Its broker or its client library has done that when it handed the message out.
     if (params.auto_ack && step.kind->role == StepRole::acknowledges) continue;
     part.steps.push_back(laid_out(board, id, params.handler, step));
-    part.steps.back().is_inside = is_inside && step.kind->joins_transaction;
+    const LinkId asked = part.steps.back().link;
+    part.steps.back().is_inside = is_inside && step.kind->joins_transaction &&
+                                  (asked == kNoLink || !server_of(board, asked).kind->keeps_records);
     if (step.kind->role == StepRole::opens) is_inside = true;
     if (step.kind->role == StepRole::closes) is_inside = false;
   }
@@ -323,6 +389,7 @@ void lay_out_consumer(Board& board, PartId id) {
     board.links[index(each)].reconnect = board.links[index(each)].round_trip * params.reconnect_round_trips;
     board.links[index(each)].confirms = board.links[index(each)].talk == Talk::publishing;
   }
+  if (queues.is_sender) link.reconnect = Duration::zero();
   link.is_read = queues.is_read;
   link.has_positions = queues.has_positions;
   if (link.has_positions) {

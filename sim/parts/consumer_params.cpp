@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kOnConnectionLoss{"stop", "finish", "finish_running"};
 constexpr std::array<std::string_view, 2> kRenews{"held", "running"};
+constexpr std::array<std::string_view, 2> kCommits{"own_offset", "lowest_open"};
 constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "refuse", "ack", "leave", "crash"};
 
 bool has_step(const Board& board, std::size_t part, StepRole role) {
@@ -180,6 +181,10 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
                   "after the last.",
        .source = "no batching; AWS Lambda takes 10 from SQS, Kafka max.poll.records is 500",
        .in_vain = of_handler<never>}));
+  all.back().set = [](std::any& params, const Value& value) {
+    set_param<ConsumerParams, &ConsumerParams::batch>(params, value);
+    std::any_cast<ConsumerParams&>(params).states_batch = true;
+  };
   all.push_back(consumer_param<&ConsumerParams::lists_failures>(
       {.name = "lists_failures",
        .type = ParamType::boolean,
@@ -305,6 +310,16 @@ void add_renewal_params(std::vector<ParamSpec>& all) {
        .source = "only held protects buffered messages; measured on JetStream, Redis and beanstalkd",
        .choices = kRenews,
        .in_vain = of_handler<renews_nothing>}));
+  all.push_back(consumer_param<&ConsumerParams::max_renewal>(
+      {.name = "max_renewal",
+       .type = ParamType::duration,
+       .least = Duration{1ms},
+       .most = kLongestDuration,
+       .meaning = "How long after a delivery the consumer stops renewing its lease.",
+       .source = "Service Bus MaxAutoLockRenewalDuration; Pub/Sub's maximum lease extension",
+       .unset = "5 min for service-bus, 1 h for pubsub, otherwise never",
+       .endless = "never",
+       .in_vain = of_handler<renews_nothing>}));
 }
 
 void add_group_params(std::vector<ParamSpec>& all) {
@@ -327,6 +342,15 @@ void add_group_params(std::vector<ParamSpec>& all) {
                   "when it gives up a partition.",
        .source = "Kafka: enable.auto.commit is true, auto.commit.interval.ms is 5 s",
        .unset = "the `ack` step commits",
+       .in_vain = of_handler<commits_no_position>}));
+  all.push_back(consumer_param<&ConsumerParams::commits>(
+      {.name = "commits",
+       .type = ParamType::choice,
+       .standard = std::int64_t{0},
+       .meaning = "Offset broker: which offset an acknowledgment commits. own_offset: its own, even past "
+                  "messages in progress. lowest_open: none past a message in progress.",
+       .source = "Kafka's clients commit the offset that they are given",
+       .choices = kCommits,
        .in_vain = of_handler<commits_no_position>}));
   all.push_back(consumer_param<&ConsumerParams::auto_ack>(
       {.name = "auto_ack",

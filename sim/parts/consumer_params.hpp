@@ -16,6 +16,8 @@ inline const Link& link_of(const Board& board, std::size_t part) {
 std::vector<ParamSpec> consumer_params(const ConsumerParams& defaults, std::string_view handling_time_source);
 // Of a part of which there can be several, each crashing and restarting by itself.
 ParamSpec replicas_param();
+void add_worker_params(std::vector<ParamSpec>& all);
+void adapt_consumer(Board& board, PartId part);
 void check_consumer(const Board& board, PartId part, std::vector<PartKind::Complaint>& complaints);
 void lay_out_consumer(Board& board, PartId part);
 

@@ -25,17 +25,37 @@ Sentence is_not_called(const Board& board, std::size_t part) {
 
 std::span<const ParamSpec> provider_params() {
   static const std::vector<ParamSpec> specs = [] {
-    std::vector<ParamSpec> all = consumer_params(
-        provider_defaults(),
-        "Ackboard's choice for a charge; public guidance for an authorization is under 300 ms");
+    std::vector<ParamSpec> all =
+        consumer_params(provider_defaults(),
+                        "Ackboard's choice for the median of a charge, and constant unless you state "
+                        "percentiles; public guidance for an authorization is under 300 ms");
     add_called_params<ConsumerParams>(all, is_not_called);
+    all.push_back(param<ConsumerParams, &ConsumerParams::notifies>(
+        {.name = "notifies",
+         .type = ParamType::part,
+         .meaning = "The broker to which the provider sends an event for each charge. No link is needed.",
+         .unset = "none"}));
     return all;
   }();
   return specs;
 }
 
 void check_provider(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
-  if (board.parts[index(id)].role != Role::called) check_consumer(board, id, complaints);
+  const auto& params = board.params<ConsumerParams>(id);
+  const std::optional<PartId> notified = board.find_part(params.notifies);
+  if (!params.notifies.empty() && !notified)
+    complaints.push_back({"notifies", {"is not a part of this board: `{1}`", {params.notifies}}});
+  if (notified && board.parts[index(*notified)].role != Role::broker)
+    complaints.push_back({"notifies", {"is `{1}`, which is not a broker", {params.notifies}}});
+  if (board.parts[index(id)].role == Role::called) return;
+  check_consumer(board, id, complaints);
+  const char* setting = params.concurrency  ? "concurrency"
+                        : params.rate_limit ? "rate_limit"
+                        : notified          ? "notifies"
+                                            : nullptr;
+  if (setting != nullptr)
+    complaints.push_back(
+        {setting, "applies only to a provider that a worker calls, but this one runs the handler itself"});
 }
 
 // Who is only called is somebody else's machine, and costs us nothing unless the file says so.
@@ -44,6 +64,8 @@ void lay_out_provider(Board& board, PartId id) {
   if (part.role != Role::called) return lay_out_consumer(board, id);
   auto& params = std::any_cast<ConsumerParams&>(part.params);
   params.price_micro_usd = params.price_micro_usd.value_or(0);
+  part.notifies = board.find_part(params.notifies).value_or(kNoPart);
+  lay_out_load(board, id, params);
 }
 
 ConsumerParams worker_defaults() {
@@ -57,6 +79,7 @@ std::span<const ParamSpec> worker_params() {
   static const std::vector<ParamSpec> specs = [] {
     std::vector<ParamSpec> all = consumer_params(worker_defaults(), "Ackboard's choice for a database write");
     all.insert(all.begin(), replicas_param());
+    add_worker_params(all);
     return all;
   }();
   return specs;
@@ -81,12 +104,14 @@ const StoreKind payment_provider_store{part_kind<ConsumerParams, ConsumerState>(
         "charge at a real provider.",
     .params = provider_params,
     .defaults = [] { return std::any(provider_defaults()); },
+    .adapt = adapt_consumer,
     .check = check_provider,
     .lay_out = lay_out_provider,
     .start = call_method<Consumer, &Consumer::start>,
     .on_event =
         [](Simulation& simulation, PartId part, const Event& event) {
-          if (event.signal != Signal::request_arrives && event.signal != Signal::work_done)
+          if ((event.signal != Signal::request_arrives && event.signal != Signal::work_done) ||
+              simulation.board().parts[index(part)].role != Role::called)
             return Consumer(simulation, part).on_event(event);
           handle_at_called(simulation, simulation.params<ConsumerParams>(part), event);
         },
@@ -109,6 +134,7 @@ const PartKind worker_part = part_kind<ConsumerParams, ConsumerState>({
     .role = Role::consumer,
     .params = worker_params,
     .defaults = [] { return std::any(worker_defaults()); },
+    .adapt = adapt_consumer,
     .check = check_consumer,
     .lay_out = lay_out_consumer,
     .start = call_method<Consumer, &Consumer::start>,

@@ -13,7 +13,9 @@ bool Subscription::receive(const Event& event) {
   row.client_side = ClientSide::buffered;
   row.entry = simulation_.note_of(What::received, part_id_, event.subject, event.cause);
   buffer(event.subject);
-  if (params_.renew_every) schedule_renewal();
+  if (!params_.renew_every) return true;
+  if (params_.max_renewal.value_or(kEndless) != kEndless) row.received = simulation_.now();
+  schedule_renewal();
   return true;
 }
 
@@ -138,27 +140,37 @@ void Subscription::schedule_renewal() {
                        {.part = part_id_, .signal = Signal::renewal_due, .number = process()});
 }
 
+// Returns false once the delivery has been held for `max_renewal`.
+bool Subscription::renew(std::uint32_t delivery, bool is_wanted) {
+  const DeliveryRow& row = delivery_row(delivery);
+  const Time end = later(row.received, params_.max_renewal.value_or(kEndless));
+  if (simulation_.now() < end) {
+    if (is_wanted && can_settle(delivery)) tell_broker(delivery, AcknowledgmentAux::renews, row.entry);
+    return true;
+  }
+  if (is_wanted && simulation_.now() - end < params_.renew_every)
+    simulation_.note_of(What::renewal_ended, part_id_, delivery, row.entry);
+  return false;
+}
+
 // Another thread of the client asks for more time as long as there is something to ask it for.
 void Subscription::on_renewal_due(const Event& event) {
   if (event.number != process()) return;
   state_.renewal_pending = false;
-  bool holds_some = state_.first_buffered != kNone;
-  const auto renew = [this](std::uint32_t delivery) {
-    if (can_settle(delivery)) tell_broker(delivery, AcknowledgmentAux::renews, delivery_row(delivery).entry);
+  bool goes_on = false;
+  const auto renew_waiting = [&](std::uint32_t first) {
+    for (std::uint32_t at = first; at != kNone; at = delivery_row(at).next_buffered) {
+      goes_on = renew(at, params_.renews == Renews::held) || goes_on;
+      if (goes_on && params_.renews != Renews::held) return;
+    }
   };
   for (const AttemptRow& row : workers()) {
     if (!row.is_active()) continue;
-    holds_some = true;
-    if (!row.acknowledged) renew(row.delivery);
-    const bool has_more = row.batch != kNone && params_.renews == Renews::held;
-    for (std::uint32_t next = has_more ? delivery_row(row.delivery).next_buffered : kNone; next != kNone;
-         next = delivery_row(next).next_buffered)
-      renew(next);
+    goes_on = renew(row.delivery, !row.acknowledged) || goes_on;
+    if (row.batch != kNone) renew_waiting(delivery_row(row.delivery).next_buffered);
   }
-  for (std::uint32_t at = state_.first_buffered; at != kNone && params_.renews == Renews::held;
-       at = delivery_row(at).next_buffered)
-    renew(at);
-  if (holds_some) schedule_renewal();
+  renew_waiting(state_.first_buffered);
+  if (goes_on) schedule_renewal();
 }
 
 // A consumer that reads does so when a worker is free: a delivery keeps its place in the prefetch until its
@@ -174,6 +186,7 @@ void Subscription::give_back(AttemptRow& row, AcknowledgmentAux how) {
   if (!can_settle(row.delivery)) return;
   row.holds_place = false;
   tell_broker(row.delivery, how, row.entry);
+  if (params_.commits == Commits::lowest_open) advance_watermark(row.delivery, InBatch::refused);
 }
 
 void Subscription::tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause) {

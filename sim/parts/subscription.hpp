@@ -40,12 +40,15 @@ class Subscription : ConsumerContext {
   void acknowledge_kept();
   void give_back(AttemptRow& row, AcknowledgmentAux how);
   void schedule_renewal();
+  bool renew(std::uint32_t delivery, bool is_wanted);
   void tell_broker(std::uint32_t delivery, AcknowledgmentAux aux, EntryId cause);
   [[nodiscard]] bool is_idle();
   [[nodiscard]] bool can_settle(std::uint32_t delivery);
 
   PositionRow& position_of(std::uint32_t delivery);
   void keep_position(std::uint32_t delivery, EntryId entry);
+  void store_position(std::uint32_t delivery, EntryId entry);
+  void advance_watermark(std::uint32_t delivery, InBatch outcome);
   void schedule_commit();
   void await_more();
   void commit_positions();

@@ -1,5 +1,6 @@
 // How a consumer shares a topic with others: it commits positions, and gives partitions up when the group
 // divides them anew.
+#include "sim/parts/broker.hpp"
 #include "sim/parts/subscription.hpp"
 
 namespace ackboard {
@@ -44,8 +45,47 @@ void Subscription::begin_poll(std::uint32_t attempt, DeliveryId first) {
   } while (at != kNone);
 }
 
-// The position behind that record: it stands for all before it, handled or not.
 void Subscription::keep_position(std::uint32_t delivery, EntryId entry) {
+  if (params_.commits == Commits::own_offset) return store_position(delivery, entry);
+  delivery_row(delivery).entry = entry;
+  advance_watermark(delivery, InBatch::acknowledged);
+}
+
+// Stores the last acknowledged offset that no open message precedes. A client tracks the offsets that it has
+// fetched and not committed; here, the broker's list of unsettled deliveries stands for that table.
+void Subscription::advance_watermark(std::uint32_t delivery, InBatch outcome) {
+  delivery_row(delivery).in_batch = outcome;
+  const MessageRow& own = message_of(delivery);
+  for (const AttemptRow& row : workers()) {
+    if (!row.is_active() || row.acknowledged || row.delivery == delivery) continue;
+    const MessageRow& running = message_of(row.delivery);
+    if (running.partition == own.partition && running.place < own.place &&
+        delivery_row(row.delivery).broker_side == BrokerSide::unsettled)
+      return;  // a shortcut: this earlier message holds the offset back
+  }
+  const auto for_each_fetched = [&](auto visit) {
+    std::uint32_t at = simulation_.part_state<BrokerState>(link_.server).oldest;
+    for (; at != kNone; at = delivery_row(at).next) {
+      const MessageRow& message = message_of(at);
+      if (message.queue == own.queue && message.partition == own.partition) visit(at, message.place);
+    }
+  };
+  ReadySet& unread =
+      simulation_.state().ready[simulation_.board().queues[index(own.queue)].first_partition + own.partition];
+  std::uint32_t lowest_open = unread.empty() ? kNone : unread.first(), last = kNone;
+  for_each_fetched([&](std::uint32_t at, std::uint32_t place) {
+    if (delivery_row(at).in_batch < InBatch::acknowledged) lowest_open = std::min(lowest_open, place);
+  });
+  for_each_fetched([&](std::uint32_t at, std::uint32_t place) {
+    if (place < lowest_open && delivery_row(at).in_batch == InBatch::acknowledged &&
+        (last == kNone || place > message_of(last).place))
+      last = at;
+  });
+  if (last != kNone && last != position_of(last).delivery) store_position(last, delivery_row(last).entry);
+}
+
+// The position behind that record: it stands for all before it, handled or not.
+void Subscription::store_position(std::uint32_t delivery, EntryId entry) {
   PositionRow& position = position_of(delivery);
   position.delivery = delivery;
   position.entry = entry;

@@ -115,6 +115,16 @@ std::span<const ParamSpec> users_params() {
            .source = "most message bodies contain an ID",
            .choices = kContents,
            .in_vain = nobody_compares}),
+      param<UsersParams, &UsersParams::entities>(
+          {.name = "entities",
+           .type = ParamType::count,
+           .least = std::int64_t{1},
+           .most = std::int64_t{20'000'000},
+           .meaning =
+               "Makes the jobs events about this many entities, in turn. A later job is a newer version, "
+               "which a `set` effect writes. The entity selects the partition or message group.",
+           .unset = "jobs are unrelated",
+           .is_traffic = true}),
   };
   return specs;
 }
@@ -145,6 +155,8 @@ void lay_out_users(Board& board, PartId id) {
   part.jobs = static_cast<std::uint32_t>(
       params.jobs ? *params.jobs : static_cast<std::int64_t>(params.arrivals.times.size()));
   board.jobs += part.jobs;
+  part.entities = std::min(part.jobs, static_cast<std::uint32_t>(params.entities.value_or(0)));
+  if (params.entities) board.has_entities = true;
   Link& link = board.links[index(part.links.front())];
   link.reconnect = link.round_trip * params.reconnect_round_trips;
   link.confirms = params.confirms;

@@ -6,7 +6,8 @@
 #define ACKBOARD_QUEUES(X) \
   X(connection_queue)      \
   X(lease_queue)           \
-  X(offset_queue)
+  X(offset_queue)          \
+  X(webhook_queue)
 
 namespace ackboard {
 

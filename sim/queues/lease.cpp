@@ -71,17 +71,6 @@ void hide(Broker& broker, DeliveryId delivery) {
   begin_lease(broker, delivery, broker.params().returns_after);
 }
 
-// Why a lease was too short: how far its handler, or whom that asked, had come.
-EntryId last_entry_of(const Simulation& simulation, DeliveryId delivery) {
-  if (!simulation.keeps_entries()) return kNoEntry;
-  const State& state = simulation.state();
-  for (const AttemptRow& row : state.attempts) {
-    if (!row.is_active() || row.delivery != static_cast<std::uint32_t>(delivery)) continue;
-    return row.call == kNone ? row.entry : state.calls[row.call].entry;
-  }
-  return kNoEntry;
-}
-
 // Once a sweep has reached its limit, the other expired leases wait for the next one.
 void count_in_sweep(Broker& broker) {
   BrokerState& state = broker.state();
@@ -99,9 +88,9 @@ void end_lease(Broker& broker, DeliveryId delivery) {
   broker.unlink_unsettled(delivery);
   row.broker_side = BrokerSide::expired;
   MessageRow& message = broker.message_row(row.message);
-  message.entry = broker.simulation().note_of(
-      What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery), message.entry,
-      std::uint8_t{row.is_delayed}, last_entry_of(broker.simulation(), delivery));
+  message.entry =
+      broker.simulation().note_of(What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery),
+                                  message.entry, std::uint8_t{row.is_delayed}, broker.progress_of(delivery));
   broker.give_back(row.message, message.entry);
 }
 

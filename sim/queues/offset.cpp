@@ -10,6 +10,7 @@
 #include <charconv>
 #include <span>
 
+#include "sim/entities.hpp"
 #include "sim/parts/broker_run.hpp"
 #include "sim/queues/partitions.hpp"
 #include "sim/queues/queue_kind.hpp"
@@ -378,8 +379,9 @@ const QueueKind offset_queue{
       if (broker.params().partition_by == PartitionBy::turn)
         return (message.copy + job_number(message.job) - 2) % partitions;
       std::array<char, 12> digits{};
-      const auto end =
-          std::to_chars(digits.data(), digits.data() + digits.size(), job_number(message.job)).ptr;
+      const auto end = std::to_chars(digits.data(), digits.data() + digits.size(),
+                                     ordering_key(broker.simulation().board(), message.job))
+                           .ptr;
       return partition_of_key(std::string_view(digits.data(), static_cast<std::size_t>(end - digits.data())),
                               partitions);
     },

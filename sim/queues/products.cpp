@@ -45,7 +45,17 @@ struct QueueProduct {
   std::int64_t overshoot = 0;
   bool ack_timeout_cancels = false;
   bool checks_tries_at_read = false;
+  Duration max_renewal = kEndless;
+  Duration response_timeout = 10s;
+  std::span<const Duration> retry_schedule{};
 };
+
+// Stripe and Shopify publish only how long they retry. These pauses add up to 3 days and to 4 hours.
+constexpr Duration kStripeRetries[] = {1min, 4min, 10min, 15min, 30min, 1h, 2h, 4h, 8h, 12h, 20h, 24h};
+constexpr Duration kShopifyRetries[] = {1min, 2min, 4min, 8min, 15min, 30min, 1h, 2h};
+constexpr Duration kSlackRetries[] = {0s, 1min, 5min};
+constexpr std::string_view kNotAtSenders =
+    "drops_repeats_for length_limit unsettled_limit message_groups time_to_live";
 
 // Append a new product at the end.
 constexpr QueueProduct kQueueProducts[] = {
@@ -119,7 +129,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .pushes = true,
      .lacks = "length_limit unsettled_limit",
      .longest_lease = 5min,
-     .limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true,
+     .max_renewal = 5min},
     {.facts = {"pubsub",
                "Google Pub/Sub. `lease` is the acknowledgment deadline. Pub/Sub may ignore a late "
                "acknowledgment; the model always does. Its clients extend leases for up to 1 h; set "
@@ -134,7 +145,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 10min,
      .names_messages = true,
      .promises_order = false,
-     .limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true,
+     .max_renewal = 1h},
     {.facts = {"jetstream",
                "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
@@ -205,6 +217,39 @@ constexpr QueueProduct kQueueProducts[] = {
                "librdkafka's CONFIGURATION.md; measured with 2.0.2 and its mock cluster"},
      .kind = "offset",
      .time_to_live = 7 * 24h},
+    {.facts = {"stripe-webhooks",
+               "Stripe webhooks in live mode, which are retried for 3 days and come in any order. Stripe "
+               "publishes neither its timeout nor its pauses, so these are Ackboard's choice.",
+               "docs.stripe.com/webhooks; not measured"},
+     .kind = "webhook",
+     .lacks = kNotAtSenders,
+     .promises_order = false,
+     .retry_schedule = kStripeRetries},
+    {.facts = {"github-webhooks",
+               "GitHub webhooks, which are never retried. For a script that redelivers failed events, set "
+               "`dead_letter_queue` and `redrive_every`.",
+               "docs.github.com, handling failed webhook deliveries; not measured"},
+     .kind = "webhook",
+     .lacks = kNotAtSenders,
+     .promises_order = false},
+    {.facts = {"shopify-webhooks",
+               "Shopify webhooks, which are retried 8 times in 4 hours. Shopify does not publish the pauses, "
+               "so these are Ackboard's choice.",
+               "shopify.dev, webhook retry mechanism of September 2024; not measured"},
+     .kind = "webhook",
+     .lacks = kNotAtSenders,
+     .promises_order = false,
+     .response_timeout = 5s,
+     .retry_schedule = kShopifyRetries},
+    {.facts = {"slack-events",
+               "The Slack Events API. It waits 3 s for a response, and retries at once, after 1 min and "
+               "after 5 min.",
+               "docs.slack.dev, Events API; not measured"},
+     .kind = "webhook",
+     .lacks = kNotAtSenders,
+     .promises_order = false,
+     .response_timeout = 3s,
+     .retry_schedule = kSlackRetries},
 };
 
 constexpr auto kFacts = [] {
@@ -257,6 +302,10 @@ std::optional<OnFailure> usual_on_failure(std::int64_t product) {
   return kQueueProducts[static_cast<std::size_t>(product)].on_failure;
 }
 
+Duration usual_max_renewal(std::int64_t product) {
+  return kQueueProducts[static_cast<std::size_t>(product)].max_renewal;
+}
+
 bool promises_order(std::int64_t product) {
   return kQueueProducts[static_cast<std::size_t>(product)].promises_order;
 }
@@ -290,6 +339,8 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.saves_acks_after = product.saves_acks_after;
   params.returns_at_disconnect = product.returns_at_disconnect;
   params.outlives_crash = product.outlives_crash;
+  params.response_timeout = product.response_timeout;
+  params.retry_schedule = std::vector(product.retry_schedule.begin(), product.retry_schedule.end());
 }
 
 }  // namespace ackboard

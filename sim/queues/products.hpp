@@ -29,6 +29,9 @@ Duration longest_lease(std::int64_t product);
 enum class OnFailure : std::uint8_t;
 std::optional<OnFailure> usual_on_failure(std::int64_t product);
 
+// How long its usual clients renew a lease. kEndless: without a limit.
+Duration usual_max_renewal(std::int64_t product);
+
 // Without groups: what is handed out in order here may come in any there.
 bool promises_order(std::int64_t product);
 

@@ -5,8 +5,10 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "sim/ids.hpp"
+#include "sim/part_kind.hpp"
 
 namespace ackboard {
 
@@ -28,10 +30,17 @@ struct QueueKind {
   bool confirms_unrouted = false;
   // What waited for too long goes to the dead-letter queue, if there is one.
   bool keeps_expired = false;
+  // It sends a message even if no consumer is connected, and any failure leads to a retry.
+  bool is_sender = false;
   // A delivery that is not settled in its time comes back.
   [[nodiscard]] bool is_timed() const { return no_lease.empty(); }
   // It comes back when its connection ends, and only then: so heartbeats count.
-  [[nodiscard]] bool lives_by_connections() const { return !is_timed() && !has_positions; }
+  [[nodiscard]] bool lives_by_connections() const { return !is_timed() && !has_positions && !is_sender; }
+
+  // The kind's own parameters of a broker, what it refuses on a board, and what it derives from them.
+  void (*add_params)(std::vector<ParamSpec>&) = do_nothing;
+  void (*check)(const Board&, PartId, std::vector<PartKind::Complaint>&) = do_nothing;
+  void (*lay_out)(Board&, PartId) = do_nothing;
 
   // The run begins; nullptr: nothing does with it.
   void (*start)(Broker&) = nullptr;

@@ -20,16 +20,19 @@ bool tells_jobs_apart(const Board& board, PartId id) {
   if (part.role == Role::publisher) {
     const auto& users = board.params<UsersParams>(id);
     return part.jobs != board.jobs || users.arrivals.shape != Arrivals::Shape::every ||
-           users.arrivals.gap == Duration::zero() || users.content != Content::own;
+           users.arrivals.gap == Duration::zero() || users.content != Content::own || users.entities;
   }
   if (part.role == Role::broker) {
     const auto& broker = board.params<BrokerParams>(id);
-    return part.queue_kind->has_positions || broker.message_groups || broker.sweep > Duration::zero();
+    return part.queue_kind->has_positions || broker.message_groups || broker.sweep > Duration::zero() ||
+           broker.redrive_every;
   }
-  if (part.role != Role::consumer) return part.role == Role::relay;
+  if (part.role != Role::consumer)
+    return part.role == Role::relay || part.notifies != kNoPart || board.load_rows > 0;
   return board.params<ConsumerParams>(id).blocks_connection ||
          std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
-           return step.role == StepRole::custom || step.role == StepRole::publishes;
+           return step.role == StepRole::custom || step.role == StepRole::publishes ||
+                  step.required != BoardStep::kNoRequirement;
          });
 }
 
@@ -44,7 +47,8 @@ bool minds_backlog(const Board& board, PartId id) {
   }
   if (part.role != Role::consumer) return false;
   const auto& consumer = board.params<ConsumerParams>(id);
-  return consumer.batch > 1 || consumer.ack_every > 1 || consumer.on_failure == OnFailure::crash;
+  return consumer.batch > 1 || consumer.ack_every > 1 || consumer.on_failure == OnFailure::crash ||
+         consumer.timeout;
 }
 
 bool any_part(const Board& board, bool (*test)(const Board&, PartId)) {

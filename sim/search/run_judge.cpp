@@ -178,6 +178,9 @@ bool RunJudge::outlives_keys(const Loop& loop) {
       if (end > now) expiry = std::min(expiry, end);
     }
   }
+  for (const StoreRow& row : state.store_rows) {
+    if (row.expires > now) expiry = std::min(expiry, row.expires);
+  }
   if (expiry == kNever || loop.time == Duration::zero()) return true;
   const std::int64_t rounds = (expiry - now) / loop.time;
   if (static_cast<std::uint64_t>(rounds) > (event_limit_ - state.counters.events) / loop.events) return true;

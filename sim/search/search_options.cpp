@@ -50,7 +50,7 @@ bool counts_harm(const MeasureKind& measure) {
   const ToldBy told = measure.told_by;
   const bool is_harm = told == ToldBy::duplicate || told == ToldBy::lost_write ||
                        told == ToldBy::dead_letter || told == ToldBy::half_done ||
-                       told == ToldBy::told_wrong || told == ToldBy::told_failed;
+                       told == ToldBy::told_wrong || told == ToldBy::told_failed || told == ToldBy::stale;
   return is_harm && !measure.name.starts_with("effects");
 }
 

@@ -5,7 +5,8 @@
 #define ACKBOARD_STORES(X)  \
   X(database_store)         \
   X(payment_provider_store) \
-  X(service_store)
+  X(service_store)          \
+  X(cache_store)
 
 namespace ackboard {
 namespace {

@@ -1,5 +1,7 @@
 #include "sim/stores/called.hpp"
 
+#include "sim/parts/broker_run.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -12,6 +14,7 @@ class CalledRequest : Request {
 
   void begin(EntryId cause) {
     call().entry = cause;
+    if (is_throttled(*this)) return;
     if (!has_key_ && params_.requires_key) return refuse(Answer::missing_key);
     if (has_key_) {
       if (params_.keys_kept_for != kEndless) forget_old_keys(simulation, part, params_.keys_kept_for, true);
@@ -31,12 +34,27 @@ class CalledRequest : Request {
 
   void finish() {
     apply_effect(simulation, step(), part, call().attempt, call().delivery, call().entry);
+    if (const PartId broker = simulation.board().parts[index(part)].notifies; broker != kNoPart)
+      notify(broker);
     const bool fails_now = fails(true);
     remember(fails_now && params_.remembers_errors);
     fails_now ? refuse(Answer::error) : answer(Answer::done);
   }
 
  private:
+  // The provider stores the event together with the charge, so no fault can lose it on its way to the sender.
+  void notify(PartId broker) {
+    State& state = simulation.state();
+    const SubmissionId event =
+        simulation.submit_again(state.messages[index(state.deliveries[call().delivery].message)], kNoEntry);
+    SubmissionRow& row = state.submissions[index(event)];
+    row.state = SubmissionState::accepted;
+    row.entry = simulation.note(What::published, part, row.job, kNoMessage,
+                                ++simulation.relayed_row(row.job, broker).publishes, call().entry,
+                                link_detail(kNoLink));
+    Broker(simulation, broker).accept(event);
+  }
+
   void answer_again(std::uint32_t key) {
     if (!is_answered(key)) {
       note(What::still_busy);
@@ -78,8 +96,7 @@ class CalledRequest : Request {
     if (params_.handling_time.shape == Delay::Shape::fixed) return params_.handling_time.mean;
     const Passage whose = simulation.passage_of(call());
     const std::uint32_t which = (whose.number << 8U) | call().request;
-    return scaled(params_.handling_time.mean,
-                  simulation.exponential(simulation.stream(part), index(whose.job), which));
+    return simulation.draw(params_.handling_time, part, {index(whose.job), which});
   }
 
   const CalledParams& params_;
@@ -128,18 +145,10 @@ void handle_at_called(Simulation& simulation, const CalledParams& params, const 
 }
 
 void crash_called(Simulation& simulation, PartId part) {
-  State& state = simulation.state();
-  const auto set_free = [](std::uint32_t& value) {
+  forget_load(simulation, part);
+  for_each_key(simulation, part, [](std::uint32_t& value) {
     if (!is_answered(value)) value = kNoRow;
-  };
-  const std::vector<KeySpace>& spaces = simulation.board().key_spaces;
-  for (const KeySpace& space : spaces) {
-    if (space.keeper != part || space.record_at == KeySpace::kNoRecord) continue;
-    for (std::size_t job = 0; job < state.jobs.size(); ++job) set_free(state.record[space.record_at + job]);
-  }
-  for (KeyRow& row : state.keys) {
-    if (spaces[space_of(row.key)].keeper == part) set_free(row.value);
-  }
+  });
 }
 
 extern const StoreKind service_store;
@@ -152,6 +161,7 @@ const StoreKind service_store{
         .params = service_params,
         .defaults = [] { return std::any(ServiceParams()); },
         .check = check_is_used,
+        .lay_out = lay_out_load_of<ServiceParams>,
         .on_event =
             [](Simulation& simulation, PartId part, const Event& event) {
               handle_at_called(simulation, simulation.params<ServiceParams>(part), event);

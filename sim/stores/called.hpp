@@ -6,6 +6,7 @@
 
 #include "sim/param.hpp"
 #include "sim/stores/database.hpp"
+#include "sim/stores/load.hpp"
 
 namespace ackboard {
 
@@ -19,11 +20,12 @@ struct KeyRules {
 };
 
 // An external system. Its effects stay, whatever happens to the caller.
-struct CalledParams : KeyRules {
+struct CalledParams : KeyRules, LoadLimits {
   std::optional<std::int64_t> product;
   Delay handling_time;  // from a request until the effect is there
   bool idempotency_keys = true;
   bool is_provider = false;  // what it does are charges; not a parameter
+  std::string notifies;      // a broker; empty: none
 };
 
 void handle_at_called(Simulation& simulation, const CalledParams& params, const Event& event);
@@ -103,6 +105,7 @@ void add_called_params(std::vector<ParamSpec>& specs, Sentence (*is_not_called)(
       "compares_amount", true,
       "If true, a known key with a different amount gets 422. If false, it gets the first response.",
       "IETF Idempotency-Key draft; Stripe also rejects it, Worldline does not")));
+  add_load_params<Params>(specs);
 }
 
 }  // namespace ackboard

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/parts/machine.hpp"
+#include "sim/stores/load.hpp"
 
 namespace ackboard {
 
@@ -189,11 +190,36 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
   return forgotten;
 }
 
+ParamSpec outlives_crash_spec(decltype(ParamSpec::in_vain) in_vain) {
+  static constexpr std::string_view kSurvivors[] = {"everything", "nothing"};
+  return {.name = "outlives_crash",
+          .type = ParamType::choice,
+          .standard = std::int64_t{0},
+          .meaning =
+              "Whether the records and claims that this part holds survive its crash. Effects stay counted "
+              "either way.",
+          .source = "nothing for Redis without appendonly (measured), and for a set of IDs in memory",
+          .choices = kSurvivors,
+          .in_vain = in_vain};
+}
+
+void erase_keys(Simulation& simulation, PartId keeper, EntryId cause) {
+  State& state = simulation.state();
+  const auto erase = [&state](std::uint32_t& value) {
+    if (value == kCommitted || value == kWithoutResult) --state.counters.record_rows;
+    value = kNoRow;
+  };
+  for_each_key(simulation, keeper, erase);
+  state.parts[index(keeper)].oldest_key = state.parts[index(keeper)].newest_key = kNone;
+  erase_rows(simulation, keeper, cause);
+  simulation.note(What::keys_erased, keeper, kNoJob, kNoMessage, 0, cause);
+}
+
 // ---- a database that workers reach over links
 
 namespace {
 
-struct DatabaseParams : Machine, StoreParams {};
+struct DatabaseParams : Machine, StoreParams, LoadLimits {};
 
 class Database {
  public:
@@ -218,6 +244,7 @@ class Database {
   void on_crash(EntryId cause) {
     end_transactions(simulation_.board().parts[index(part_id_)].links, cause, true);
     forget_left_behind();
+    forget_load(simulation_, part_id_);
   }
 
  private:
@@ -265,6 +292,7 @@ class Database {
   void on_request(const Request& request, EntryId cause) {
     CallRow& call = request.call();
     call.entry = cause;
+    if (is_throttled(request)) return;
     const Duration takes = request.time_of_work(call.takes);
     if (takes == Duration::zero()) return work(request);
     const bool commits = !call.rolls_back && request.step().role == StepRole::closes;
@@ -340,6 +368,7 @@ std::span<const ParamSpec> database_params() {
   static const std::vector<ParamSpec> specs = [] {
     std::vector<ParamSpec> all;
     add_store_params<DatabaseParams>(all, nullptr);
+    add_load_params<DatabaseParams>(all);
     add_machine_params<DatabaseParams>(all, 1000, 1'000'000'000);
     return all;
   }();
@@ -402,6 +431,7 @@ const StoreKind database_store{
         .params = database_params,
         .defaults = [] { return std::any(DatabaseParams{}); },
         .check = check_is_used,
+        .lay_out = lay_out_load_of<DatabaseParams>,
         .on_event = call_method<Database, &Database::on_event>,
         .on_client = call_method<Database, &Database::on_client>,
         .on_crash = call_method<Database, &Database::on_crash>,

@@ -62,6 +62,12 @@ void add_store_params(std::vector<ParamSpec>& specs, Sentence (*in_vain)(const B
        .in_vain = in_vain}));
 }
 
+// What a cache or a worker still knows after a crash.
+enum class Survives : std::uint8_t { everything, nothing };
+ParamSpec outlives_crash_spec(decltype(ParamSpec::in_vain) in_vain = nullptr);
+// Erases the part's deduplication table and its rows of State::store_rows. Effects stay counted.
+void erase_keys(Simulation& simulation, PartId keeper, EntryId cause);
+
 // What is done, by whom, and for which delivery. `entry`: the last one on this way; the next follows from it.
 struct Errand {
   PartId part{};
@@ -77,6 +83,20 @@ struct Errand {
 std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration kept_for, bool is_unique);
 void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uint32_t delivery,
               EntryId entry);
+
+// Calls `visit` with the value of each key that the part holds.
+template <class Visit>
+void for_each_key(Simulation& simulation, PartId keeper, Visit visit) {
+  State& state = simulation.state();
+  const std::vector<KeySpace>& spaces = simulation.board().key_spaces;
+  for (const KeySpace& space : spaces) {
+    if (space.keeper != keeper || space.record_at == KeySpace::kNoRecord) continue;
+    for (std::size_t job = 0; job < state.jobs.size(); ++job) visit(state.record[space.record_at + job]);
+  }
+  for (KeyRow& row : state.keys) {
+    if (spaces[space_of(row.key)].keeper == keeper) visit(row.value);
+  }
+}
 
 enum class StepResult : std::uint8_t {
   go_on,   // to the next step

@@ -1,9 +1,29 @@
 #include "sim/stores/store_kind.hpp"
 
+#include "sim/parts/consumer.hpp"
+#include "sim/stores/load.hpp"
+
 namespace ackboard {
+namespace {
+
+// A worker serves some steps in its own memory. Such a request has the link to the worker's broker.
+bool is_in_worker(const Simulation& simulation, const CallRow& call) {
+  return simulation.board().links[index(call.link)].talk == Talk::consuming;
+}
+
+Time key_clock(const State& state) { return later(state.now, state.skipped); }
+
+}  // namespace
 
 void Request::answer(Answer what) const {
   CallRow& row = call();
+  if (is_in_worker(simulation, row)) {
+    return void(simulation.schedule(Duration::zero(), {.part = part,
+                                                       .signal = Signal::answer_arrives,
+                                                       .aux = static_cast<std::uint8_t>(what),
+                                                       .subject = id,
+                                                       .cause = row.entry}));
+  }
   if (!is_connected(simulation, row.link, row.session)) return;
   const Event event{.signal = Signal::answer_arrives,
                     .aux = static_cast<std::uint8_t>(what),
@@ -20,8 +40,29 @@ FaultPoint Request::point(Question question) const {
 }
 
 Duration Request::time_of_work(Duration usual) const {
-  if (!simulation.asks(Question::working, part) || call().rolls_back) return usual;
-  return simulation.time_of_work(point(Question::working), usual, call().delivery, call().entry);
+  if (simulation.asks(Question::working, part) && !call().rolls_back)
+    usual = simulation.time_of_work(point(Question::working), usual, call().delivery, call().entry);
+  return time_under_load(*this, usual);
+}
+
+void Request::expire_after(Duration ttl) const {
+  store_row().expires = later(key_clock(simulation.state()), ttl);
+}
+
+Duration Request::time_to_live() const {
+  const Time expires = store_row().expires;
+  return expires == kNever ? kEndless : expires - key_clock(simulation.state());
+}
+
+Duration Request::time_until_timeout() const {
+  if (!std::any_cast<const ConsumerParams&>(client().params).timeout) return kEndless;
+  Duration left{};
+  if (simulation.state().attempts[call().attempt].call != id) return left;  // the invocation has ended
+  simulation.state().queue.for_each([&](Time at, std::uint64_t, const Event& event) {
+    if (event.signal == Signal::invocation_overdue && event.subject == call().attempt)
+      left = at - simulation.now();
+  });
+  return left;
 }
 
 StoreRow& Request::store_row() const {
@@ -35,7 +76,7 @@ StoreRow& Request::store_row() const {
 void Request::wake_waiters() const {
   State& state = simulation.state();
   std::erase_if(state.waiting, [&](const WaitingRow& row) {
-    return row.key == call().key &&
+    return row.key == call().key && !is_in_worker(simulation, state.calls[row.call]) &&
            !is_connected(simulation, state.calls[row.call].link, state.calls[row.call].session);
   });
   ackboard::wake_waiters(simulation, part, call().key);
@@ -68,18 +109,25 @@ void wake_waiters(Simulation& simulation, PartId keeper, std::uint64_t key) {
   std::erase_if(state.waiting, [key](const WaitingRow& row) { return row.key == key; });
 }
 
-void serve_custom_step(Simulation& simulation, PartId part, const Event& event) {
+bool is_ready_to_serve(const Request& request, const Event& event) {
+  if (!is_current(request.simulation, event)) return false;
+  CallRow& call = request.call();
+  if (call.rolls_back) {
+    forget_waiting(request.simulation.state(), call.attempt, call.delivery);
+    return false;
+  }
+  if (event.signal != Signal::request_arrives) return true;
+  call.entry = event.cause;
+  if (is_throttled(request)) return false;
+  const Duration takes = request.time_of_work(call.takes);
+  if (takes > Duration::zero()) request.simulation.schedule_work(request.part, takes, request.id);
+  return takes == Duration::zero();
+}
+
+void serve_custom_step(Simulation& simulation, PartId /*part*/, const Event& event) {
   Request request(simulation, event);
   if (event.signal == Signal::store_timer) return request.step().kind->on_timer(request);
-  if (!is_current(simulation, event)) return;
-  CallRow& call = request.call();
-  if (call.rolls_back) return forget_waiting(simulation.state(), call.attempt, call.delivery);
-  if (event.signal == Signal::request_arrives) {
-    call.entry = event.cause;
-    const Duration takes = request.time_of_work(call.takes);
-    if (takes > Duration::zero()) return simulation.schedule_work(part, takes, request.id);
-  }
-  request.step().kind->serve(request);
+  if (is_ready_to_serve(request, event)) request.step().kind->serve(request);
 }
 
 void erase_rows(Simulation& simulation, PartId store, EntryId /*cause*/) {

@@ -15,6 +15,7 @@ struct StoreKind {
   std::span<const StepKind> steps{};
   std::span<const ProtocolKind> protocols{};
   std::span<const EventKind> events{};  // with fixed numbers from 128, because fingerprints contain them
+  std::vector<HandlerPreset> (*presets)() = nullptr;
 };
 
 std::span<const StoreKind* const> store_kinds();
@@ -37,7 +38,7 @@ enum class Answer : std::uint8_t {
   busy,         // 409: the first request with this key is still in progress
   mismatch,     // 422: the key was used with a different amount
   missing_key,  // 400: a key is required
-  error,        // 500, or a failed statement. From a store, this and the three above fail the handler.
+  error,        // 500, 429 or a failed statement. From a store, this and the three above fail the handler.
 };
 
 // A request as the part that received it sees it.
@@ -56,8 +57,8 @@ class Request {
 
   // Sends the response, unless the request's connection has closed. This must be the last action.
   void answer(Answer what) const;
-  void note(What what, std::uint8_t detail = 0) const {
-    call().entry = simulation.note_of(what, part, call().delivery, call().entry, detail);
+  void note(What what, std::uint8_t detail = 0, EntryId kept_by = kNoEntry) const {
+    call().entry = simulation.note_of(what, part, call().delivery, call().entry, detail, kept_by);
   }
   [[nodiscard]] FaultPoint point(Question question) const;
   // How long work that normally takes `usual` takes under the current faults.
@@ -74,12 +75,19 @@ class Request {
     stored.hash_bytes = hash_bytes_as<Row>;
     return *std::launder(reinterpret_cast<Row*>(stored.bytes.data()));
   }
+  // Set and return how long the row still lives, or kEndless. The store decides what an expiry means.
+  // Precondition: row() was called for this key.
+  void expire_after(Duration ttl) const;
+  [[nodiscard]] Duration time_to_live() const;
+  // How long the client's invocation may still run. kEndless if it has no `timeout`.
+  [[nodiscard]] Duration time_until_timeout() const;
   // Leaves the request unanswered. It is served again after wake_waiters() for the same key.
   void wait() const { simulation.state().waiting.push_back({call().key, call().attempt, id}); }
   void wake_waiters() const;
   // Schedules StepKind::on_timer for this request. The timer fires even if the store has crashed since.
-  void start_timer(Duration after) const {
-    simulation.schedule(after, {.part = part, .signal = Signal::store_timer, .subject = id});
+  // Returns its slot in the event queue.
+  std::uint32_t start_timer(Duration after) const {  // NOLINT(modernize-use-nodiscard): few callers cancel it
+    return simulation.schedule(after, {.part = part, .signal = Signal::store_timer, .subject = id});
   }
 
   Simulation& simulation;
@@ -101,6 +109,8 @@ bool is_current(const Simulation& simulation, const Event& event);
 void forget_waiting(State& state, std::uint32_t attempt, std::uint32_t delivery = kNone);
 // Schedules everything that waits for the key at `keeper`, in order of arrival.
 void wake_waiters(Simulation& simulation, PartId keeper, std::uint64_t key);
+// Applies the rate limit and the time of the work. Returns whether the request is to be served now.
+bool is_ready_to_serve(const Request& request, const Event& event);
 // PartKind::on_event for steps with StepRole::custom.
 void serve_custom_step(Simulation& simulation, PartId part, const Event& event);
 // PartKind::on_crash of a store without persistence.
@@ -108,13 +118,13 @@ void erase_rows(Simulation& simulation, PartId store, EntryId cause);
 // PartKind::check of a part that only handlers use.
 void check_is_used(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints);
 
-// Completes the part of a store whose steps all have StepRole::custom.
+// Completes the part of a store. By default, all its steps must have StepRole::custom.
 template <class Params>
 constexpr PartKind store_part(PartKind kind) {
   kind.role = Role::store;
   kind.defaults = [] { return std::any(Params{}); };
   kind.check = check_is_used;
-  kind.on_event = serve_custom_step;
+  if (kind.on_event == nullptr) kind.on_event = serve_custom_step;
   return part_kind<Params>(kind);
 }
 

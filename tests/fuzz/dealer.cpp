@@ -201,7 +201,7 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
         Handler longer{{}, handler.steps};
         HandlerStep step{step_kinds()[below(8)], std::nullopt};
         if (step.kind->role == StepRole::calls) continue;  // there is nobody to call on these boards
-        if (one_in(3)) step.takes = Duration{amount(0, Duration{50ms}.count())};
+        if (one_in(3)) step.takes = fixed_delay(Duration{amount(0, Duration{50ms}.count())});
         longer.steps.insert(
             longer.steps.begin() + static_cast<std::ptrdiff_t>(below(longer.steps.size() + 1)), step);
         if (check_handler(longer).empty()) handler = std::move(longer);

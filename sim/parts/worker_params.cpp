@@ -1,0 +1,96 @@
+// The parameters that only a worker has, and the defaults that its product and its broker give it.
+#include <algorithm>
+
+#include "sim/parts/broker.hpp"
+#include "sim/parts/consumer_params.hpp"
+#include "sim/queues/products.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr ProductFacts kRuntimes[] = {
+    {"aws-lambda",
+     "AWS Lambda with an event source mapping. Five invocations run at once, each with a batch of 10 and a "
+     "timeout of 3 s. After an error or a timeout, SQS redelivers the batch when its visibility timeout "
+     "ends.",
+     "Lambda developer guide; not measured"}};
+constexpr std::string_view kRuntimeNames[] = {kRuntimes[0].name};
+
+void set_runtime(std::any& stated, const Value& value) {
+  set_param<ConsumerParams, &ConsumerParams::runtime>(stated, value);
+  auto& params = std::any_cast<ConsumerParams&>(stated);
+  if (!params.runtime) return;
+  params.timeout = 3s;
+  params.workers = 5;
+  params.batch = 10;
+  params.on_failure = OnFailure::leave;
+}
+
+Sentence keeps_no_key(const Board& board, std::size_t part) {
+  const std::vector<BoardStep>& steps = board.parts[part].steps;
+  const bool keeps = std::any_of(steps.begin(), steps.end(), [](const BoardStep& step) {
+    return step.key != KeyOf::none && step.link == kNoLink;
+  });
+  return keeps ? "" : "does nothing: no step keeps a key in the worker itself";
+}
+
+// A preset's work goes to the service or provider that the worker is linked to.
+void adapt_preset(const Board& board, const Part& part, Handler& handler) {
+  const auto presets = handler_presets();
+  const auto preset = std::find_if(presets.begin(), presets.end(),
+                                   [&](const HandlerPreset& each) { return each.name == handler.preset; });
+  const bool can_call = std::any_of(part.links.begin(), part.links.end(), [&](LinkId link) {
+    return board.parts[index(board.links[index(link)].server)].role == Role::called;
+  });
+  if (preset == presets.end() || !preset->calls_if_linked || !can_call) return;
+  for (HandlerStep& step : handler.steps) {
+    if (step.kind->role == StepRole::applies) step.kind = find_step_kind("call");
+  }
+}
+
+}  // namespace
+
+void add_worker_params(std::vector<ParamSpec>& all) {
+  ParamSpec product =
+      param<ConsumerParams, &ConsumerParams::runtime>({.name = "product",
+                                                       .type = ParamType::choice,
+                                                       .meaning = "Uses a real product's defaults.",
+                                                       .unset = "none",
+                                                       .choices = kRuntimeNames,
+                                                       .products = kRuntimes});
+  product.set = set_runtime;
+  all.push_back(product);
+  all.push_back(param<ConsumerParams, &ConsumerParams::timeout>(
+      {.name = "timeout",
+       .type = ParamType::duration,
+       .least = Duration{1ms},
+       .most = kLongestDuration,
+       .meaning =
+           "Time limit of a delivery or batch. The invocation is then killed and acknowledges nothing, "
+           "but a call that it has sent goes on. A lease runs out; other brokers redeliver at once.",
+       .source = "AWS Lambda: 3 s unless configured, and at most 15 min",
+       .unset = "no limit"}));
+  all.push_back(param<ConsumerParams, &ConsumerParams::outlives_crash>(outlives_crash_spec(keeps_no_key)));
+}
+
+void adapt_consumer(Board& board, PartId id) {
+  Part& part = board.parts[index(id)];
+  if (part.links.empty() || link_of(board, index(id)).talk != Talk::consuming) return;
+  auto& params = std::any_cast<ConsumerParams&>(part.params);
+  const auto& broker = board.params<BrokerParams>(link_of(board, index(id)).server);
+  const QueueKind& queues = kind_of_queues(broker);
+  adapt_preset(board, part, params.handler);
+  if (params.runtime && !params.states_on_failure && !queues.is_timed())
+    params.on_failure = OnFailure::requeue;
+  if (broker.product && !params.states_on_failure)
+    params.on_failure = usual_on_failure(*broker.product).value_or(params.on_failure);
+  if (broker.product && !params.max_renewal) params.max_renewal = usual_max_renewal(*broker.product);
+  if (!queues.is_sender) return;
+  // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request
+  // whose connection has closed.
+  if (!params.states_batch) params.batch = 1;
+  if (params.on_connection_loss == OnConnectionLoss::finish_running)
+    params.on_connection_loss = OnConnectionLoss::finish;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,53 @@
+// Limits the load on a part that handlers call: requests above its concurrency wait, and requests above its
+// rate limit get 429.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/param.hpp"
+#include "sim/stores/store_kind.hpp"
+
+namespace ackboard {
+
+struct LoadLimits {
+  std::optional<std::int64_t> concurrency;
+  std::optional<std::int64_t> rate_limit;  // in millionths of a request per second
+};
+
+template <class Params>
+void add_load_params(std::vector<ParamSpec>& specs) {
+  specs.push_back(param<Params, &Params::concurrency>(
+      {.name = "concurrency",
+       .type = ParamType::count,
+       .least = std::int64_t{1},
+       .most = std::int64_t{10'000},
+       .meaning = "How many requests the part works on at once. The others wait in order, even if their "
+                  "caller has timed out.",
+       .unset = "no limit"}));
+  specs.push_back(param<Params, &Params::rate_limit>(
+      {.name = "rate_limit",
+       .type = ParamType::rate,
+       .least = std::int64_t{1'000},
+       .most = std::int64_t{1'000'000'000'000},
+       .meaning = "Requests above this rate get 429, which the caller treats as an error. The limiter is a "
+                  "token bucket that holds one second of requests.",
+       .source = "Stripe: 100/s in live mode; a 429 is not stored under the idempotency key",
+       .unset = "no limit"}));
+}
+
+// Gives the part its rows of State::load.
+void lay_out_load(Board& board, PartId part, const LoadLimits& limits);
+template <class Params>
+void lay_out_load_of(Board& board, PartId part) {
+  lay_out_load(board, part, board.params<Params>(part));
+}
+
+// Counts an arriving request against the rate limit. If it is over the limit, answers 429 and returns true.
+bool is_throttled(const Request& request);
+// Reserves a slot for work of that length. Returns the time until the work ends, the wait included.
+Duration time_under_load(const Request& request, Duration work);
+// The part has crashed, so all its slots are free.
+void forget_load(Simulation& simulation, PartId part);
+
+}  // namespace ackboard
