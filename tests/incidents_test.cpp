@@ -1,11 +1,14 @@
 // Failures that people met in production, each with the counts that follow from the rules. The boards are in
 // scenarios/incidents/, where the source of each is named.
 #include <filesystem>
+#include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 
 #include "sim/report.hpp"
 #include "tests/boards.hpp"
 #include "tests/catch.hpp"
+#include "tests/cli_session.hpp"
 #include "tests/fidelity.hpp"
 
 namespace ackboard::incidents_test {
@@ -18,6 +21,21 @@ Run run_incident(const std::string& name, const std::string& variant) {
 void check_counts(const Run& run, std::int64_t deliveries, std::int64_t effects) {
   CHECK(run.count("deliveries") == deliveries);
   CHECK(run.count("effects") == effects);
+}
+
+using Goals = std::set<std::string>;
+
+// The goals that single faults violate. A search ignores the faults in the file.
+Goals violated_in_search(const std::string& name, const std::string& variant) {
+  const testing::Answer search =
+      testing::ackboard_says({"search", testing::source_path("scenarios/incidents/" + name + ".json"),
+                              "--variant", variant, "--faults", "1", "--format", "json"});
+  const nlohmann::json result = nlohmann::json::parse(search.out);
+  Goals goals;
+  for (const nlohmann::json& violation : result.at("variants").at(0).at("breaks"))
+    goals.insert(violation.at("measure").get<std::string>());
+  CHECK(search.status == (goals.empty() ? 0 : 1));
+  return goals;
 }
 
 }  // namespace
@@ -247,6 +265,35 @@ TEST_CASE(
   check_counts(run_incident(name, "crash-after-the-commit"), 2, 1);
 }
 
+TEST_CASE("a retried older event overwrites a newer one unless the write is conditional") {
+  const std::string name = "late-event-restores-a-plan";
+  CHECK(run_incident(name, "payload").count("stale") == 1);
+  CHECK(run_incident(name, "if-newer").count("stale") == 0);
+  CHECK(violated_in_search(name, "payload") == Goals{"stale"});
+  CHECK(violated_in_search(name, "if-newer").empty());
+}
+
+TEST_CASE("a search finds the duplicate that Powertools allows, and none with an idempotency key") {
+  CHECK(violated_in_search("timeout-ends-the-claim", "powertools").contains("duplicates"));
+  CHECK(violated_in_search("timeout-ends-the-claim", "key").empty());
+}
+
+TEST_CASE("a search finds each reported duplicate, and the lost write that a claim before the work leaves") {
+  struct Report {
+    const char* incident;
+    const char* broken;
+    const char* fixed;
+  };
+  for (const Report& report : {Report{"claim-expires-before-the-last-retry", "5-min", "10-min"},
+                               Report{"cold-start-outlasts-the-sender", "no-key", "insert-first"},
+                               Report{"get-then-set-in-redis", "get-then-set", "set-nx"},
+                               Report{"seen-ids-in-memory", "in-memory", "stored"}}) {
+    INFO(report.incident);
+    CHECK(violated_in_search(report.incident, report.broken).contains("duplicates"));
+    CHECK(violated_in_search(report.incident, report.fixed) == Goals{"applied", "lost_writes"});
+  }
+}
+
 namespace {
 
 // Expected counts, derived from each system's rules. They are not measurements.
@@ -263,6 +310,10 @@ constexpr RightCounts kRightCounts[] = {
     {"check-then-insert", "id-check", 2, 1, 0, 0},
     {"check-then-insert", "check-then-act-100-ms-apart", 2, 1, 0, 0},
     {"check-then-insert", "id-check-100-ms-apart", 2, 1, 0, 0},
+    {"claim-expires-before-the-last-retry", "5-min", 4, 2, 0, 0},
+    {"claim-expires-before-the-last-retry", "10-min", 4, 1, 0, 0},
+    {"cold-start-outlasts-the-sender", "no-key", 2, 2, 0, 0},
+    {"cold-start-outlasts-the-sender", "insert-first", 2, 1, 0, 0},
     {"confirm-lost", "no-key", 2, 2, 0, 0},
     {"confirm-lost", "key", 2, 1, 0, 0},
     {"crash-before-the-eighth", "prefetch-10", 13, 10, 0, 0},
@@ -277,6 +328,8 @@ constexpr RightCounts kRightCounts[] = {
     {"endless-requeue", "refused", 1, 0, 1, 0},
     {"exactly-once-subscription", "no-key", 10, 9, 0, 0},
     {"exactly-once-subscription", "key", 2, 1, 0, 0},
+    {"get-then-set-in-redis", "get-then-set", 2, 2, 0, 0},
+    {"get-then-set-in-redis", "set-nx", 2, 1, 0, 0},
     {"heartbeats-blocked-by-the-handler", "no-key", 21, 21, 1, 0},
     {"heartbeats-blocked-by-the-handler", "key", 2, 1, 0, 0},
     {"heartbeats-blocked-by-the-handler", "own-thread", 1, 1, 0, 0},
@@ -292,6 +345,8 @@ constexpr RightCounts kRightCounts[] = {
     {"expiry-noticed-at-a-sweep", "at-once", 2, 1, 0, 0},
     {"key-younger-than-the-replay", "known-for-24-hours", 2, 2, 0, 0},
     {"key-younger-than-the-replay", "known-for-30-days", 2, 1, 0, 0},
+    {"late-event-restores-a-plan", "payload", 3, 2, 0, 0},
+    {"late-event-restores-a-plan", "if-newer", 3, 2, 0, 0},
     {"lease-below-the-run-time", "no-key", 3, 3, 1, 0},
     {"lease-below-the-run-time", "key", 2, 1, 0, 0},
     {"library-asks-again", "no-key", 1, 2, 0, 0},
@@ -317,11 +372,15 @@ constexpr RightCounts kRightCounts[] = {
     {"same-key-other-amount", "compared", 2, 1, 0, 0},
     {"same-key-other-amount", "not-compared", 2, 1, 0, 0},
     {"same-key-other-amount", "no-key", 2, 2, 0, 0},
+    {"seen-ids-in-memory", "in-memory", 3, 2, 0, 0},  // the immediate retry finds the bot down
+    {"seen-ids-in-memory", "stored", 3, 1, 0, 0},
     {"something-in-the-key-changes", "fresh-key", 1, 2, 0, 0},
     {"something-in-the-key-changes", "tag-in-one-attempt", 1, 1, 0, 0},
     {"something-in-the-key-changes", "tag-on-a-new-channel", 2, 1, 0, 0},
     {"something-in-the-key-changes", "tag-after-a-requeue", 2, 2, 0, 0},
     {"something-in-the-key-changes", "business-id", 1, 1, 0, 0},
+    {"timeout-ends-the-claim", "powertools", 2, 2, 0, 0},
+    {"timeout-ends-the-claim", "key", 2, 1, 0, 0},
     {"two-orders-that-look-alike", "a-minute-apart", 1, 1, 0, 1},
     {"two-orders-that-look-alike", "301-s-apart", 2, 2, 0, 0},
     {"two-orders-that-look-alike", "business-id", 2, 2, 0, 0},
@@ -357,7 +416,7 @@ TEST_CASE("each variant of an incident misses its goals exactly if it is there t
     }
     ++files;
   }
-  CHECK(files >= 28);
+  CHECK(files >= 34);
 }
 
 }  // namespace ackboard::incidents_test
