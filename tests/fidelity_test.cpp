@@ -14,6 +14,7 @@
 #include "tests/cli_session.hpp"
 #include "tests/real_broker.hpp"
 #include "tests/real_lease_offset.hpp"
+#include "tests/real_redis.hpp"
 #include "tests/real_workers.hpp"
 
 namespace ackboard::fidelity_test {
@@ -34,15 +35,18 @@ constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
                            "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 186};
 constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
 constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
+constexpr System kRedisCache{"Redis as a cache", "Real server: 7.0.15", true, 25};
 constexpr System kBeanstalkd{"beanstalkd", "Real server: 1.12", true, 28};
 constexpr System kSqs{"Amazon SQS", "**Emulator**: fauxqs 1.9.2", false, 12};
 constexpr System kKafka{"Kafka", "**Mock broker**: the librdkafka 2.0.2 client with its mock cluster", false,
                         45};
-constexpr const System* kSystems[] = {&kRabbitMq, &kJetStream, &kRedis, &kBeanstalkd, &kSqs, &kKafka};
+constexpr const System* kSystems[] = {&kRabbitMq,   &kJetStream, &kRedis, &kRedisCache,
+                                      &kBeanstalkd, &kSqs,       &kKafka};
 
 const System* system_of(std::string_view id) {
   if (id.starts_with("JS.")) return &kJetStream;
   if (id.starts_with("RS.")) return &kRedis;
+  if (id.starts_with("RC.")) return &kRedisCache;
   if (id.starts_with("BS.")) return &kBeanstalkd;
   if (id.starts_with("SQ.")) return &kSqs;
   if (id.starts_with("KA.") || id.starts_with("KG.") || id.starts_with("KP.")) return &kKafka;
@@ -93,13 +97,16 @@ constexpr LeftOut kLeftOut[] = {
 constexpr const char* kLimits = R"(
 - Nothing was measured on AWS, on a real Kafka broker, or on Service Bus, Pub/Sub, Celery or RabbitMQ 4.x. Those models follow the
   products' documentation; the [reference](reference.md#products) gives each source. Kafka transactions were not measured.
+- No webhook sender, Lambda function or DynamoDB table was measured. They follow their documentation and Powertools' source.
+- Redis was killed as a process, on one node. A power failure or a failover can also lose keys that an append-only file keeps here.
 - Every payment provider in these recordings is a mock.
 - The model was developed against these recordings. They guard against regressions, but they are not an independent validation.
 
 ## Measured behaviour
 
 Each recording is a small client that loses, crashes or repeats something at a known point. The setups and results are in
-[real-broker.json](../tests/data/real-broker.json) and [real-lease-offset.json](../tests/data/real-lease-offset.json).
+[real-broker.json](../tests/data/real-broker.json), [real-lease-offset.json](../tests/data/real-lease-offset.json) and
+[real-redis.json](../tests/data/real-redis.json), which [a script](../tests/recorders/record_redis.py) records again.
 Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
 A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
 `p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
@@ -133,7 +140,7 @@ std::string summary(const std::set<std::string>& ids) {
   }
   return "# Fidelity\n\nThe tests compare the simulator with **" + std::to_string(ids.size()) + " of " +
          std::to_string(recorded) +
-         " recordings** of brokers and PostgreSQL, and fail on a mismatch.\nOf those compared, " +
+         " recordings** of brokers, PostgreSQL and Redis, and fail on a mismatch.\nOf those compared, " +
          std::to_string(real) + " come from real servers and " + std::to_string(ids.size() - real) +
          " from an emulator or a mock broker. The tests generate this page.\n" + table;
 }
@@ -196,7 +203,8 @@ std::string page() {
          rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) +
          rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
                      {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
-         rules_table(findings, "Kafka client with a mock broker", {&kKafka}) + left_out_section() +
+         rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
+         rules_table(findings, "Redis as a cache", {&kRedisCache}) + left_out_section() +
          real_workers::markdown() + derived_section(findings);
 }
 
@@ -207,6 +215,7 @@ TEST_CASE("each record of a real broker is compared or left out for a reason", "
   std::set<std::string> stored;
   for (const std::string& id : real_broker::ids_of_file()) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_lease_offset::kFile)) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_redis::kFile)) stored.insert(id);
   CHECK(compared == stored);
   for (const System* system : kSystems) {
     INFO(system->name);
