@@ -22,11 +22,14 @@ struct Family {
   const char* name;   // of its table in the document
   const char* queue;  // members of the broker
   const char* protocol;
+  const char* consumer = R"({"prefetch": 1, "requeue_after": "2 s"})";  // members of each worker
 };
 constexpr std::array kFamilies{
     Family{"connection", R"({"redelivery": "connection"})", "amqp"},
     Family{"lease", R"({"redelivery": "lease", "lease": "10 s"})", "sqs"},
     Family{"offset", R"({"redelivery": "offset", "partitions": 2, "begins_at": "earliest"})", "kafka"},
+    Family{"webhook", R"({"product": "stripe-webhooks", "tries": null, "dead_letter_queue": null})", "http1",
+           "{}"},
 };
 
 struct Pattern {
@@ -35,6 +38,9 @@ struct Pattern {
   const char* worker = "{}";      // more members of the worker
   bool others_have_inbox = true;  // where it tells others
 };
+constexpr const char* kPowertoolsSteps = R"([
+  {"step": "claim", "ttl": "1 h", "until_timeout": true, "on_busy": "requeue", "release": "on_failure"},
+  "effect", {"step": "complete", "ttl": "1 h"}, "ack"])";
 // Where a handler calls, the effect is at somebody else's; else in the worker's own database.
 constexpr std::array kPatterns{
     Pattern{"No deduplication", R"(["effect", "ack"])"},
@@ -47,6 +53,17 @@ constexpr std::array kPatterns{
     Pattern{"Inbox, no delay before a requeue", R"(["begin", "record", "effect", "commit", "ack"])",
             R"({"requeue_after": "0 s"})"},
     Pattern{"Idempotent write (set, not add)", R"([{"step": "effect", "does": "set"}, "ack"])"},
+    Pattern{"Conditional write (set if newer)",
+            R"([{"step": "effect", "does": "set", "only_if": "newer"}, "ack"])"},
+    Pattern{"Claim for a day", R"([{"step": "claim", "ttl": "1 d"}, "effect", "ack"])"},
+    Pattern{"Claim for a day, release on error",
+            R"([{"step": "claim", "ttl": "1 d", "release": "on_failure"}, "effect", "ack"])"},
+    Pattern{"Short claim, acknowledge if busy, complete",
+            R"([{"step": "claim", "ttl": "5 s", "release": "on_failure"}, "effect", "complete", "ack"])"},
+    Pattern{"Short claim, requeue if busy, complete",
+            R"([{"step": "claim", "ttl": "5 s", "on_busy": "requeue", "release": "on_failure"},
+                "effect", "complete", "ack"])"},
+    Pattern{"Powertools", R"("powertools")", R"({"timeout": "5 s"})"},
     Pattern{"Provider call, no deduplication", R"(["call", "ack"])"},
     Pattern{"Provider call, inbox only", R"(["begin", "record", "call", "commit", "ack"])"},
     Pattern{"Provider call, payment ID as idempotency key",
@@ -56,6 +73,9 @@ constexpr std::array kPatterns{
     Pattern{"Provider call, new idempotency key per request", R"([{"step": "call", "key": "fresh"}, "ack"])"},
     Pattern{"Provider call, payment ID as key, and inbox",
             R"(["begin", "record", {"step": "call", "key": "business_id"}, "commit", "ack"])"},
+    Pattern{"Provider call, payment ID as key, and short claim",
+            R"([{"step": "claim", "ttl": "5 s", "on_busy": "requeue", "release": "on_failure"},
+                {"step": "call", "key": "business_id"}, "complete", "ack"])"},
     Pattern{"Inbox, publish after the commit",
             R"(["begin", "record", "effect", "commit", {"step": "publish", "to": "events"}, "ack"])"},
     Pattern{"Inbox, publish before the transaction",
@@ -82,7 +102,8 @@ void add_others(Json& scenario, const Json& queue, const Pattern& pattern, const
   const bool has_outbox = std::string_view(pattern.handler).find("database") != std::string_view::npos;
   Json& board = scenario["board"];
   board["events"] = queue;
-  board["mailer"] = {{"kind", "worker"}, {"prefetch", 1}, {"requeue_after", "2 s"}};
+  board["mailer"] = {{"kind", "worker"}};
+  board["mailer"].update(Json::parse(family.consumer));
   board["mailer"]["handler"] =
       Json::parse(pattern.others_have_inbox
                       ? R"(["begin", "record", {"step": "effect", "name": "mail"}, "commit", "ack"])"
@@ -99,8 +120,9 @@ void add_others(Json& scenario, const Json& queue, const Pattern& pattern, const
 Json board_of(const Pattern& pattern, const Family& family) {
   const bool is_elsewhere = std::string_view(pattern.handler).find("call") != std::string_view::npos;
   Json queue = Json::parse(R"({"kind": "broker", "tries": 5, "dead_letter_queue": true})");
-  queue.update(Json::parse(family.queue));
-  Json worker = Json::parse(R"({"kind": "worker", "replicas": 2, "prefetch": 1, "requeue_after": "2 s"})");
+  queue.merge_patch(Json::parse(family.queue));
+  Json worker = Json::parse(R"({"kind": "worker", "replicas": 2})");
+  worker.update(Json::parse(family.consumer));
   worker.update(Json::parse(pattern.worker));
   worker["handler"] = Json::parse(pattern.handler);
   Json scenario = Json::parse(R"({
@@ -114,6 +136,12 @@ Json board_of(const Pattern& pattern, const Family& family) {
   scenario["links"] = {{{"from", "shop"}, {"to", "queue"}, {"protocol", family.protocol}},
                        {{"from", "queue"}, {"to", "worker"}, {"protocol", family.protocol}},
                        {{"from", "worker"}, {"to", "database"}, {"protocol", "sql"}}};
+  if (contains(pattern.handler, "claim") || contains(pattern.handler, "powertools")) {
+    scenario["board"]["cache"] = {{"kind", "cache"}};
+    scenario["links"].push_back({{"from", "worker"}, {"to", "cache"}, {"protocol", "resp"}});
+  }
+  // A conditional write needs versions. Here each job has an entity of its own.
+  if (contains(pattern.handler, "only_if")) scenario["board"]["shop"]["entities"] = 3;
   if (is_elsewhere) {
     scenario["board"]["bank"] = {{"kind", "payment_provider"}};
     scenario["links"].push_back({{"from", "worker"}, {"to", "bank"}, {"protocol", "http1"}});
@@ -127,7 +155,7 @@ Json board_of(const Pattern& pattern, const Family& family) {
 std::string cell_of(const Json& board, const char* kinds) {
   const Answer answer =
       ackboard_says({"search", "-", "--faults", "1", "--kinds", kinds, "--format", "json"}, board.dump());
-  INFO(board.dump() << answer.error);
+  INFO(board.dump() << answer.out << answer.error);
   REQUIRE((answer.status == 0 || answer.status == 1));
   const Json found = Json::parse(answer.out)["variants"][0];
   REQUIRE(found["exhausted"] == true);
@@ -144,15 +172,39 @@ std::string cell_of(const Json& board, const char* kinds) {
   return std::string(twice ? "**twice**" : "") + (twice && lost ? ", " : "") + (lost ? "**lost**" : "");
 }
 
+// Makes the three jobs versions of one entity and the effect a write of its state, and tries every single
+// fault.
+std::string order_cell_of(Json board) {
+  Json& handler = board["board"]["worker"]["handler"];
+  if (handler == "powertools") handler = Json::parse(kPowertoolsSteps);
+  bool writes_state = false;
+  for (Json& step : handler) {
+    if (step == "effect") step = {{"step", "effect"}, {"does", "set"}};
+    writes_state = writes_state || (step.is_object() && step["step"] == "effect");
+  }
+  if (!writes_state) return "n/a";
+  board["board"]["shop"]["entities"] = 1;
+  const Answer answer = ackboard_says({"search", "-", "--faults", "1", "--format", "json"}, board.dump());
+  INFO(board.dump() << answer.out << answer.error);
+  REQUIRE((answer.status == 0 || answer.status == 1));
+  const Json found = Json::parse(answer.out)["variants"][0];
+  REQUIRE(found["exhausted"] == true);
+  for (const Json& broken : found["breaks"]) {
+    if (broken["measure"] == "stale") return "**stale**";
+  }
+  return "in order";
+}
+
 std::string table_of(const Family& family) {
   std::string table = "| |", rule = "\n|---|";
   for (const Column& column : kColumns) table += " " + std::string(column.title) + " |", rule += "---|";
-  table += rule + "\n";
+  table += " out of order |" + rule + "---|\n";
   for (const Pattern& pattern : kPatterns) {
+    if (contains(pattern.worker, "requeue_after") && !contains(family.consumer, "requeue_after")) continue;
     const Json board = board_of(pattern, family);
     table += "| " + std::string(pattern.title) + " |";
     for (const Column& column : kColumns) table += " " + cell_of(board, column.kinds) + " |";
-    table += "\n";
+    table += " " + order_cell_of(board) + " |\n";
   }
   return table;
 }
