@@ -21,11 +21,31 @@ Value index_of_choice(const ParamSpec& spec, std::string_view choice) {
 
 std::string text_of(Duration duration) { return std::to_string(duration.count()) + "ns"; }
 
+std::string text_of(const Delay& delay) {
+  if (delay.shape != Delay::Shape::percentiles)
+    return (delay.is_fixed() ? "" : "exponential ") + text_of(delay.mean);
+  std::string out;
+  for (std::size_t at = 0; at < kPercentiles.size(); ++at) {
+    if (delay.percentiles[at] > 0s)
+      out += ' ' + std::string(kPercentiles[at].name) + ':' + text_of(delay.percentiles[at]);
+  }
+  return '{' + out.substr(1) + '}';
+}
+
 std::string text_of(const Handler& handler) {
   std::string out;
   for (const HandlerStep& step : handler.steps) {
     out += (out.empty() ? "" : ",") + std::string(step.kind->name);
-    if (step.takes) out += "(" + text_of(step.takes->mean) + ")";
+    if (step.takes) out += "(" + text_of(*step.takes) + ")";
+    if (!step.to.empty()) out += " to=" + step.to;
+    if (step.key) out += " key=" + std::string(key_names()[index(*step.key)]);
+    if (step.sets) out += step.only_if_newer ? " sets if newer" : " sets";
+    if (!step.required.empty()) out += " requires=" + step.required;
+    if (step.if_missing) out += " if_missing=" + std::string(if_missing_names()[index(*step.if_missing)]);
+    for (std::size_t at = 0; at < step.options.size(); ++at) {
+      if (const auto option = step.options.at(at))
+        out += ' ' + std::string(step.kind->options()[at].name) + '=' + std::to_string(*option);
+    }
   }
   return '[' + out + ']';
 }
@@ -49,9 +69,7 @@ struct ValueText {
   std::string operator()(Duration value) const {
     return value == kEndless ? std::string(spec.endless) : text_of(value);
   }
-  std::string operator()(const Delay& value) const {
-    return (value.shape == Delay::Shape::fixed ? "" : "exponential ") + text_of(value.mean);
-  }
+  std::string operator()(const Delay& value) const { return text_of(value); }
   std::string operator()(std::string_view value) const { return std::string(value); }
   std::string operator()(const Arrivals& value) const { return text_of(value); }
   std::string operator()(const Handler& value) const { return text_of(value); }
@@ -152,7 +170,7 @@ std::string describe(const BoardDraft& draft) {
   }
   for (const LinkDraft& link : draft.links) {
     out += link.from + "->" + link.to + ' ' + std::string(link.protocol->name) + ' ' +
-           text_of(link.round_trip) + '\n';
+           text_of(link.spread.value_or(fixed_delay(link.round_trip))) + '\n';
   }
   for (const FaultDraft& fault : draft.faults) {
     out += std::string(fault.kind->name) +

@@ -8,14 +8,14 @@
 
 #include "sim/simulation.hpp"
 #include "tests/drafts.hpp"
-#include "tests/random_boards.hpp"
+#include "tests/random_designs.hpp"
 
 namespace ackboard {
 
 // A random board, and how it is run.
 struct Sample {
   explicit Sample(std::uint64_t sample_number)
-      : number(sample_number), draft(random_draft(sample_number)), board(must_make(draft)) {}
+      : number(sample_number), draft(random_design(sample_number)), board(must_make(draft)) {}
 
   [[nodiscard]] RunOptions options(Keep keep = Keep::trace) const {
     return {.seed = number, .keep = keep, .event_limit = kRandomBoardEvents};
@@ -41,6 +41,7 @@ std::string idle_fault_changes_nothing(const Sample& sample);
 std::string causes_lie_behind(const Sample& sample);
 std::string measures_follow_from_the_trace(const Sample& sample);
 std::string record_with_its_effect_stops_every_repeat(const Sample& sample);
+std::string lasting_claim_stops_every_repeat(const Sample& sample);
 
 using Property = std::string (*)(const Sample&);
 std::span<const Property> all_properties();

@@ -1,6 +1,10 @@
+#include <algorithm>
+#include <map>
+#include <set>
 #include <vector>
 
 #include "sim/measure_kind.hpp"
+#include "sim/parts/consumer.hpp"
 #include "tests/properties.hpp"
 #include "tests/trace_attempts.hpp"
 #include "tests/trace_measures.hpp"
@@ -17,6 +21,7 @@ struct Causes {
   What what;
   std::vector<What> causes;
 };
+
 const std::vector<Causes>& known_causes() {
   static const std::vector<Causes> all{
       {What::publish_lost, {What::published, What::slowed}},
@@ -39,9 +44,10 @@ const std::vector<Causes>& known_causes() {
       // consumer goes back.
       {What::discarded,
        {What::sent, What::discarded, What::slowed, What::connection_lost, What::crashed, What::failed,
-        What::rolled_back, What::member_gone, What::subscribed, What::polled_late, What::attempt_ended}},
+        What::rolled_back, What::member_gone, What::subscribed, What::polled_late, What::attempt_ended,
+        What::timed_out, What::attempt_stopped}},
       {What::attempt_started, {What::received, What::acknowledged}},
-      {What::attempt_stopped, {What::connection_lost, What::crashed}},
+      {What::attempt_stopped, {What::connection_lost, What::crashed, What::timed_out}},
       {What::acknowledgment_lost, {What::acknowledged}},
       // With automatic acknowledgments by being sent.
       {What::settled, {What::acknowledged, What::slowed, What::sent, What::delivery_lost}},
@@ -49,7 +55,8 @@ const std::vector<Causes>& known_causes() {
       {What::lease_ended, {What::sent}},
       {What::returned,
        {What::discarded, What::connection_closed, What::restarted, What::failed, What::rolled_back,
-        What::attempt_ended, What::partition_moved, What::subscribed, What::given_up_on}},
+        What::attempt_ended, What::partition_moved, What::subscribed, What::given_up_on, What::send_failed,
+        What::attempt_stopped}},
       {What::rejected, {What::discarded, What::failed, What::rolled_back, What::attempt_ended}},
       {What::dead_lettered,
        {What::lease_ended, What::returned, What::rejected, What::expired, What::overflowed}},
@@ -62,6 +69,14 @@ const std::vector<Causes>& known_causes() {
       {What::subscribed, {What::reconnected}},
       {What::restarted, {What::crashed}},
       {What::lost_in_crash, {What::crashed}},
+      {What::keys_erased, {What::crashed}},
+      // No response came, the connection closed, or the endpoint responded with an error.
+      {What::send_failed,
+       {What::sent, What::connection_closed, What::failed, What::rolled_back, What::attempt_stopped,
+        What::slowed, What::restarted}},
+      {What::overwrote, {What::applied, What::rewritten}},
+      {What::kept_newer, {What::applied, What::unchanged}},
+      {What::renewal_ended, {What::received, What::acknowledged}},
   };
   return all;
 }
@@ -85,6 +100,17 @@ std::string wrong_cause(const Entry& entry, const Entry& cause) {
   return {};
 }
 
+// A failed handler may release its claim before it settles the delivery. Returns the entry before that
+// cleanup.
+const Entry& before_cleanup(std::span<const Entry> trace, const Entry& cause) {
+  constexpr std::string_view kCleanup[] = {"claim_released", "claim_expired", "throttled", "queued",
+                                           "slowed"};
+  const Entry* at = &cause;
+  while (std::find(std::begin(kCleanup), std::end(kCleanup), name_of(at->what)) != std::end(kCleanup))
+    at = &entry_of(trace, at->cause);
+  return at->what == What::failed || at->what == What::rolled_back ? *at : cause;
+}
+
 // Two boards that differ in how they handle must meet the same traffic and the same handling times.
 std::string differs_in_draws(const Sample& sample, const BoardDraft& draft) {
   const Board changed_board = must_make(draft);
@@ -95,6 +121,9 @@ std::string differs_in_draws(const Sample& sample, const BoardDraft& draft) {
   if (one == Ending::event_limit || other == Ending::event_limit) return {};
   if (first_publishes(original.trace()) != first_publishes(changed.trace()))
     return "jobs are published otherwise";
+  // A freeze delays the end of whichever step is running.
+  const auto freezes = [](const FaultDraft& fault) { return fault.kind->name == "freeze"; };
+  if (std::any_of(draft.faults.begin(), draft.faults.end(), freezes)) return {};
   const auto before = handling_times(original.trace(), sample.board);
   for (const auto& [key, time] : handling_times(changed.trace(), changed_board)) {
     const auto found = before.find(key);
@@ -105,9 +134,15 @@ std::string differs_in_draws(const Sample& sample, const BoardDraft& draft) {
   return {};
 }
 
+// Entities, a cache or a provider's events need certain steps, so not every handler fits a random design.
+bool fits(const Sample& sample, const BoardDraft& draft) {
+  return sample.number < kDesigns || make_board(draft).board.has_value();
+}
+
 bool is_selected(const FaultDraft& fault) {
   const bool may_name_moment = fault.kind->name == "crash" || fault.kind->name == "redrive" ||
-                               fault.kind->name == "disconnect" || fault.kind->name == "rebalance";
+                               fault.kind->name == "disconnect" || fault.kind->name == "rebalance" ||
+                               fault.kind->name == "freeze";
   return !may_name_moment || std::holds_alternative<std::monostate>(value_of(fault, "at"));
 }
 
@@ -140,7 +175,7 @@ std::string handler_changes_no_arrival_and_no_latency(const Sample& sample) {
   for (PartDraft& part : draft.parts) {
     if (part.kind->role == Role::consumer) set(part, "handler", handler);
   }
-  return differs_in_draws(sample, draft);
+  return fits(sample, draft) ? differs_in_draws(sample, draft) : "";
 }
 
 std::string added_fault_changes_no_arrival_and_no_latency(const Sample& sample) {
@@ -189,7 +224,7 @@ std::string causes_lie_behind(const Sample& sample) {
       return at_entry(at, entry) + "nothing caused it";
     }
     if (static_cast<std::size_t>(entry.cause) > at) return at_entry(at, entry) + "its cause lies ahead";
-    const std::string wrong = wrong_cause(entry, entry_of(trace, entry.cause));
+    const std::string wrong = wrong_cause(entry, before_cleanup(trace, entry_of(trace, entry.cause)));
     if (!wrong.empty()) return at_entry(at, entry) + wrong;
   }
   return {};
@@ -236,6 +271,7 @@ void reset_to_default(PartDraft& part, std::string_view name) {
 // One position stands for all before it: whoever commits it while another worker is busy loses what that
 // does.
 void handle_one_after_the_other(PartDraft& part) {
+  if (std::any_cast<const ConsumerParams&>(part.params).commits == Commits::lowest_open) return;
   set(part, "workers", std::int64_t{1});
   set(part, "auto_ack", false);
 }
@@ -245,9 +281,13 @@ BoardDraft made_safe(BoardDraft draft, bool has_topics) {
   for (PartDraft& part : draft.parts) {
     if (part.kind->role == Role::consumer) set(part, "handler", *handler_preset("id_check"));
     if (part.kind->role == Role::consumer && has_topics) handle_one_after_the_other(part);
-    for (const char* name : {"unique_record", "record_kept_for", "on_failure", "confirms"})
+    for (const char* name : {"unique_record", "record_kept_for", "on_failure", "confirms", "entities"})
       reset_to_default(part, name);
+    if (part.kind->role != Role::broker) reset_to_default(part, "outlives_crash");
+    if (has_topics) continue;
+    for (const char* name : {"auto_ack", "ack_every"}) reset_to_default(part, name);
   }
+  std::erase_if(draft.faults, [](const FaultDraft& fault) { return fault.kind->name == "unroute"; });
   for (FaultDraft& fault : draft.faults) {
     if (fault.kind->name == "repeat") set(fault, "new_id", false);
   }
@@ -257,7 +297,9 @@ BoardDraft made_safe(BoardDraft draft, bool has_topics) {
 }  // namespace
 
 std::string record_with_its_effect_stops_every_repeat(const Sample& sample) {
-  const Board board = must_make(made_safe(sample.draft, sample.number / kTopics == 1));
+  const BoardDraft draft = made_safe(sample.draft, sample.board.positions > 0);
+  if (!fits(sample, draft)) return {};
+  const Board board = must_make(draft);
   if (!share_their_records(board) || may_charge_twice(board)) return {};
   Simulation simulation(board);
   const Tally& tally = simulation.run(sample.options());
@@ -265,6 +307,25 @@ std::string record_with_its_effect_stops_every_repeat(const Sample& sample) {
   const bool forgot = tally.counters.dropped > 0 || tally.counters.lost_in_crash > 0;
   const bool loses = tally.ending == Ending::drained && !forgot && tally.lost_writes > 0;
   return loses ? std::to_string(tally.lost_writes) + " lost writes" : "";
+}
+
+std::string lasting_claim_stops_every_repeat(const Sample& sample) {
+  BoardDraft draft = made_safe(sample.draft, false);
+  for (PartDraft& part : draft.parts) {
+    if (part.kind->role == Role::consumer) set(part, "handler", handler_of({"claim", "effect", "ack"}));
+  }
+  if (!fits(sample, draft)) return {};
+  const Board board = must_make(draft);
+  std::map<QueueId, std::set<std::uint16_t>> spaces;
+  for (const Part& part : board.parts) {
+    if (part.role == Role::consumer)
+      spaces[board.links[index(part.links.front())].queue].insert(part.steps.front().key_space);
+  }
+  const auto is_split = [](const auto& queue) { return queue.second.size() > 1; };
+  if (std::any_of(spaces.begin(), spaces.end(), is_split) || may_charge_twice(board)) return {};
+  Simulation simulation(board);
+  const std::uint64_t duplicates = simulation.run(sample.options()).duplicates;
+  return duplicates > 0 ? std::to_string(duplicates) + " duplicates" : "";
 }
 
 std::span<const Property> all_properties() {
@@ -281,6 +342,7 @@ std::span<const Property> all_properties() {
       causes_lie_behind,
       measures_follow_from_the_trace,
       record_with_its_effect_stops_every_repeat,
+      lasting_claim_stops_every_repeat,
   };
   return all;
 }

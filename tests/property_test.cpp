@@ -1,11 +1,13 @@
 // What must hold of every board, on thousands of random ones. The long tier goes through a hundred thousand.
+#include <set>
+
 #include "tests/catch.hpp"
 #include "tests/properties.hpp"
 
 namespace ackboard::property_test {
 namespace {
 
-constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000;
+constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000, kDesignBoards = 1000;
 
 enum class Of { safe_queues, queues, chains };
 
@@ -19,6 +21,7 @@ void must_hold(Property property, Of what = Of::queues) {
   };
   try_all(0, kBoards);
   try_all(kTopics, kBoardsWithTopics);
+  try_all(kDesigns, kDesignBoards);
   if (what != Of::safe_queues) try_all(kLimits, kOthers);
   if (what != Of::chains) return;
   try_all(kChains, kOthers);
@@ -50,6 +53,34 @@ TEST_CASE("what is kept of a run changes nothing in it") {
 
 TEST_CASE("a record that is committed with its effect stops every repeat and loses nothing") {
   must_hold(record_with_its_effect_stops_every_repeat, Of::safe_queues);
+}
+
+TEST_CASE("a claim that never expires and is never released stops every repeat") {
+  for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; number += kOneIn)
+    REQUIRE(broken(lasting_claim_stops_every_repeat, number).empty());
+}
+
+TEST_CASE("the random designs use every event of webhooks, claims, time limits, order and load") {
+  std::set<std::string_view> seen;
+  for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; ++number) {
+    const Sample sample(number);
+    Simulation simulation(sample.board);
+    simulation.run(sample.options());
+    for (const Entry& entry : simulation.trace()) seen.insert(name_of(entry.what));
+  }
+  for (const EventKind& kind : event_kinds()) {
+    INFO(kind.name);
+    if (kind.what >= What::send_failed) CHECK(seen.contains(kind.name));
+  }
+}
+
+TEST_CASE("all properties hold on twenty thousand random designs", "[long]") {
+  for (std::uint64_t number = kDesigns; number < kDesigns + 20'000; ++number) {
+    for (const Property property : all_properties()) {
+      const std::string wrong = broken(property, number);
+      if (!wrong.empty()) FAIL_CHECK(wrong);
+    }
+  }
 }
 
 TEST_CASE("another handler meets the same arrivals and the same latencies") {

@@ -7,7 +7,7 @@
 #include "tests/drafts.hpp"
 #include "tests/goals_without_faults.hpp"
 #include "tests/plain_search.hpp"
-#include "tests/random_boards.hpp"
+#include "tests/random_designs.hpp"
 #include "tests/search/search_text.hpp"
 
 namespace ackboard::testing::search_cross_check_test {
@@ -16,7 +16,7 @@ namespace {
 // A random board with at most so many jobs of each of its users, and without faults of its own, or with those
 // that still fit.
 BoardDraft tiny_draft(std::uint64_t number, std::int64_t jobs, bool keeps_faults) {
-  BoardDraft draft = random_draft(number);
+  BoardDraft draft = random_design(number);
   for (PartDraft& part : draft.parts) {
     if (part.kind->role != Role::publisher) continue;
     for (const ParamSpec& spec : part.kind->params()) {
@@ -95,6 +95,14 @@ TEST_CASE("on random boards the search finds what running every schedule from th
 
 TEST_CASE("on many more random boards the search finds what running every schedule finds", "[long]") {
   for (std::uint64_t number = 61; number <= 3000; ++number) compare_on_board(number);
+}
+
+TEST_CASE("on random designs the search finds what running every schedule from the start finds") {
+  for (std::uint64_t number = 1; number <= 20; number += kOneIn) compare_on_board(kDesigns + number);
+}
+
+TEST_CASE("on many more random designs the search finds what running every schedule finds", "[long]") {
+  for (std::uint64_t number = 21; number <= 1000; ++number) compare_on_board(kDesigns + number);
 }
 
 TEST_CASE("a slow step is paired with a crash, and with nothing else") {

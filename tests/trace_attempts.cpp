@@ -26,6 +26,8 @@ bool is_made_by_a_worker(What what) {
     case What::skipped:
     case What::reopened:
     case What::renewed:
+    case What::renewal_ended:
+    case What::send_failed:
     case What::key_forgotten:
       return false;
     default:
@@ -38,6 +40,7 @@ bool is_own_doing(std::span<const Entry> trace, const Entry& stop) {
   EntryId at = stop.cause;
   while (at != kNoEntry) {
     const Entry& entry = entry_of(trace, at);
+    if (entry.what == What::timed_out) return false;
     if (entry.what != What::connection_lost && entry.what != What::crashed) {
       return entry.message == stop.message && entry.delivery == stop.delivery &&
              is_made_by_a_worker(entry.what);
@@ -98,6 +101,8 @@ std::vector<EntryId> steps_done(std::span<const Entry> trace, const TraceAttempt
         break;
       case What::applied:
       case What::applied_again:
+      case What::unchanged:
+      case What::rewritten:
         committing > 0 ? void(--committing) : steps.push_back(id);
         break;
       case What::transaction_begun:
@@ -105,20 +110,17 @@ std::vector<EntryId> steps_done(std::span<const Entry> trace, const TraceAttempt
       case What::key_recorded:
       case What::key_taken_up:
       case What::result_saved:
-      case What::unchanged:
       case What::acknowledged:
       case What::marked:
-        if (committing > 0 && entry_of(trace, id).what == What::unchanged) {
-          --committing;
-        } else {
-          steps.push_back(id);
-        }
+        steps.push_back(id);
         break;
       case What::failed:  // what follows is no step: its delivery is settled by the way
       case What::suppressed:
         return steps;  // what follows is no step: a repeat is acknowledged by the way
       default:
-        break;
+        if (const std::string_view name = name_of(entry_of(trace, id).what);
+            name == "claimed" || name == "claim_completed")
+          steps.push_back(id);
     }
   }
   return steps;
@@ -130,7 +132,11 @@ std::size_t effects_begun(std::span<const Entry> trace, const Board& board, cons
   const std::size_t done = steps_done(trace, attempt).size();
   std::size_t begun = 0;
   for (std::size_t at = 0; at < done; ++at) begun += std::size_t{steps[at].kind->role == StepRole::applies};
-  const bool is_over = (attempt.ended || attempt.repeat || attempt.stopped_by_itself) && !attempt.threw;
+  const bool lacks_effect = std::any_of(attempt.made.begin(), attempt.made.end(), [trace](EntryId id) {
+    return entry_of(trace, id).what == What::effect_missing;
+  });
+  const bool is_over =
+      (attempt.ended || attempt.repeat || attempt.stopped_by_itself || lacks_effect) && !attempt.threw;
   const bool went_on = !is_over && done < steps.size();
   return begun + std::size_t{went_on && steps[done].kind->role == StepRole::applies};
 }
@@ -142,7 +148,8 @@ std::map<HandlingKey, Duration> handling_times(std::span<const Entry> trace, con
     if (!asks_nobody(board.parts[index(attempt.part)])) continue;
     const std::vector<EntryId> done = steps_done(trace, attempt);
     for (std::size_t at = 0; at < done.size(); ++at) {
-      if (!steps[at].handling) continue;
+      // With percentiles, the draw depends on the step's place in its handler.
+      if (!steps[at].handling || steps[at].takes.shape == Delay::Shape::percentiles) continue;
       const Entry& entry = entry_of(trace, done[at]);
       const Entry& before = entry_of(trace, entry.cause);
       if (before.what == What::slowed) continue;

@@ -88,7 +88,7 @@ class StoryReader {
   JobStory& job(const Entry& entry) { return story_.jobs[index(entry.job)]; }
 
   void publish(std::size_t position, const Entry& entry) {
-    ++job(entry).publishes;
+    if (board_.parts[index(entry.part)].role == Role::publisher) ++job(entry).publishes;
     job(entry).publishes_on_the_way.insert(EntryId{static_cast<std::uint32_t>(position + 1)});
     if (job(entry).first_published) return;
     job(entry).publish_position = position;
@@ -117,7 +117,8 @@ class StoryReader {
   }
 
   void let_go(const Entry& entry) {
-    of_queue(entry).at_broker.erase(entry.message);
+    // With `auto_ack`, a consumer can still reject a message whose offset it has committed.
+    if (of_queue(entry).at_broker.erase(entry.message) == 0) return;
     --story_.held;
     story_.last_let_go = entry.at;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -51,24 +52,31 @@ bool is_accepted(const Board& board, const JobStory& story, std::size_t job) {
   return false;
 }
 
-// The most rows that records had. A row counts when its transaction commits; outside one, at once.
+// The most rows that records had. A row counts when its transaction commits; outside one or in a cache, at
+// once.
 std::int64_t record_peak(std::span<const Entry> trace, const Board& board) {
   struct Transaction {
     std::int64_t rows = 0;
     bool open = false;
   };
   std::map<std::pair<MessageId, std::uint32_t>, Transaction> transactions;  // one for each delivery
-  std::int64_t rows = 0, peak = 0;
+  std::map<PartId, std::int64_t> rows_of;
+  std::int64_t peak = 0;
   for (const Entry& entry : trace) {
+    std::int64_t& rows = rows_of[entry.part];
+    if (entry.what == What::keys_erased) rows = 0;
     if (entry.message == kNoMessage) continue;
     Transaction& transaction = transactions[{entry.message, entry.delivery}];
     if (entry.what == What::transaction_begun) transaction = {0, true};
-    if (entry.what == What::key_recorded) ++(transaction.open ? transaction.rows : rows);
+    const bool is_cache = board.parts[index(entry.part)].kind->name == "cache";
+    if (entry.what == What::key_recorded) ++(transaction.open && !is_cache ? transaction.rows : rows);
     if (entry.what == What::transaction_committed) rows += transaction.rows;
     const bool is_own = board.parts[index(entry.part)].role != Role::called;
     if (entry.what == What::key_forgotten && is_own) --rows;
     if (entry.what == What::transaction_committed || entry.what == What::rolled_back) transaction = {};
-    peak = std::max(peak, rows);
+    std::int64_t sum = 0;
+    for (const auto& [part, each] : rows_of) sum += each;
+    peak = std::max(peak, sum);
   }
   return peak;
 }
@@ -136,8 +144,12 @@ struct Missing {
 Missing missing_of(const Board& board, const JobStory& job, std::size_t at) {
   Missing missing;
   const auto judge = [&](QueueId queue) {
-    const bool held = job.is_held(queue);
-    const bool is_set_aside = job.is_set_aside(queue);
+    bool held = job.is_held(queue), is_set_aside = job.is_set_aside(queue);
+    // A provider's event can still come while the job waits for its charge.
+    for (const QueueId above : board.queues[index(queue)].fed_by) {
+      held = held || job.is_held(above);
+      is_set_aside = is_set_aside || job.is_set_aside(above);
+    }
     missing.held = missing.held || held;
     missing.is_set_aside = missing.is_set_aside || is_set_aside;
     missing.lost += std::int64_t{!held && !is_set_aside};
@@ -185,9 +197,9 @@ void sum_up_jobs(const Board& board, const TraceStory& story, Ending ending, Tra
 }
 
 // The least latency that enough of them do not exceed.
-std::optional<std::int64_t> percentile(const std::vector<Duration>& sorted, std::size_t percent) {
+std::optional<std::int64_t> percentile(const std::vector<Duration>& sorted, std::size_t per_mille) {
   for (std::size_t at = 0; at < sorted.size(); ++at) {
-    if ((at + 1) * 100 >= percent * sorted.size()) return sorted[at].count();
+    if ((at + 1) * 1000 >= per_mille * sorted.size()) return sorted[at].count();
   }
   return std::nullopt;
 }
@@ -202,16 +214,62 @@ void sum_up_latencies(const TraceStory& story, TraceMeasures& all) {
     latencies.push_back(*job.applied - *job.first_published);
   }
   std::sort(latencies.begin(), latencies.end());
-  all["latency_p50"] = percentile(latencies, 50);
-  all["latency_p95"] = percentile(latencies, 95);
-  all["latency_p99"] = percentile(latencies, 99);
-  all["latency_max"] = percentile(latencies, 100);
+  all["latency_p50"] = percentile(latencies, 500);
+  all["latency_p95"] = percentile(latencies, 950);
+  all["latency_p99"] = percentile(latencies, 990);
+  all["latency_p999"] = percentile(latencies, 999);
+  all["latency_max"] = percentile(latencies, 1000);
   all["throughput"] = std::nullopt;
   if (latencies.empty() || last_effect <= first_publish) return;
   __extension__ using Wide = __int128;
   const auto jobs = static_cast<std::int64_t>(latencies.size());
   all["throughput"] =
       static_cast<std::int64_t>(Wide{jobs} * 1'000'000'000'000'000 / (last_effect - first_publish).count());
+}
+
+// Replays the writes of the `set` effects. Each value is the newest job so far if its step is conditional,
+// and otherwise the last.
+std::map<std::pair<std::size_t, std::uint8_t>, std::size_t> final_values(std::span<const Entry> trace,
+                                                                         const Board& board) {
+  std::map<std::pair<std::size_t, std::uint8_t>, std::size_t>
+      values;  // by the entity's first job, and effect
+  std::map<DeliveryKey, PartId> consumers;
+  for (const Entry& entry : trace) {
+    if (entry.what == What::attempt_started) consumers[{entry.message, entry.delivery}] = entry.part;
+    if (entry.what != What::applied && entry.what != What::unchanged && entry.what != What::rewritten)
+      continue;
+    const Part& users = board.users_of(entry.job);
+    if (users.entities == 0) continue;
+    const std::size_t job = index(entry.job), first = index(users.first_job);
+    bool conditional = false, blind = false;
+    for (const BoardStep& step : board.parts[index(consumers.at({entry.message, entry.delivery}))].steps) {
+      if (step.sets && step.effect == entry.detail) (step.only_if_newer ? conditional : blind) = true;
+    }
+    if (!conditional && !blind) continue;
+    // If a handler writes one effect in both ways, only the next entry says which step this was.
+    if (conditional && blind) blind = &entry == &trace.back() || (&entry + 1)->what != What::kept_newer;
+    std::size_t& value = values[{first + (job - first) % users.entities, entry.detail}];
+    value = blind ? job + 1 : std::max(value, job + 1);
+  }
+  return values;
+}
+
+std::optional<std::int64_t> stale_entities(std::span<const Entry> trace, const Board& board,
+                                           const TraceStory& story) {
+  if (!board.has_entities) return std::nullopt;
+  auto values = final_values(trace, board);
+  std::set<std::size_t> stale;
+  for (std::size_t job = 0; job < story.jobs.size(); ++job) {
+    const Part& users = board.users_of(JobId{static_cast<std::uint32_t>(job)});
+    if (users.entities == 0 || !is_accepted(board, story.jobs[job], job)) continue;
+    const std::size_t first = index(users.first_job), entity = first + (job - first) % users.entities;
+    const std::vector<Effect>& due = effects_due(board, job);
+    for (std::size_t effect = 0; effect < due.size(); ++effect) {
+      if (due[effect].sets && values[{entity, static_cast<std::uint8_t>(effect)}] <= job)
+        stale.insert(entity);
+    }
+  }
+  return std::ssize(stale);
 }
 
 }  // namespace
@@ -223,6 +281,7 @@ TraceMeasures measures_of_trace(std::span<const Entry> trace, const Board& board
   sum_up_attempts(trace, board, story, all);
   sum_up_jobs(board, story, ending, all);
   sum_up_latencies(story, all);
+  all["stale"] = stale_entities(trace, board, story);
   all["monthly_cost"] = monthly_cost(board);
   all["order_kept"] = story.order_kept ? 1 : 0;
   all["settled"] = ending == Ending::drained ? 1 : 0;
@@ -243,6 +302,11 @@ namespace {
 // Measures of a run that was cut short while others may still do what they were asked, or users may ask
 // again: no entry says so.
 bool is_hidden(const MeasureKind& measure, const Board& board, Ending ending) {
+  // No entry says that a pause has ended, and so that the next step has begun.
+  const auto pauses = [](const Fault& fault) {
+    return fault.question == Question::pausing || fault.kind->name == "freeze";
+  };
+  if (measure.name == "provider_calls") return std::any_of(board.faults.begin(), board.faults.end(), pauses);
   constexpr std::string_view kHidden[] = {"lost_writes", "half_done", "completion_time", "drain_time"};
   if (std::find(std::begin(kHidden), std::end(kHidden), measure.name) == std::end(kHidden)) return false;
   const bool asks = std::any_of(board.links.begin(), board.links.end(),

@@ -72,6 +72,8 @@ TEST_CASE("every measure of the mini board is what counting by hand gives") {
       {"settled", 1},
       {"throughput", 6'031'363},
       {"order_kept", 1},
+      {"stale", std::nullopt},
+      {"latency_p999", 1658 * kMs},
   };
   const TracedRun run = run_variant("mini-board.json", 0);
   CHECK(run.measures.size() == measure_kinds().size());

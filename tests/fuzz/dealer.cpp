@@ -6,6 +6,7 @@
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/values/goal_text.hpp"
+#include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/lesson.hpp"
 #include "sim/measure_kind.hpp"
@@ -162,6 +163,53 @@ Duration Dealer::moment(Duration least, Duration most) {
   return std::clamp(chosen, least, most);
 }
 
+Delay Dealer::delay(Duration least, Duration most) {
+  const auto shape = static_cast<Delay::Shape>(below(3));
+  if (shape != Delay::Shape::percentiles) return {shape, moment(least, most)};
+  Duration last = moment(std::max<Duration>(least, 1ns), most);
+  Delay dealt{shape, last, {last}};
+  const std::size_t always = 1 + below(kPercentiles.size() - 1);
+  for (std::size_t at = 1; at < kPercentiles.size(); ++at) {
+    if (at == always || one_in(4)) dealt.percentiles[at] = last = moment(last, most);
+  }
+  return dealt;
+}
+
+HandlerStep Dealer::step(const BoardDraft& draft) {
+  HandlerStep dealt{step_kinds()[below(step_kinds().size())], std::nullopt};
+  const StepRole role = dealt.kind->role;
+  if (one_in(3)) dealt.takes = delay(0s, 50ms);
+  if (one_in(8)) dealt.to = draft.parts[below(draft.parts.size())].name;
+  if (role == StepRole::applies && one_in(2)) {
+    dealt.name = "value";
+    dealt.sets = true;
+    dealt.only_if_newer = one_in(3);
+  }
+  if (role != StepRole::acknowledges && one_in(8)) {
+    dealt.required = one_in(2) ? "value" : "charge";
+    if (one_in(2)) dealt.if_missing = static_cast<IfMissing>(below(if_missing_names().size()));
+  }
+  const std::span<const ParamSpec> options = dealt.kind->options();
+  for (std::size_t at = 0; at < options.size(); ++at) {
+    if (one_in(2)) dealt.options.at(at) = option_number(value(options[at], draft));
+  }
+  return dealt;
+}
+
+// The second count of the measures does not follow a job through `publish`, so no handler has that step.
+Handler Dealer::handler(const BoardDraft& draft) {
+  const auto publishes = [](const HandlerStep& each) { return each.kind->role == StepRole::publishes; };
+  Handler dealt = *handler_preset(handler_presets()[below(handler_presets().size())].name);
+  if (std::erase_if(dealt.steps, publishes) > 0) dealt.preset = {};
+  for (std::size_t steps = below(4); steps > 0; --steps) {
+    Handler longer{{}, dealt.steps};
+    const auto place = static_cast<std::ptrdiff_t>(below(longer.steps.size() + 1));
+    const auto added = longer.steps.insert(longer.steps.begin() + place, step(draft));
+    if (!publishes(*added) && check_handler(longer).empty()) dealt = std::move(longer);
+  }
+  return dealt;
+}
+
 Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
   const std::int64_t least = amount_of(spec.least).value_or(0),
                      most = amount_of(spec.most).value_or(1'000'000'000'000);
@@ -176,15 +224,16 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
     case ParamType::memory:
     case ParamType::processors:
     case ParamType::money:
+    case ParamType::rate:
       return endless ? INT64_MAX : amount(least, most);
     case ParamType::probability:
       return between(least, most);
     case ParamType::duration:
       return endless ? kEndless : time();
     case ParamType::delay:
-      return Delay{one_in(2) ? Delay::Shape::fixed : Delay::Shape::exponential, time()};
+      return delay(Duration{least}, Duration{most});
     case ParamType::durations:
-      return SharedList<Duration>{time(), time()};
+      return may_be_empty(spec) && one_in(3) ? SharedList<Duration>{} : SharedList<Duration>{time(), time()};
     case ParamType::arrivals: {
       Arrivals arrivals{static_cast<Arrivals::Shape>(below(4)), {}, {}};
       if (arrivals.shape == Arrivals::Shape::every || arrivals.shape == Arrivals::Shape::poisson)
@@ -195,19 +244,8 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
       std::sort(times.begin(), times.end());
       return arrivals;
     }
-    case ParamType::handler: {
-      Handler handler = *handler_preset(handler_presets()[below(6)].name);
-      for (std::size_t steps = below(4); steps > 0; --steps) {
-        Handler longer{{}, handler.steps};
-        HandlerStep step{step_kinds()[below(8)], std::nullopt};
-        if (step.kind->role == StepRole::calls) continue;  // there is nobody to call on these boards
-        if (one_in(3)) step.takes = fixed_delay(Duration{amount(0, Duration{50ms}.count())});
-        longer.steps.insert(
-            longer.steps.begin() + static_cast<std::ptrdiff_t>(below(longer.steps.size() + 1)), step);
-        if (check_handler(longer).empty()) handler = std::move(longer);
-      }
-      return handler;
-    }
+    case ParamType::handler:
+      return handler(draft);
     case ParamType::name:
       return std::string_view(one_in(2) ? "second" : "");
     case ParamType::part:

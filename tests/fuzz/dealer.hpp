@@ -62,6 +62,9 @@ class Dealer {
   }
   std::int64_t amount(std::int64_t least, std::int64_t most);
   Duration moment(Duration least, Duration most);
+  Delay delay(Duration least, Duration most);
+  HandlerStep step(const BoardDraft& draft);
+  Handler handler(const BoardDraft& draft);
 
   FuzzedDataProvider bytes_;
   Dice dice_;              // goes on where the bytes end, so that a short input is a whole board too

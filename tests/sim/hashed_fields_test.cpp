@@ -63,6 +63,8 @@ class Sample {
     state.record.resize(1);
     state.keys.resize(1);
     state.kept.resize(1);
+    state.load.resize(1);
+    state.store_rows = {{.expires = kStart + 1h, .hash_bytes = [](const std::byte*, StateHasher&) {}}};
     state.partitions.resize(1);
     state.members.resize(1);
     simulation.part_state<ConsumerState>(PartId{2}).kept = 1;
@@ -130,18 +132,18 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          submission, place, deliveries, spared, latest, entry, since, state, queue, identity, partition,
          broker, renamed, copy);
   // The list of unsettled deliveries follows from their order and their leases.
-  FIELDS(state.deliveries[0], "previous next entry", "tag in_batch", lease_end, lease_sequence, message,
-         number, tag, previous, next, next_buffered, entry, link, session, broker_side, client_side, in_batch,
-         is_delayed);
+  FIELDS(state.deliveries[0], "timer previous next entry", "tag in_batch", lease_end, lease_sequence,
+         received, timer, message, number, tag, previous, next, next_buffered, entry, link, session,
+         broker_side, client_side, in_batch, is_delayed);
   // `committed` follows from `position`.
   FIELDS(state.partitions[0], "committed", "", owner, next_owner, moves, has_position, position, committed);
   FIELDS(state.members[0], "", "", process, awaited, is_in, gives_up);
   FIELDS(state.positions[0], "entry", "", delivery, entry, awaited, is_due);
   // Idle workers are interchangeable. `first_call` follows from `requests`.
-  FIELDS(state.attempts[0], "event next_free entry first_call poll_timer silence_timer kept_by",
+  FIELDS(state.attempts[0], "event next_free entry first_call poll_timer silence_timer kill_timer kept_by",
          "started number call batch failure", started, delivery, event, next_free, number, entry, call,
-         first_call, batch, poll_timer, silence_timer, kept_by, step, requests, failure, phase, open, throws,
-         acknowledged, holds_place, applied_first, has_effect);
+         first_call, batch, poll_timer, silence_timer, kill_timer, kept_by, step, requests, failure, phase,
+         open, throws, acknowledged, holds_place, applied_first, has_effect);
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
          key, looked_up, pending_effects, delivery, left_by, is_open, is_committing, has_key, awaits_result,
@@ -150,6 +152,9 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.
   FIELDS(state.kept[0], "next delivery entry", "at", key, at, next, delivery, entry);
+  // `store` follows from the key. Each store kind hashes its own bytes.
+  auto& [row_key, row_store, expires, hash_bytes, bytes] = sample.state.store_rows[0];
+  sample.check("store", "expires", "key, store, expires", row_key, row_store, expires);
   // These follow from the step and the delivery.
   FIELDS(state.calls[0], "key entry link submission", "session takes", key, attempt, delivery, entry, link,
          session, step, request, rolls_back, submission, takes);
@@ -173,7 +178,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          arrived, first_waiting, oldest, newest, timer);
   FIELDS(simulation.part_state<BrokerState>(PartId{1}),
          "oldest newest lease_timer lease_timer_for lease_timer_at held", "", oldest, newest, lease_timer,
-         swept, sweep_at, lease_timer_for, lease_timer_at, held, dispatch_pending);
+         swept, sweep_at, lease_timer_for, lease_timer_at, held, dispatch_pending, redrive_pending);
   FIELDS(simulation.part_state<ConsumerState>(PartId{2}),
          "first_buffered last_buffered first_free batch_pending renewal_pending commit_pending settles_batch "
          "gives_up_for",
@@ -182,9 +187,9 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
 
   State& state = sample.state;
   sample.check("fingerprint", "skipped known fault_hits",
-               "now, skipped, known, record, next_consumer, fault_hits, fingerprint", state.now,
-               state.skipped, state.known[0], state.record[0], state.next_consumer[0], state.fault_hits[0],
-               state.fingerprint);
+               "now, skipped, known, record, load, next_consumer, fault_hits, fingerprint", state.now,
+               state.skipped, state.known[0], state.record[0], state.load[0], state.next_consumer[0],
+               state.fault_hits[0], state.fingerprint);
 }
 
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {
