@@ -55,6 +55,9 @@ struct StepKind {
   std::span<const ParamSpec> (*options)() = [] { return std::span<const ParamSpec>(); };
   void (*serve)(Request&) = nullptr;     // runs at the store after the step's time; must answer or wait
   void (*on_timer)(Request&) = nullptr;  // runs when a timer from Request::start_timer() expires
+  // If set, the step joins a transaction that is open at its store. This then runs at the commit, instead of
+  // `serve`, and does not answer.
+  void (*on_commit)(Request&) = nullptr;
   // Whether the worker sends the step again, as a cleanup, if the handler fails after it.
   bool (*runs_on_failure)(const BoardStep&) = [](const BoardStep&) { return false; };
   bool ends_cleanup = false;  // a failure at or after this step does not clean up the step that it follows

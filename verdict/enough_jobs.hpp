@@ -10,9 +10,9 @@ namespace ackboard {
 
 inline constexpr std::uint32_t kMostAddedJobs = 1000;
 
-// The variant with a burst of jobs that fills every batch and reuses every counter, and without the goals
-// that depend on the traffic. Nothing if the variant's own traffic does that already, or if it has faults of
-// its own.
+// The variant with a burst of jobs that fills every batch, reuses every counter and is about one entity, and
+// without the goals that depend on the traffic. Nothing if the variant's own traffic does that already, or if
+// it has faults of its own.
 std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed);
 
 }  // namespace ackboard

@@ -216,6 +216,8 @@ class ScenarioReader {
     const std::vector<std::string_view> names = effect_names(board);
     for (const Member& member : goals.node.members) {
       const MeasureKind* measure = find_measure_kind(member.name);
+      if (measure != nullptr && measure->told_by == ToldBy::stale && !board.has_entities)
+        goals.complain_name(member, "Nothing on this board can be stale; set \"entities\" on the users.");
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +

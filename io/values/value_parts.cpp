@@ -122,13 +122,18 @@ std::optional<Delay> read_percentiles(const ParamSpec& spec, const Spot& object)
   for (const Percentile& percentile : kPercentiles) names.push_back(percentile.name);
   object.refuse_others(names);
   Delay delay{Delay::Shape::percentiles};
-  ParamSpec one{.name = spec.name, .type = ParamType::duration, .least = Duration{1}, .most = spec.most};
-  for (std::size_t at = 0; at < names.size(); ++at) {
+  const ParamSpec one{
+      .name = spec.name, .type = ParamType::duration, .least = Duration{1}, .most = spec.most};
+  for (std::size_t at = 0, lower = 0; at < names.size(); ++at) {
     const std::optional<Spot> stated = object.find(names[at]);
-    const std::optional<std::int64_t> amount =
-        stated ? read_amount(one, Quantity::duration, *stated) : std::nullopt;
-    // No percentile may be less than the one before it.
-    if (amount) one.least = delay.percentiles[at] = Duration{*amount};
+    if (!stated) continue;
+    const std::optional<std::int64_t> amount = read_amount(one, Quantity::duration, *stated);
+    if (!amount) continue;
+    delay.percentiles[at] = Duration{*amount};
+    if (delay.percentiles[at] < delay.percentiles[lower])
+      stated->complain(
+          say("{1} cannot be less than {2}.", {std::string(names[at]), std::string(names[lower])}));
+    lower = at;
   }
   if (object.problems.size() == problems && (object.node.members.size() < 2 || !object.find(names.front())))
     object.complain(say("A latency needs \"p50\" and at least one higher percentile, such as \"p99\"."));

@@ -1,5 +1,7 @@
 #include "sim/parts/attempt.hpp"
 
+#include <algorithm>
+
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
@@ -208,15 +210,23 @@ void Attempt::fail(OnFailure then) {
   clean_up(static_cast<std::uint8_t>(begun));
 }
 
+// Whether the handler reached the step that ends this step's cleanup. Inside a transaction, it must have
+// committed.
+bool Attempt::is_past_cleanup(const BoardStep& step) const {
+  const BoardStep* const failed = &current_step();
+  const BoardStep* const end = std::find_if(&step, failed + 1, [&step](const BoardStep& each) {
+    return each.kind->ends_cleanup && each.kind->follows == step.kind->name;
+  });
+  const auto commits = [](const BoardStep& each) { return each.role == StepRole::closes; };
+  return end <= failed && (!end->is_inside || std::any_of(end, failed, commits));
+}
+
 // Sends those of the first `steps` steps that run on failure, last first and one at a time. Then it pauses.
 void Attempt::clean_up(std::uint8_t steps) {
   row_.call = kNone;
   while (steps-- > 0) {
     const BoardStep& step = part_.steps[steps];
-    const auto ends_it = [&step](const BoardStep& each) {
-      return each.kind->ends_cleanup && each.kind->follows == step.kind->name;
-    };
-    if (!step.kind->runs_on_failure(step) || std::any_of(&step, &current_step() + 1, ends_it)) continue;
+    if (!step.kind->runs_on_failure(step) || is_past_cleanup(step)) continue;
     if (step.link == kNoLink) return ask_itself(steps);
     if (send_request(step.link, steps, false)) return;
   }

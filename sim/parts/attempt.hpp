@@ -35,6 +35,7 @@ class Attempt : ConsumerContext {
   bool finish_step(const BoardStep& step, StepResult result);
   bool crashes_at(bool after);
   void fail(OnFailure then);
+  [[nodiscard]] bool is_past_cleanup(const BoardStep& step) const;
   void clean_up(std::uint8_t steps);
   void end_failed();
   void end(bool fails_batch = false);

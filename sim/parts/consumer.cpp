@@ -107,7 +107,9 @@ void Consumer::on_timeout(std::uint32_t attempt) {
   const EntryId killed = note(What::timed_out, row, 0, asked);
   const bool is_leased = simulation_.board().parts[index(link_.server)].queue_kind->is_timed();
   row.failure = static_cast<std::uint8_t>(is_leased ? OnFailure::leave : OnFailure::requeue);
+  const EntryId last = delivery_row(row.delivery).entry;
   Attempt(*this, attempt).stop(killed);
+  if (row.acknowledged) delivery_row(row.delivery).entry = last;  // the cause of a held-back acknowledgment
   // The next delivery starts in an event of its own, which waits if the process is frozen.
   state_.batch_pending = true;
   simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::batch_due});

@@ -244,6 +244,13 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
   return row;
 }
 
+bool joins_transaction(const Board& board, const BoardStep& step) {
+  if (step.link == kNoLink) return step.kind->joins_transaction;
+  const PartKind& server = *server_of(board, step.link).kind;
+  return step.kind->on_commit != nullptr ? server.is_transactional
+                                         : step.kind->joins_transaction && !server.keeps_records;
+}
+
 // The jobs are to have what the first consumer of each queue does, and the others do the same.
 void lay_out_effects(Board& board, PartId consumer) {
   const Link& link = link_of(board, index(consumer));
@@ -377,9 +384,7 @@ void lay_out_consumer(Board& board, PartId id) {
     // Its broker or its client library has done that when it handed the message out.
     if (params.auto_ack && step.kind->role == StepRole::acknowledges) continue;
     part.steps.push_back(laid_out(board, id, params.handler, step));
-    const LinkId asked = part.steps.back().link;
-    part.steps.back().is_inside = is_inside && step.kind->joins_transaction &&
-                                  (asked == kNoLink || !server_of(board, asked).kind->keeps_records);
+    part.steps.back().is_inside = is_inside && joins_transaction(board, part.steps.back());
     if (step.kind->role == StepRole::opens) is_inside = true;
     if (step.kind->role == StepRole::closes) is_inside = false;
   }

@@ -93,11 +93,15 @@ void on_claim_timer(Request& request) {
 }
 
 // This is a plain SET, so it also succeeds after the claim has expired.
-void serve_complete(Request& request) {
+void complete_claim(Request& request) {
   request.note(kClaimCompleted);
   write_claim(request,
               {.writer = request.call().delivery, .entry = request.call().entry, .is_completed = true},
               Duration{request.step().options[kTtl]});
+}
+
+void serve_complete(Request& request) {
+  complete_claim(request);
   request.answer(Answer::done);
 }
 
@@ -157,9 +161,8 @@ Duration claim_hold(const Handler& handler, const BoardStep& step) {
 
 constexpr StepKind kClaimSteps[] = {
     {.name = "claim",
-     .meaning =
-         "Sets the key if it is absent (Redis SET NX, an \"in progress\" row), outside any transaction. "
-         "It uses the worker's cache, or else its database, or else its memory.",
+     .meaning = "Sets the key if it is absent (Redis SET NX, an \"in progress\" row), outside any "
+                "transaction; it uses the worker's cache, or else its database, or else its memory.",
      .number = 9,
      .role = StepRole::custom,
      .runs_at = serves_claims,
@@ -172,8 +175,8 @@ constexpr StepKind kClaimSteps[] = {
          [](const BoardStep& step) { return Release(step.options[kRelease]) != Release::never; },
      .hold = claim_hold},
     {.name = "complete",
-     .meaning =
-         "Turns the claim into a finished record; a delivery that finds it is acknowledged and skipped.",
+     .meaning = "Turns the claim into a finished record, so that a later delivery is acknowledged and "
+                "skipped; inside a transaction of the same database, it counts at the commit.",
      .number = 10,
      .role = StepRole::custom,
      .runs_at = serves_claims,
@@ -183,6 +186,7 @@ constexpr StepKind kClaimSteps[] = {
      .runs_in_worker = true,
      .options = complete_options,
      .serve = serve_complete,
+     .on_commit = complete_claim,
      .ends_cleanup = true},
 };
 
@@ -194,10 +198,9 @@ std::vector<HandlerPreset> claim_presets() {
     handler.steps[2].options[kTtl] = kExpiresAfter.count();
   };
   return {{.name = "powertools",
-           .meaning =
-               "AWS Lambda Powertools idempotency: claims the key until the function's timeout, fails a "
-               "concurrent copy, releases the key on failure, and keeps the finished record for 1 h. Its "
-               "work is a `call` if the worker is linked to a service or provider.",
+           .meaning = "AWS Lambda Powertools idempotency: claims the key until the function's timeout, fails "
+                      "a concurrent copy, releases the key on failure, and keeps the finished record for 1 "
+                      "h; its work is a `call` if the worker is linked to a service or provider.",
            .steps = {"claim", "effect", "complete", "ack"},
            .configure = configure,
            .calls_if_linked = true}};

@@ -41,9 +41,11 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
       return StepResult::go_on;
     case StepRole::closes:
       return commit(errand);
+    case StepRole::custom:  // one that has joined the transaction
+      open.pending_effects |= 1U << place;
+      return StepResult::go_on;
     case StepRole::acknowledges:
     case StepRole::calls:
-    case StepRole::custom:
       break;  // these ask somebody else
   }
   return StepResult::go_on;
@@ -125,6 +127,10 @@ StepResult Store::commit(const Errand& errand) {
       put_in_outbox(errand);
       continue;
     }
+    if (errand.steps[step].role == StepRole::custom) [[unlikely]] {
+      commit_custom_step(errand, step);
+      continue;
+    }
     apply_effect(simulation_, errand.steps[step], errand.part, errand.attempt, errand.delivery,
                  *errand.entry);
   }
@@ -133,6 +139,18 @@ StepResult Store::commit(const Errand& errand) {
   commit_key(errand, closed.key, closed.awaits_result, closed.was_there);
   if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
   return StepResult::go_on;
+}
+
+// Repeats the step's request, which came shortly before the commit's.
+void Store::commit_custom_step(const Errand& errand, std::size_t step) {
+  std::uint32_t id = errand.call;
+  while (state_.calls[id].delivery != errand.delivery || state_.calls[id].step != step ||
+         state_.calls[id].rolls_back)
+    --id;
+  Request request(simulation_, {.part = part_id_, .subject = id});
+  request.call().entry = *errand.entry;
+  request.step().kind->on_commit(request);
+  *errand.entry = request.call().entry;
 }
 
 // It is of the same job, and names the same payment, as the message that was handled.
@@ -230,7 +248,7 @@ class Database {
     if (event.signal == Signal::outbox_asked)
       return is_current(simulation_, event) ? show_outbox(event) : void();
     const Request request(simulation_, event);
-    if (!request.call().rolls_back && request.step().role == StepRole::custom)
+    if (!request.call().rolls_back && request.step().role == StepRole::custom && !request.step().is_inside)
       return serve_custom_step(simulation_, part_id_, event);
     if (!is_current(simulation_, event)) return;
     event.signal == Signal::request_arrives ? on_request(request, event.cause) : work(request);

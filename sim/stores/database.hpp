@@ -122,6 +122,7 @@ class Store {
   StepResult record(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void save_result(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there);
+  void commit_custom_step(const Errand& errand, std::size_t step);
   void put_in_outbox(const Errand& errand);
   void forget_old_rows() {
     if (params_.record_kept_for == kEndless) return;

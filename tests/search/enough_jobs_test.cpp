@@ -43,6 +43,16 @@ TEST_CASE("jobs count towards a batch only if they are in the queue at once") {
             R"({"board": {"shop": {"jobs": 50, "arrivals": "every 1 s"}, "worker": {"batch": 3}}})") == 3);
 }
 
+TEST_CASE("a burst fills a batch of every replica") {
+  CHECK(jobs_of_burst(R"({"board": {"shop": {"jobs": 10}, "worker": {"replicas": 3, "batch": 10}}})") == 30);
+  CHECK(jobs_of_burst(R"({"board": {"shop": {"jobs": 30}, "worker": {"replicas": 3, "batch": 10}}})") == 0);
+}
+
+TEST_CASE("a burst is added if the broker holds a batch's worth, but no full batch forms") {
+  CHECK(jobs_of_burst(R"({"board": {"shop": {"jobs": 4, "arrivals": "every 10 ms"},
+                          "worker": {"workers": 4, "batch": 3, "handling_time": "1 s"}}})") == 3);
+}
+
 TEST_CASE("a burst does not fail a goal on speed or on the number of jobs") {
   const Variant variant = one_job(R"({"board": {"worker": {"batch": 4, "handling_time": "1 s"}},
     "goals": {"applied": 1, "effects": 1}, "search": {"assume": {"pause": "1 s"}}})");
