@@ -89,6 +89,7 @@ struct BoardStep {
   Duration timeout{};           // of a call, for its answer
   AfterAnswer on_409 = AfterAnswer::retry, on_422 = AfterAnswer::refuse, on_error = AfterAnswer::retry;
   std::array<std::int64_t, kMostStepOptions> options{};  // see option_number()
+  Duration hold = kEndless;                              // see StepKind::hold
   static constexpr std::uint8_t kNoRequirement = 0xFF;
 };
 

@@ -60,7 +60,8 @@ std::vector<LinkId> candidates_for(const Board& board, const Part& part, const H
   const StepRole role = step.kind->role;
   const bool is_named = !destination_of(part, step).empty();
   const auto is_database = [&](LinkId link) { return server_of(board, link).kind->is_transactional; };
-  if (role == StepRole::custom && !is_named && !std::all_of(links.begin(), links.end(), is_database))
+  const auto is_cache = [&](LinkId link) { return server_of(board, link).kind->keeps_records; };
+  if (role == StepRole::custom && !is_named && std::any_of(links.begin(), links.end(), is_cache))
     std::erase_if(links, is_database);
   const bool uses_table = role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves;
   if (is_named ? uses_table || role == StepRole::applies : uses_table && links.empty()) {
@@ -191,8 +192,8 @@ void lay_out_options(Board& board, const Handler& handler, const HandlerStep& st
   for (std::size_t at = 0; at < specs.size(); ++at) {
     row.options.at(at) = step.options.at(at).value_or(option_number(specs[at].standard));
   }
-  const Duration hold = step.kind->hold(handler, row);
-  if (hold != kEndless) board.longest_hold = std::max(board.longest_hold, hold);
+  row.hold = step.kind->hold(handler, row);
+  if (row.hold != kEndless) board.longest_hold = std::max(board.longest_hold, row.hold);
 }
 
 BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const HandlerStep& step) {

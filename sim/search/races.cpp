@@ -154,10 +154,27 @@ bool Races::place_repeat(const Probe& probe, const std::function<bool(const Sche
     if (each.point.job != probe.fault.point.job) continue;
     if (!first) first = each;
     const Duration delay = each.at - first->at;
-    if (!is_same_attempt(each.point, first->point) || delay == last) continue;
+    if (!is_same_attempt(each.point, first->point)) continue;
+    if (each.point.question == Question::pausing && !outlast_holds(probe, each, delay, visit)) return false;
+    if (delay == last) continue;
     last = delay;
     if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay)))
       return false;
+  }
+  return true;
+}
+
+// The attempt pauses until a claim that it made earlier has expired, and the second copy arrives just then.
+// `age` is the time since the attempt's first step with a key.
+bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age,
+                          const std::function<bool(const Schedule&)>& visit) {
+  for (const BoardStep& step : std::span(board_.parts[held.point.place].steps).first(held.point.step)) {
+    if (step.hold == kEndless) continue;
+    for (const Duration expired : just_past({step.hold}, 0s, longest_pause_)) {
+      if (age + expired > options_.assumed(board_).retry_within) continue;
+      const Schedule late = with_duration({probe.fault}, age + expired);
+      if (!visit(with_pause(late, held.point, std::min(expired + 1s, longest_pause_)))) return false;
+    }
   }
   return true;
 }

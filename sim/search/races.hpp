@@ -41,6 +41,8 @@ class Races {
   [[nodiscard]] bool is_rival(const FaultPoint& one, const FaultPoint& other) const;
   [[nodiscard]] bool is_running(const FaultPoint& attempt) const;
   bool place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
+  bool outlast_holds(const Probe& probe, const Sighting& held, Duration age,
+                     const std::function<bool(const Schedule&)>& visit);
   bool pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
                 const std::function<bool(const Schedule&)>& visit);
 

@@ -112,6 +112,18 @@ TEST_CASE("a search passes a claim only if it expires, does not skip a copy, and
   }
 }
 
+TEST_CASE("a client retry races a handler that outlasts its claim") {
+  const auto conclusion = [](const std::string& ttl) {
+    SearchOptions options = usual_search(1);
+    options.kinds = {find_fault_kind("repeat")};
+    const std::string steps = R"({"step": "claim", "ttl": ")" + ttl + R"("}, "effect", "complete", "ack")";
+    return conclusion_of(
+        judge_search(searched(patched(queue_board("rabbitmq-3.13-classic"), with(handler(steps)))), options));
+  };
+  CHECK(conclusion("5 s") == Conclusion::fail);
+  CHECK(conclusion("never") == Conclusion::pass);
+}
+
 TEST_CASE("a search finds that a full batch cannot finish, although the file has one job") {
   const auto lambda = [](const std::string& each) {
     return violated(queue_board("sqs-standard"),
