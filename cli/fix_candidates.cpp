@@ -5,8 +5,10 @@
 #include <map>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 #include "cli/product_terms.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
@@ -59,8 +61,11 @@ void deduplicate_in_transaction(Handler& handler) {
   const HandlerStep begin = extract_step(handler, "begin");
   HandlerStep record = extract_step(handler, "record");
   if (record.key != KeyOf::business_id) record.key.reset();
+  record.to = begin.to;  // a record in a cache would be outside the transaction
   for (HandlerStep& step : handler.steps) {
-    if (step.kind->role == StepRole::saves) step.key = record.key;
+    if (step.kind->role != StepRole::saves) continue;
+    step.key = record.key;
+    step.to = record.to;
   }
   handler.steps.insert(handler.steps.begin(), {begin, record});
   handler.steps.push_back(extract_step(handler, "commit"));
@@ -71,12 +76,58 @@ void separate_subscribers(Handler& handler) {
   for (HandlerStep& step : handler.steps) step.is_shared = false;
 }
 
+void replace_claim(Handler& handler) {
+  if (!handler_has(handler, StepRole::applies) || handler_has(handler, StepRole::calls)) return;
+  const std::size_t before = handler.steps.size();
+  extract_step(handler, "claim");
+  extract_step(handler, "complete");
+  if (handler.steps.size() != before) deduplicate_in_transaction(handler);
+}
+
+// `value` is a duration, or the name of a choice.
+void set_step_option(HandlerStep& step, std::string_view name,
+                     std::variant<Duration, std::string_view> value) {
+  const std::span<const ParamSpec> specs = step.kind->options();
+  for (std::size_t at = 0; at < specs.size(); ++at) {
+    if (specs[at].name != name) continue;
+    const auto& choices = specs[at].choices;
+    step.options[at] = value.index() == 0
+                           ? std::get<0>(value).count()
+                           : std::find(choices.begin(), choices.end(), std::get<1>(value)) - choices.begin();
+  }
+}
+
+void claim_as_lock(Handler& handler) {
+  const auto claim = std::find_if(handler.steps.begin(), handler.steps.end(),
+                                  [](const HandlerStep& step) { return step.kind->name == "claim"; });
+  if (claim == handler.steps.end()) return;
+  set_step_option(*claim, "ttl", Duration{2min});
+  set_step_option(*claim, "on_busy", "requeue");
+  set_step_option(*claim, "release", "on_failure_if_owner");
+  handler.steps.push_back(extract_step(handler, "complete"));
+  acknowledge_last(handler);
+}
+
+void write_only_if_newer(Handler& handler) {
+  for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets;
+}
+
+void retry_if_missing(Handler& handler) {
+  for (HandlerStep& step : handler.steps) {
+    if (!step.required.empty()) step.if_missing = IfMissing::requeue;
+  }
+}
+
 class CandidateList {
  public:
   explicit CandidateList(const Board& board) : board_(board), terms_(terms_of(board)) {}
 
   std::vector<FixCandidate> collect() {
+    for_each_part(Role::consumer, &CandidateList::add_for_order);
     for_each_part(Role::consumer, &CandidateList::add_for_handler);
+    for_each_part(Role::consumer, &CandidateList::add_for_claim);
+    for_each_part(Role::consumer, &CandidateList::add_for_limits);
+    for_each_part(Role::store, &CandidateList::add_for_cache);
     for_each_part(Role::consumer, &CandidateList::add_for_table);
     for_each_part(Role::publisher, &CandidateList::add_for_producer);
     for_each_part(Role::consumer, &CandidateList::add_for_client);
@@ -93,7 +144,8 @@ class CandidateList {
   }
 
   [[nodiscard]] std::string advice(const Part& part, std::string_view text) const {
-    return "In " + in_quotes(part.drafted) + ", " + in_terms(text, terms_);
+    const bool is_endpoint = is_webhook_part(board_, PartId{part.first_replica});
+    return "In " + in_quotes(part.drafted) + ", " + in_terms(text, is_endpoint ? webhook_terms() : terms_);
   }
 
   void add(const Part& part, std::string_view text, std::vector<FixSetting> settings) {
@@ -121,6 +173,57 @@ class CandidateList {
         "insert the job's business ID into a deduplication table in the same transaction as the "
         "effect, and send the <ack> after the commit. This protects only writes to that database.");
     add_handler_change(at, separate_subscribers, "include the subscriber in the deduplication key.");
+  }
+
+  void add_for_order(std::size_t at) {
+    if (board_.has_entities) {
+      add_handler_change(at, write_only_if_newer,
+                         "store each event's version with the value, and write only if the event is newer. "
+                         "Compare and write in one statement.");
+    }
+    add_handler_change(
+        at, retry_if_missing,
+        "fail the delivery while the record that it requires is missing, so that it is retried.");
+  }
+
+  void add_for_claim(std::size_t at) {
+    add_handler_change(
+        at, replace_claim,
+        "replace the claim with a deduplication table that is written in the same transaction as "
+        "the effect. A claim and its effect cannot commit together.");
+    add_handler_change(
+        at, claim_as_lock,
+        "use the claim as a lock: give it a short expiry, fail a copy that finds it, release it "
+        "on failure, and mark the key as completed after the work.");
+  }
+
+  void add_for_cache(std::size_t at) {
+    const Part& part = board_.parts[at];
+    const ParamSpec* survives = spec_named(part, "outlives_crash");
+    if (survives != nullptr && survives->get(part.params) != survives->standard) {
+      add(part, "turn on persistence (`appendonly yes` in Redis), so that a crash does not erase the keys.",
+          {part_setting(part, survives->name, "\"everything\"")});
+    }
+  }
+
+  void add_for_limits(std::size_t at) {
+    const Part& part = board_.parts[at];
+    const auto& params = std::any_cast<const ConsumerParams&>(part.params);
+    for (const std::int64_t batch : {params.batch / 2, std::int64_t{1}}) {
+      if (!params.timeout || params.batch == 1) break;
+      add(part, "reduce the batch to " + std::to_string(batch) + ", so that it finishes within the timeout.",
+          {part_setting(part, "batch", std::to_string(batch))});
+    }
+    if (params.renew_every && params.max_renewal.value_or(kEndless) != kEndless) {
+      add(part, "renew the <lease> for as long as the handler runs.",
+          {part_setting(part, "max_renewal",
+                        in_quotes(value_text(*spec_named(part, "max_renewal"), kEndless)))});
+    }
+    const bool has_offsets = board_.links[index(part.links.front())].has_positions;
+    if (has_offsets && part.workers > 1 && params.commits != Commits::lowest_open) {
+      add(part, "never commit an offset past a message that is still in progress.",
+          {part_setting(part, "commits", "\"lowest_open\"")});
+    }
   }
 
   void add_for_table(std::size_t at) {
@@ -161,6 +264,11 @@ class CandidateList {
       add(part, "let the handler send the <ack>, instead of the client library on receipt.",
           {part_setting(part, "auto_ack", "false")});
     }
+    if (broker.queue_kind->is_sender) {
+      if (on_failure == OnFailure::ack)
+        add(part, "answer 5xx when the handler fails.", {part_setting(part, "on_failure", "\"requeue\"")});
+      return;
+    }
     if (on_failure == OnFailure::ack || on_failure == OnFailure::refuse) {
       add(part, "let a message be redelivered when its handler fails.",
           {part_setting(part, "on_failure", "\"requeue\"")});
@@ -181,7 +289,11 @@ class CandidateList {
     const auto& params = std::any_cast<const BrokerParams&>(part.params);
     if (part.queue_kind->has_positions) return;
     const FixSetting dead_letters = part_setting(part, "dead_letter_queue", "true");
-    if (params.tries == INT64_MAX) {
+    if (part.queue_kind->is_sender) {
+      if (params.redrive_every) return;
+      add(part, "request the redelivery of failed events from a scheduled job of your own.",
+          {dead_letters, part_setting(part, "redrive_every", "\"5 min\"")});
+    } else if (params.tries == INT64_MAX) {
       add(part, "limit redeliveries, and move a message to a <dead letters> after its last <attempt>.",
           {part_setting(part, "tries", "5"), dead_letters});
     } else if (!params.dead_letter_queue) {

@@ -83,9 +83,12 @@ constexpr std::array kProductTerms{
                  .acked_it = "sent XACK for it",
                  .lease = "min-idle-time",
                  .renewal = "XCLAIM"},
+    // The last row is for every webhook sender.
+    ProductTerms{.family = "webhook", .ack = "2xx response", .attempt = "attempt"},
 };
 
 const ProductTerms& terms_of_broker(const Part& broker) {
+  if (broker.queue_kind->is_sender) return webhook_terms();
   const auto& product = std::any_cast<const BrokerParams&>(broker.params).product;
   if (!product) return kProductTerms.front();
   const std::string_view name = queue_product_names()[static_cast<std::size_t>(*product)];
@@ -134,6 +137,8 @@ const ProductTerms& terms_of(const Board& board) {
   }
   return shared != nullptr ? *shared : kProductTerms.front();
 }
+
+const ProductTerms& webhook_terms() { return kProductTerms.back(); }
 
 std::string in_terms(std::string_view text, const ProductTerms& terms) {
   const std::string an_ack = with_indefinite_article(terms.ack),

@@ -29,6 +29,9 @@ struct ProductTerms {
 // The terms of the product that the board's brokers name. If they name none, or different ones, the defaults.
 const ProductTerms& terms_of(const Board& board);
 
+// The terms of a webhook sender and its endpoint, whatever else the board has.
+const ProductTerms& webhook_terms();
+
 // Fills in slots such as <ack>, <an ack> and <lease>. Call it before putting a user's names into the text.
 std::string in_terms(std::string_view text, const ProductTerms& terms);
 

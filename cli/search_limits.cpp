@@ -50,9 +50,9 @@ std::string assumptions_of_search(const VariantSearch& search, const SearchOptio
 
 std::string added_jobs_of_search(const VariantSearch& search) {
   if (search.with_more_jobs == nullptr || search.variant == search.with_more_jobs.get()) return {};
-  return "The file's jobs never fill a batch, or reuse a delivery tag or a partition, so the search was "
-         "repeated with " +
-         counted(search.with_more_jobs->board.jobs, "job") + " at once.";
+  return "The file's jobs " + what_jobs_never_do(search.variant->board) +
+         ", so the search was repeated with " + counted(search.with_more_jobs->board.jobs, "job") +
+         " at once.";
 }
 
 std::string seed_of_search(const ScenarioSearch& search) {
@@ -74,6 +74,11 @@ std::string skipped_variants(const std::vector<std::string>& names, const std::s
 }
 
 }  // namespace
+
+std::string what_jobs_never_do(const Board& board) {
+  return std::string("never ") + (board.has_entities ? "race for one entity, " : "") +
+         "fill a batch, or reuse a delivery tag or a partition";
+}
 
 std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   std::vector<std::string> limits{scope_of_search(search.options)};

@@ -226,9 +226,8 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
   if (search.variant == search.with_more_jobs.get()) {
     text += paragraph("",
-                      "The file's own jobs pass, but they never fill a batch, or reuse a delivery tag or a "
-                      "partition. This result is for " +
-                          counted(search.variant->board.jobs, "job") + " at once.",
+                      "The file's own jobs pass, but they " + what_jobs_never_do(search.variant->board) +
+                          ". This result is for " + counted(search.variant->board.jobs, "job") + " at once.",
                       style.columns);
   }
   if (search.skipped_pairs)

@@ -4,6 +4,7 @@
 #include <bit>
 #include <map>
 
+#include "explain/story/claims.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -25,20 +26,26 @@ struct GivingWay {
   const char* reason;
   bool is_protection = false;  // the event is missing beyond the margin
 };
-constexpr GivingWay kGivingWay[] = {
-    {What::expired, later("the message expires at {1}")},
-    {What::overflowed, later("the queue at {1} overflows")},
-    {What::refused, later("{1} is full")},
-    {What::dead_lettered, later("the delivery attempts run out")},
-    {What::dropped, later("the delivery attempts run out")},
-    {What::told_failed, later("{1} gives up publishing")},
-    {What::key_forgotten, later("{1} has forgotten the idempotency key")},
-    {What::ignored, later("the deduplication window of {1} has passed"), true},
-    {What::member_gone, later("the consumer group reassigns its partitions")},
-    {What::given_up_on, later("{1} closes the connection")},
-    {What::lease_ended, later("the lease expires")},
-    {What::failed, later("the handler fails")},
-};
+std::vector<GivingWay> ways_to_give() {
+  return {
+      {What::expired, later("the message expires at {1}")},
+      {What::overflowed, later("the queue at {1} overflows")},
+      {What::refused, later("{1} is full")},
+      {What::dead_lettered, later("the delivery attempts run out")},
+      {What::dropped, later("the delivery attempts run out")},
+      {What::told_failed, later("{1} gives up publishing")},
+      {What::key_forgotten, later("{1} has forgotten the idempotency key")},
+      {claim_events().expired, later("the key expires in {1}")},
+      {What::timed_out, later("{1} reaches its timeout")},
+      {What::renewal_ended, later("{1} stops renewing the lease")},
+      {What::ignored, later("the deduplication window of {1} has passed"), true},
+      {What::member_gone, later("the consumer group reassigns its partitions")},
+      {What::given_up_on, later("{1} closes the connection")},
+      {What::lease_ended, later("the lease expires")},
+      {What::failed, later("the handler fails")},
+      {What::send_failed, later("{1} gets no 2xx response in time")},
+  };
+}
 
 using EventCounts = std::map<What, std::pair<std::uint64_t, PartId>>;  // with the component of the last one
 
@@ -61,6 +68,7 @@ std::string harm_of_goal(const Variant& variant, MissedGoals bit, EventCounts& e
   const MeasureKind& measure = *variant.goals[at].measure;
   if (measure.told_by == ToldBy::duplicate && counts_harm(measure)) return later("duplicate");
   if (measure.told_by == ToldBy::lost_write) return later("lost write");
+  if (measure.told_by == ToldBy::stale) return later("stale value");
   const bool is_unfinished = measure.name == "applied" || measure.told_by == ToldBy::half_done;
   if ((is_unfinished || measure.told_by == ToldBy::dead_letter) && events[What::dead_lettered].first > 0)
     return later("dead letter");
@@ -76,7 +84,7 @@ ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const
       count_events(variant.board, seed, with_duration(margin.limit.faults, margin.safe_up_to));
   EventCounts beyond = count_events(variant.board, seed, margin.limit.faults);
   explained.harm = harm_of_goal(variant, margin.limit.bit, beyond);
-  for (const GivingWay& each : kGivingWay) {
+  for (const GivingWay& each : ways_to_give()) {
     const auto& [more, part] = (each.is_protection ? within : beyond)[each.what];
     if (more <= (each.is_protection ? beyond : within)[each.what].first) continue;
     explained.reason = each.reason;

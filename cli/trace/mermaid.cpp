@@ -7,6 +7,7 @@
 #include "cli/trace/trace_formats.hpp"
 #include "explain/playback/flights.hpp"
 #include "explain/story/story.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -40,6 +41,7 @@ std::string crossing_text(const Lane& lane, const Flight& flight, const Board& b
   const PartId from = lane.forwards ? link.from : link.to, to = lane.forwards ? link.to : link.from;
   std::string what(name_of(lane.kind));
   if (lane.kind == Crossing::delivery) what += " " + std::to_string(flight.number);
+  if (lane.kind == Crossing::acknowledgment && is_webhook_part(board, link.server)) what = "2xx";
   if (flight.refused) what += ", refused";
   const bool arrived = flight.end == FlightEnd::arrived;
   if (!arrived) what += ", lost";
@@ -71,7 +73,14 @@ void write_mermaid(const Recording& recording, JobId job, std::ostream& out) {
     }
   }
   for (const Moment& moment : tell_job(board, recording.trace(), job)) {
-    if (is_crossing(recording.entry(moment.entry).what)) continue;
+    const What what = recording.entry(moment.entry).what;
+    if (const PartId sender = board.parts[index(moment.part)].notifies;
+        what == What::published && sender != kNoPart) {
+      lines.push_back({moment.at, index(moment.entry),
+                       participant(moment.part) + "->>" + participant(sender) + ": event at " +
+                           rounded_text(moment.at.time_since_epoch())});
+    }
+    if (is_crossing(what)) continue;
     lines.push_back({moment.at, index(moment.entry),
                      "Note over " + participant(moment.part) + ": " + diagram_text(moment.words)});
   }

@@ -115,12 +115,14 @@ void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
     for (const Flight& flight : lane.flights) {
       if (job != kNoJob && flight.job != job) continue;
       const bool is_lost = flight.end != FlightEnd::arrived;
+      Time end = flight.start + (flight.end == FlightEnd::lost ? lane.way / 2 : lane.way);
+      if (board.links[index(lane.link)].spread && !is_lost && flight.ended != kNoEntry)
+        end = recording.entry(flight.ended).at;
       events.add_stretch(
           board.parts.size() + index(lane.link) + 1,
           with_job(std::string(is_lost ? "lost " : "") + std::string(name_of(lane.kind)) + " of job",
                    flight.job),
-          "crossing", flight.start, flight.start + (flight.end == FlightEnd::lost ? lane.way / 2 : lane.way),
-          {{"job", job_json(flight.job)}, {"delivery", flight.number}});
+          "crossing", flight.start, end, {{"job", job_json(flight.job)}, {"delivery", flight.number}});
     }
   }
 }

@@ -8,6 +8,7 @@
 #include "explain/film/film_story.hpp"
 #include "explain/playback/flights.hpp"
 #include "explain/playback/recording.hpp"
+#include "explain/story/claims.hpp"
 #include "explain/story/story.hpp"
 
 namespace ackboard {
@@ -35,10 +36,18 @@ class StayCollector {
     if (entry.what == What::restarted) end_outage(entry.part, kNoLink);
     if (entry.what == What::connection_lost) film_.outages.push_back({entry.part, link_of(entry), now_});
     if (entry.what == What::reconnected) end_outage(entry.part, link_of(entry));
+    if (entry.what == What::keys_erased)
+      close([&](const Stay& stay) { return stay.stand == Stand::noted && stay.part == entry.part; });
     if (!film_.shows(entry.job)) return;
+    take_of_claim(entry);
     take_of_queue(entry);
     take_of_handler(entry);
     take_of_transaction(entry);
+  }
+
+  // Call it last, because until then a stay in pencil belongs to an open transaction.
+  void pencil_claims() {
+    for (const std::size_t at : unfinished_) film_.stays[at].is_pencil = true;
   }
 
  private:
@@ -71,13 +80,8 @@ class StayCollector {
   }
 
   void move_in_queue(Stand stand, const Entry& entry) {
-    std::uint8_t queue = 0;
-    close([&](const Stay& stay) {
-      const bool is_it = stay.message == entry.message && stay.stand <= Stand::handed_out;
-      if (is_it) queue = stay.which;
-      return is_it;
-    });
-    open(stand, entry).which = queue;
+    close([&](const Stay& stay) { return stay.message == entry.message && stay.stand <= Stand::handed_out; });
+    open(stand, entry).which = static_cast<std::uint8_t>(messages_[index(entry.message)].queue);
   }
 
   void take_of_queue(const Entry& entry) {
@@ -90,6 +94,12 @@ class StayCollector {
         return move_in_queue(Stand::handed_out, entry);
       case What::returned:
       case What::lease_ended:
+      case What::send_failed:
+      case What::redriven:
+        if (entry.what == What::redriven)
+          close([&](const Stay& stay) {
+            return stay.stand == Stand::set_aside && stay.message == entry.message;
+          });
         return move_in_queue(Stand::queued, entry);
       case What::settled:
         return move_in_queue(Stand::forgotten, entry);
@@ -128,6 +138,23 @@ class StayCollector {
     }
   }
 
+  // A claim is shown like a record, from its write until it is removed.
+  void take_of_claim(const Entry& entry) {
+    const ClaimEvents& claim = claim_events();
+    const bool writes = entry.what == claim.claimed || entry.what == claim.completed;
+    if (!writes && entry.what != claim.released && entry.what != claim.expired) return;
+    std::erase_if(claims_, [&](std::size_t at) {
+      Stay& stay = film_.stays[at];
+      const bool is_it = stay.job == entry.job && stay.part == entry.part;
+      if (is_it && stay.to == kFilmEnd) stay.to = now_;
+      return is_it;
+    });
+    if (!writes) return;
+    claims_.push_back(film_.stays.size());
+    if (entry.what == claim.claimed) unfinished_.push_back(film_.stays.size());
+    open(Stand::noted, entry);
+  }
+
   void take_of_transaction(const Entry& entry) {
     const std::pair attempt{entry.message, entry.delivery};
     const auto pencilled = [&](const Stay& stay) { return same_delivery(stay, entry) && stay.is_pencil; };
@@ -136,7 +163,8 @@ class StayCollector {
         open_.push_back(attempt);
         return;
       case What::key_recorded:
-        open(Stand::noted, entry).is_pencil = std::find(open_.begin(), open_.end(), attempt) != open_.end();
+        open(Stand::noted, entry).is_pencil = !board_.parts[index(entry.part)].kind->keeps_records &&
+                                              std::find(open_.begin(), open_.end(), attempt) != open_.end();
         return;
       case What::key_forgotten:
         return close([&](const Stay& stay) {
@@ -158,6 +186,7 @@ class StayCollector {
         std::erase(open_, attempt);
         return close(pencilled);
       case What::unchanged:
+      case What::rewritten:
         return close([&](const Stay& stay) { return pencilled(stay) && stay.stand == Stand::done; });
       default:
         return;
@@ -210,6 +239,8 @@ class StayCollector {
   std::span<const MessageRow> messages_;
   BoardFilm& film_;
   FilmMoment now_{};
+  std::vector<std::size_t> claims_;                        // the stays that show a claim
+  std::vector<std::size_t> unfinished_;                    // the stays of claims that are not completed
   std::vector<std::pair<MessageId, std::uint32_t>> open_;  // attempts with an open transaction
 };
 
@@ -235,6 +266,8 @@ Trouble first_trouble(const Recording& recording) {
   for (const GoalResult& goal : goals) {
     if (goal.met) continue;
     const Cause cause = tell_cause(recording.board(), recording.trace(), goal.goal.measure->told_by, goes_on);
+    if (goal.goal.measure->told_by == ToldBy::stale && cause.decided != kNoEntry)
+      return {recording.entry(cause.decided).job, cause.sentence};
     for (const EntryId id : cause.entries) {
       if (recording.entry(id).job != kNoJob) return {recording.entry(id).job, cause.sentence};
     }
@@ -324,6 +357,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   std::erase_if(film.outages, [&](const Outage& each) { return each.from.at > film.end; });
   add_trips(film, recording, film.end);
   tell_film(film, board, recording.trace());
+  collector.pencil_claims();
   // Where all goals are met, nothing that happened is bad.
   for (FilmStep& step : film.story) step.is_bad = step.is_bad && !recording.report().met;
   return film;

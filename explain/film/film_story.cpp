@@ -5,9 +5,11 @@
 #include <set>
 #include <utility>
 
+#include "explain/film/film_designs.hpp"
 #include "explain/playback/pauses.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -20,7 +22,8 @@ namespace {
 constexpr std::size_t kMostSteps = 8;
 
 std::string kind_words(const Part& part) {
-  return part.role == Role::broker ? "message broker" : name_as_words(part.kind->name);
+  if (part.role != Role::broker) return name_as_words(part.kind->name);
+  return part.queue_kind->is_sender ? "webhook sender" : "message broker";
 }
 
 // "the worker"; of several of a kind its own name.
@@ -29,13 +32,12 @@ std::string the_part(const Board& board, PartId id) {
   const auto alike = std::count_if(board.parts.begin(), board.parts.end(),
                                    [&](const Part& each) { return each.kind == part.kind; });
   if (alike > 1) return part.name;
-  return "the " + (part.role == Role::broker ? "broker" : kind_words(part));
+  return "the " + (part.role != Role::broker    ? kind_words(part)
+                   : part.queue_kind->is_sender ? "sender"
+                                                : "broker");
 }
 
-struct Words {
-  std::string title, text;
-  enum class Weight : std::uint8_t { usual, bad, saved } weight = Weight::usual;
-};
+using Words = FilmWords;
 
 // What is said of an entry of the job that is followed, or of a crash that befell it. Empty: nothing.
 class FilmTeller {
@@ -45,6 +47,7 @@ class FilmTeller {
 
   [[nodiscard]] Words tell(EntryId id) const {
     const Entry& entry = trace_[index(id) - 1];
+    if (auto words = design_words(board_, entry, the_part(board_, entry.part), job())) return *words;
     switch (entry.what) {
       case What::put_in_outbox:
         return {"A message about " + job() + " lies in the outbox",
@@ -208,8 +211,15 @@ class FilmTeller {
                            : capitalized(job()) + ": " + name_as_words(effect.name) + " done" + once_more;
     if (again) return {title, "Nothing stopped the repeat.", Words::Weight::bad};
     const bool is_elsewhere = board_.parts[index(entry.part)].role == Role::called;
+    if (!is_elsewhere && is_sent_as_webhook(entry)) return {title, "Now the sender needs a 2xx response."};
     return {title, is_elsewhere ? "That was done at somebody else’s: no rollback takes it back."
                                 : "Now the broker has to hear of it."};
+  }
+
+  [[nodiscard]] bool is_sent_as_webhook(const Entry& entry) const {
+    const auto stored = std::find_if(trace_.begin(), trace_.end(),
+                                     [&](const Entry& each) { return each.message == entry.message; });
+    return is_webhook_part(board_, stored->part);
   }
 
   // Why the broker hands it out once more.
@@ -355,6 +365,9 @@ EndWords end_words(const Board& board, const Entry& entry) {
     case What::discarded:
     case What::delivery_lost:
       return {2, DeliveryEnd::Kind::nothing, "Lost on its way"};
+    case What::send_failed:
+      if (SendFailure{entry.detail} != SendFailure::refused) return {};
+      return {3, DeliveryEnd::Kind::nothing, "Endpoint unreachable"};
     case What::sent:
       return {1, DeliveryEnd::Kind::nothing, "On its way"};
     default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.

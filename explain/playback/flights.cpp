@@ -22,6 +22,7 @@ class Collector {
   void take(EntryId id, const Entry& entry) {
     switch (entry.what) {
       case What::published:
+        if (part(entry.part).role == Role::called) return;  // a provider's event crosses no link
         return add(is_consumer(entry.part) ? LinkId{entry.detail} : link_of(entry), Crossing::publish,
                    {entry.at, id, kNoEntry, entry.job, kNoMessage, entry.delivery});
       case What::stored:

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/parts/consumer.hpp"
+
 namespace ackboard {
 
 bool removes_message(What what) {
@@ -15,7 +17,9 @@ void StepCount::read(What what) {
   if (is_over_) return;
   if (what == What::transaction_begun) pending_ = 0;
   if (what == What::effect_done) ++pending_;
-  if ((what == What::applied || what == What::applied_again) && by_commit_ > 0) {
+  const bool is_write = what == What::applied || what == What::applied_again || what == What::unchanged ||
+                        what == What::rewritten;
+  if (is_write && by_commit_ > 0) {
     --by_commit_;
     return;
   }
@@ -157,6 +161,7 @@ const DeliveryTrack& JobTrack::delivery(const Entry& entry) const {
 
 PartId broker_of_publish(const Board& board, const Entry& published) {
   const Part& part = board.parts[index(published.part)];
+  if (part.role == Role::called) return part.notifies;  // a provider's event crosses no link
   const LinkId link = part.role == Role::publisher ? part.links.front() : LinkId{published.detail};
   return board.links[index(link)].server;
 }
@@ -170,12 +175,63 @@ Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes
   by_job_.resize(first_.back());
   std::vector<std::size_t> next(first_.begin(), first_.end() - 1);
   for (std::size_t at = 0; at < trace.size(); ++at) {
-    if (trace[at].what == What::frozen || trace[at].what == What::link_silent)
-      stalls_.push_back(EntryId{static_cast<std::uint32_t>(at + 1)});
-    if (trace[at].job == kNoJob) continue;
-    by_job_[next[index(trace[at].job)]++] = EntryId{static_cast<std::uint32_t>(at + 1)};
+    const EntryId id{static_cast<std::uint32_t>(at + 1)};
+    if (trace[at].job == kNoJob) {
+      of_parts_[{trace[at].part, trace[at].what}].push_back(id);
+    } else {
+      by_job_[next[index(trace[at].job)]++] = id;
+    }
+  }
+  for (std::size_t at = 0; at < trace.size(); ++at) {
+    const Entry& entry = trace[at];
+    if (entry.what == What::timed_out) note_killed_batch(EntryId{static_cast<std::uint32_t>(at + 1)});
+    if (entry.what == What::discarded && (*this)[entry.cause].what == What::timed_out)
+      timeouts_[{entry.message, entry.delivery}] = entry.cause;
   }
   count_handled_before_moves();
+}
+
+// Walks back through the batch, in which each attempt starts with the entry after the previous one's end.
+void Chronicle::note_killed_batch(EntryId timeout) {
+  const Entry* member = &(*this)[timeout];
+  if (part_of(timeout).role != Role::consumer) return;
+  const auto& worker = board_.params<ConsumerParams>(member->part);
+  for (std::int64_t left = worker.batch; left > 0; --left) {
+    timeouts_[{member->message, member->delivery}] = timeout;
+    const Entry& before = trace_[index(last_of(*member, What::attempt_started)) - 2];
+    if (before.what != What::attempt_ended || before.part != member->part) return;
+    const EntryId failed = last_of(before, What::failed);
+    const bool ended_its_batch =
+        failed != kNoEntry && !worker.lists_failures && OnFailure{(*this)[failed].detail} != OnFailure::ack;
+    if (ended_its_batch) return;
+    member = &before;
+  }
+}
+
+EntryId Chronicle::timeout_of(const DeliveryTrack& delivery) const {
+  const auto found = timeouts_.find({delivery.message, delivery.number});
+  return found == timeouts_.end() ? kNoEntry : found->second;
+}
+
+EntryId Chronicle::last_of(const Entry& of_delivery, What what) const {
+  const std::span<const EntryId> entries = entries_of(of_delivery.job);
+  const auto found = std::find_if(entries.rbegin(), entries.rend(), [&](EntryId id) {
+    const Entry& entry = (*this)[id];
+    return entry.what == what && entry.message == of_delivery.message &&
+           entry.delivery == of_delivery.delivery;
+  });
+  return found == entries.rend() ? kNoEntry : *found;
+}
+
+EntryId Chronicle::last_of(const DeliveryTrack& delivery, What what) const {
+  return delivery.has(what) ? last_of((*this)[delivery[what]], what) : kNoEntry;
+}
+
+EntryId Chronicle::last_event(What what, PartId part, EntryId after, EntryId before) const {
+  const auto all = of_parts_.find({part, what});
+  if (all == of_parts_.end()) return kNoEntry;
+  const auto end = std::lower_bound(all->second.begin(), all->second.end(), before);
+  return end != all->second.begin() && end[-1] > after ? end[-1] : kNoEntry;
 }
 
 // An effect after the move counts too, because a running handler finishes.
@@ -194,10 +250,14 @@ void Chronicle::count_handled_before_moves() {
 }
 
 EntryId Chronicle::stall_of(PartId part, EntryId after, EntryId before) const {
-  const auto found = std::find_if(stalls_.rbegin(), stalls_.rend(), [&](EntryId id) {
-    return id > after && id < before && (*this)[id].part == part;
-  });
-  return found == stalls_.rend() ? kNoEntry : *found;
+  return std::max(last_event(What::frozen, part, after, before),
+                  last_event(What::link_silent, part, after, before));
+}
+
+EntryId Chronicle::stall_during(PartId part, EntryId after, EntryId before) const {
+  const EntryId running = std::max(last_event(What::thawed, part, kNoEntry, after),
+                                   last_event(What::crashed, part, kNoEntry, after));
+  return std::max(last_event(What::frozen, part, running, before), stall_of(part, after, before));
 }
 
 std::size_t Chronicle::handled_before(EntryId moved) const {

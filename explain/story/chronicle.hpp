@@ -108,9 +108,19 @@ class Chronicle {
   // The last event between these two that froze the component or silenced one of its links. kNoEntry if there
   // is none.
   [[nodiscard]] EntryId stall_of(PartId part, EntryId after, EntryId before) const;
+  // Like stall_of(), but also returns a freeze that began earlier and had not ended at `after`.
+  [[nodiscard]] EntryId stall_during(PartId part, EntryId after, EntryId before) const;
+  // The component's last event of that kind between these two, among the events that belong to no job.
+  [[nodiscard]] EntryId last_event(What what, PartId part, EntryId after, EntryId before) const;
+  // The delivery's last event of that kind; DeliveryTrack has the first.
+  [[nodiscard]] EntryId last_of(const DeliveryTrack& delivery, What what) const;
+  // The `timed_out` that killed the invocation of this delivery or of its batch; kNoEntry if none did.
+  [[nodiscard]] EntryId timeout_of(const DeliveryTrack& delivery) const;
 
  private:
   void count_handled_before_moves();
+  void note_killed_batch(EntryId timeout);
+  [[nodiscard]] EntryId last_of(const Entry& of_delivery, What what) const;
 
   const Board& board_;
   std::span<const Entry> trace_;
@@ -118,7 +128,8 @@ class Chronicle {
   std::vector<std::size_t> first_;  // of each job, into by_job_; one more at the end
   std::vector<EntryId> by_job_;
   std::map<EntryId, std::size_t> handled_before_;
-  std::vector<EntryId> stalls_;
+  std::map<std::pair<PartId, What>, std::vector<EntryId>> of_parts_;  // the events that belong to no job
+  std::map<std::pair<MessageId, std::uint32_t>, EntryId> timeouts_;   // by delivery
 };
 
 }  // namespace ackboard

@@ -4,8 +4,11 @@
 #include <set>
 #include <vector>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/parts/consumer.hpp"
 
 namespace ackboard {
 namespace {
@@ -26,12 +29,26 @@ constexpr Progress kWithIt{later("{1} during {2}"), later("{1} with it in its bu
                            later("{1} with it on its way")};
 constexpr Progress kStopped{later("{1} during {2}"), later("{1} in its buffer"), later("{1} on its way")};
 
+// These fail a handler by design, without a fault that the reader knows of.
+bool is_refusal(What what) {
+  return what == What::throttled || what == What::queued || what == What::effect_missing ||
+         what == claim_events().busy;
+}
+
 class Comeback {
  public:
   Comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery, bool tells_stop)
       : draft_(draft), chronicle_(chronicle), delivery_(delivery), tells_stop_(tells_stop) {}
 
   void say() {
+    if (is_webhook()) return say_failed_send(draft_, chronicle_, delivery_);
+    const EntryId killed = chronicle_.timeout_of(delivery_);
+    if (killed != kNoEntry && killed < delivery_.given_back() && !has(What::acknowledged)) {
+      say_timeout(draft_, chronicle_, delivery_);
+      if (has(What::lease_ended))
+        draft_.extend("{1}, so its lease ended {2}", {at_time(delivery_.given_back())});
+      return;
+    }
     if (was_delayed(chronicle_, delivery_)) return say_delayed();
     delivery_.has(What::lease_ended) ? say_lease() : say_connection();
   }
@@ -40,25 +57,35 @@ class Comeback {
   void say_loss() {
     const EntryId root = root_of_loss();
     const Entry& entry = chronicle_[root];
+    if (entry.what == What::timed_out) return say_timeout(draft_, chronicle_, delivery_);
     if (entry.what != What::crashed) return say_lost_with(root);
     if (chronicle_.part_of(root).role == Role::broker) return say_broker_crash(root);
-    draft_.say("{1} crashed {2}", {chronicle_.part_of(root).name, at_time(root)});
-    say_place_of_crash(root);
+    say_crash(root);
+  }
+
+  void say_crash(EntryId crash) {
+    draft_.say("{1} crashed {2}", {chronicle_.part_of(crash).name, at_time(crash)});
+    say_place_of_crash(crash);
   }
 
   // What ended the delivery after its lease; kNoEntry: nothing did, or it is told with its lease.
   [[nodiscard]] EntryId late_loss() const {
-    if (!has(What::lease_ended)) return kNoEntry;
+    const EntryId overdue = std::max((*this)[What::lease_ended], (*this)[What::send_failed]);
+    if (overdue == kNoEntry || is_blocked_by_claim(delivery_) || (is_webhook() && !has(What::received)))
+      return kNoEntry;
     const EntryId ended = std::max((*this)[What::attempt_stopped], (*this)[What::discarded]);
     const EntryId next = delivery_.next;
-    const bool is_told = has(What::attempt_stopped) && (next == kNoEntry || ended < next);
-    return ended > (*this)[What::lease_ended] && !is_told ? root_of_loss() : kNoEntry;
+    const bool is_told = !is_webhook() && has(What::attempt_stopped) && (next == kNoEntry || ended < next);
+    return ended > overdue && !is_told ? root_of_loss() : kNoEntry;
   }
 
  private:
   [[nodiscard]] EntryId operator[](What what) const { return delivery_[what]; }
   [[nodiscard]] bool has(What what) const { return delivery_.has(what); }
   [[nodiscard]] const Part& consumer() const { return chronicle_.part_of((*this)[What::received]); }
+  [[nodiscard]] bool is_webhook() const {
+    return is_webhook_part(chronicle_.board(), chronicle_[(*this)[What::sent]].part);
+  }
 
   void say_connection() {
     const EntryId cause = chronicle_[delivery_.given_back()].cause;
@@ -67,7 +94,8 @@ class Comeback {
                  {broker_words(chronicle_.board(), chronicle_[cause].part), at_time(cause)});
       return;
     }
-    if (chronicle_[cause].what == What::partition_moved) return say_move(cause);
+    if (chronicle_[cause].what == What::partition_moved)
+      return say_rebalance(draft_, chronicle_, delivery_, cause);
     if (chronicle_.part_of(delivery_.given_back()).queue_kind->has_positions) {
       const EntryId failed = failure_of_another(cause);
       if (failed != kNoEntry) return say_went_back(failed);
@@ -116,63 +144,6 @@ class Comeback {
                {job, chronicle_.part_of(failed).name, when});
   }
 
-  // Nobody gave it back: whoever read on began at the last committed position.
-  void say_move(EntryId moved) {
-    const Entry& entry = chronicle_[moved];
-    say_why_it_moved(moved);
-    const Board& board = chronicle_.board();
-    const bool is_known = entry.detail < 255;  // one that names its link
-    const std::string owner = is_known ? board.parts[index(board.links[entry.detail].client)].name
-                                       : ackboard::say("another consumer");
-    const std::size_t repeated = chronicle_.handled_before(moved);
-    draft_.clause().say(
-        "the partition moved to {1} {2}, whose last committed position was {3}",
-        {owner, at_time(moved), count_words(rounded_text(Quantity::count, std::int64_t{entry.delivery}))});
-    if (repeated == 0) return;
-    const StoryPiece count = count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(repeated)));
-    draft_.extend(repeated == 1 ? later("{1}, so {2} record was handled again")
-                                : later("{1}, so {2} records were handled again"),
-                  {count});
-  }
-
-  // Whoever read it may have left the group long before another came to read on; what led that other there is
-  // not why it came back.
-  [[nodiscard]] EntryId why_it_moved(EntryId moved) const {
-    const Entry& sent = chronicle_[(*this)[What::sent]];
-    const bool is_known = sent.detail < 255;  // one that names its link
-    for (EntryId id = next_of((*this)[What::sent]); is_known && id < moved; id = next_of(id)) {
-      const Entry& entry = chronicle_[id];
-      if (entry.what == What::member_gone && entry.part == sent.part && entry.detail == sent.detail)
-        return id;
-    }
-    return chronicle_[moved].cause;
-  }
-
-  void say_why_it_moved(EntryId moved) {
-    EntryId id = why_it_moved(moved);
-    while (chronicle_[id].what == What::member_gone || chronicle_[id].what == What::connection_closed ||
-           chronicle_[id].what == What::connection_lost || chronicle_[id].what == What::restarted ||
-           chronicle_[id].what == What::subscribed || chronicle_[id].what == What::reconnected) {
-      id = chronicle_[id].cause;
-    }
-    const std::string& who = chronicle_.part_of(id).name;
-    if (chronicle_[id].what == What::crashed) {
-      draft_.say("{1} crashed {2}", {who, at_time(id)});
-      const JobId job = chronicle_[chronicle_[id].cause].job;
-      if (job == delivery_.job) {
-        draft_.extend("{1} {2}", {crash_place(chronicle_.part_of(id), chronicle_[id])});
-      } else if (job != kNoJob) {
-        draft_.extend("{1} on {2}", {job_words(job)});
-      }
-    } else if (chronicle_[id].what == What::heartbeats_lost) {
-      draft_.say("{1} was taken for dead {2}", {who, at_time(id)});
-    } else if (chronicle_[id].what == What::polled_late) {
-      draft_.say("{1} had worked for too long on what it had read {2}", {who, at_time(id)});
-    } else {
-      draft_.say("the group changed {1}", {at_time(id)});
-    }
-  }
-
   // A handler requeued it, and the broker hid it for a while. No lease ran out.
   void say_delayed() {
     const EntryId other = has(What::marked) ? failure_in_batch() : kNoEntry;
@@ -203,13 +174,7 @@ class Comeback {
   // A crash, or the crossing with which a connection was lost.
   [[nodiscard]] EntryId root_of_loss() const { return root_of(loss()); }
 
-  [[nodiscard]] EntryId root_of(EntryId id) const {
-    while (chronicle_[id].what == What::connection_closed || chronicle_[id].what == What::connection_lost ||
-           chronicle_[id].what == What::restarted) {
-      id = chronicle_[id].cause;
-    }
-    return id;
-  }
+  [[nodiscard]] EntryId root_of(EntryId id) const { return root_of_disconnect(chronicle_, id); }
 
   // Whether that loss is what stopped the attempt: one that finishes without its connection may be stopped by
   // something later.
@@ -252,6 +217,9 @@ class Comeback {
               ? later("{1} closed its connection {2}, for a message had been unacknowledged for too long")
               : later("{1} closed its connection {2}, for its heartbeats did not come"),
           {broker_words(chronicle_.board(), entry.part), at_time(root)});
+    } else if (is_webhook()) {
+      draft_.say("its connection was lost {1}", {at_time(root)});
+      return say_progress(kWhileThisOne);
     } else if (entry.job != kNoJob && queues != nullptr && queues->has_positions) {
       return void(draft_.say("{1} went back to {2} {3} and read on from there",
                              {consumer().name, whose, at_time(root)}));
@@ -320,7 +288,9 @@ class Comeback {
     } else if (has(What::discarded)) {
       draft_.extend(has(What::received) ? words.buffered : words.travelling);
     } else if (has(What::attempt_ended) && !has(What::acknowledged)) {
-      draft_.extend("{1}, and no step acknowledges it");
+      if (has(What::failed)) return;
+      draft_.extend(phrase_at(chronicle_.board(), chronicle_[(*this)[What::sent]].part,
+                              later("{1}, and no step acknowledges it")));
     }
   }
 
@@ -344,7 +314,13 @@ class Comeback {
     const bool running = has(What::attempt_started) && (*this)[What::attempt_started] < end;
     const bool received = has(What::received) && (*this)[What::received] < end;
     const bool acknowledged = has(What::acknowledged) && (*this)[What::acknowledged] < end;
-    if (running && !acknowledged && would_have_fit(end)) {
+    if (const EntryId last = (*this)[What::renewal_ended]; last != kNoEntry && last < end) {
+      const Duration most =
+          std::any_cast<const ConsumerParams&>(consumer().params).max_renewal.value_or(kEndless);
+      draft_.say("{1} stopped renewing {2}, after its `max_renewal` of {3}",
+                 {consumer().drafted, at_time(last), exact_text(most)});
+      draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+    } else if (running && !acknowledged && would_have_fit(end)) {
       draft_.say("it waited in the buffer of {1} {2}",
                  {consumer().name, until_time((*this)[What::attempt_started])});
       draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
@@ -367,11 +343,7 @@ class Comeback {
     }
     if (trouble == kNoEntry && has(What::received))
       trouble = chronicle_.stall_of(chronicle_[(*this)[What::received]].part, (*this)[What::sent], end);
-    if (trouble != kNoEntry) {
-      StoryDraft reason(chronicle_);
-      say_trouble(reason, chronicle_, trouble);
-      draft_.extend("{1}, for {2}", {reason});
-    }
+    say_because(draft_, chronicle_, trouble);
     say_what_followed(end);
   }
 
@@ -379,6 +351,12 @@ class Comeback {
   void say_no_acknowledgment(EntryId end) {
     if (has(What::failed)) {
       draft_.extend("{1}, for its handler had failed {2}", {at_time((*this)[What::failed])});
+      const EntryId trouble = trouble_behind(chronicle_, (*this)[What::failed]);
+      const bool is_function = std::any_cast<const ConsumerParams&>(consumer().params).runtime.has_value();
+      if (trouble == kNoEntry || !(is_function || is_refusal(chronicle_[trouble].what))) return;
+      StoryDraft reason(chronicle_);
+      say_trouble(reason, chronicle_, trouble);
+      draft_.extend("{1} ({2})", {reason.outline()}).mention_all(reason);
       return;
     }
     if (!has(What::marked)) {
@@ -458,6 +436,11 @@ void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryT
 void say_stop(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
   draft.mention(delivery[What::attempt_stopped]);
   Comeback(draft, chronicle, delivery, true).say_loss();
+}
+
+void say_crash_during(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery,
+                      EntryId crash) {
+  Comeback(draft, chronicle, delivery, true).say_crash(crash);
 }
 
 void say_late_losses(StoryDraft& draft, const Chronicle& chronicle,

@@ -16,6 +16,19 @@ void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryT
 // `ack`".
 void say_stop(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery);
 
+// Writes two clauses: why the group rebalanced, and where the `partition_moved` event `moved` made it resume.
+void say_rebalance(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery,
+                   EntryId moved);
+
+// Writes one clause: where the consumer's crash caught this delivery.
+void say_crash_during(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery,
+                      EntryId crash);
+
+// Adds a clause if the delivery's handler failed or was stopped before `until`, unless the draft says so
+// already.
+void say_bad_end(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery,
+                 EntryId until = EntryId{UINT32_MAX});
+
 // A clause for each loss that ended what was still under way after its lease had ended and the message had
 // been given to another delivery: without it the job would have had its effect.
 void say_late_losses(StoryDraft& draft, const Chronicle& chronicle,

@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
+#include "explain/story/trouble.hpp"
 
 namespace ackboard {
 namespace {
@@ -74,6 +76,7 @@ void say_alike(StoryDraft& draft, const Chronicle& chronicle, const std::vector<
 // The end of the trace came before the attempt could show why its lease was too short.
 bool is_cut(const DeliveryTrack& delivery) {
   if (!delivery.has(What::lease_ended) || !delivery.has(What::attempt_started)) return false;
+  if (is_blocked_by_claim(delivery)) return false;
   constexpr std::array kShown{What::acknowledged, What::attempt_ended, What::attempt_stopped};
   return delivery[What::attempt_started] < delivery[What::lease_ended] &&
          std::none_of(kShown.begin(), kShown.end(), [&](What what) { return delivery.has(what); });
@@ -97,7 +100,8 @@ std::vector<StoryDraft> reasons_of(const StoryDraft& draft, const Chronicle& chr
   std::vector<StoryDraft> reasons, cut;
   std::set<std::string> shown;
   for (const DeliveryTrack& delivery : deliveries) {
-    if (delivery.given_back() == kNoEntry) continue;  // a full queue dropped what its consumer had
+    // A full queue may have dropped what its consumer had.
+    if (delivery.given_back() == kNoEntry && !delivery.has(What::send_failed)) continue;
     StoryDraft reason(chronicle);
     say_comeback(reason, chronicle, delivery);
     const EntryId root = reason.first_time(), time = reason.last_time();
@@ -105,8 +109,8 @@ std::vector<StoryDraft> reasons_of(const StoryDraft& draft, const Chronicle& chr
     if (is_told && (root == time || draft.tells(time))) continue;
     const bool is_shown = !is_cut(delivery);
     std::vector<StoryDraft>& into = is_shown ? reasons : cut;
-    into.push_back(is_told && !was_delayed(chronicle, delivery) ? after_what_is_told(chronicle, reason)
-                                                                : reason);
+    const bool is_lease = delivery.has(What::lease_ended) && !was_delayed(chronicle, delivery);
+    into.push_back(is_told && is_lease ? after_what_is_told(chronicle, reason) : reason);
     if (is_shown) shown.insert(into.back().outline());
   }
   for (StoryDraft& reason : cut) {
@@ -116,6 +120,18 @@ std::vector<StoryDraft> reasons_of(const StoryDraft& draft, const Chronicle& chr
 }
 
 }  // namespace
+
+void say_bad_end(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery,
+                 EntryId until) {
+  const EntryId end = delivery[delivery.has(What::failed) ? What::failed : What::attempt_stopped];
+  if (end == kNoEntry || end > until) return;
+  StoryDraft why(chronicle);
+  (delivery.has(What::failed) ? say_why_failed : say_stop)(why, chronicle, delivery);
+  const std::vector<EntryId> known = draft.entries();
+  const EntryId root = why.first_time() == kNoEntry ? why.entries().front() : why.first_time();
+  const auto is_known = [&](EntryId id) { return std::binary_search(known.begin(), known.end(), id); };
+  if (!is_known(root) && !is_known(end)) draft.clause().say("{1}", {why});
+}
 
 void say_comebacks(StoryDraft& draft, const Chronicle& chronicle,
                    const std::vector<DeliveryTrack>& deliveries) {

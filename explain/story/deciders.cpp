@@ -34,7 +34,7 @@ void Deciders::read(JobId job) {
       last_gone_ = id;
       last_gone = job;
     }
-    stored += std::uint32_t{entry.what == What::stored};
+    stored += std::uint32_t{entry.what == What::stored || entry.what == What::redriven};
     gone += std::uint32_t{removes_message(entry.what)};
   }
   const bool may_come = published == kNoEntry || under_way > 0 ||
@@ -82,6 +82,7 @@ EntryId peak_of(const Chronicle& chronicle) {
   for (std::size_t at = 1; at <= chronicle.trace().size(); ++at) {
     const EntryId id{static_cast<std::uint32_t>(at)};
     held -= std::int64_t{removes_message(chronicle[id].what)};
+    held += std::int64_t{chronicle[id].what == What::redriven};
     if (chronicle[id].what != What::stored || ++held <= most) continue;
     most = held;
     peak = id;

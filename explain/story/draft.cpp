@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "explain/story/webhook.hpp"
 #include "io/text/decimal_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/step_kind.hpp"
@@ -196,7 +197,7 @@ Story StoryDraft::finish(StoryKind kind, EntryId entry) const {
 
 namespace {
 
-std::string the_only(const Board& board, PartId part, Role role, const char* words) {
+std::string the_only(const Board& board, PartId part, Role role, std::string_view words) {
   const auto others = std::count_if(board.parts.begin(), board.parts.end(),
                                     [role](const Part& each) { return each.role == role; });
   return others == 1 ? say(words) : board.parts[index(part)].name;
@@ -207,7 +208,7 @@ std::string of_whom(const std::string& what, JobId job) {
   return job == kNoJob ? what : say("{1} of job {2}", {what, job_number(job)});
 }
 
-std::string after_handling(Handled handled, JobId of) {
+std::string after_handling(const Part& part, Handled handled, JobId of) {
   const auto arrived = [of](const char* what) {
     return say("right after {1} had arrived", {of_whom(say(what), of)});
   };
@@ -215,7 +216,8 @@ std::string after_handling(Handled handled, JobId of) {
     case Handled::publish:
       return arrived(later("a publish"));
     case Handled::acknowledgment:
-      return arrived(later("an acknowledgment"));
+      return arrived(part.queue_kind != nullptr && part.queue_kind->is_sender ? later("a 2xx response")
+                                                                              : later("an acknowledgment"));
     case Handled::delivery:
       return arrived(later("a delivery"));
     case Handled::request:
@@ -250,7 +252,7 @@ std::string between_steps(const Part& part, std::size_t finished_steps, JobId of
 }  // namespace
 
 std::string broker_words(const Board& board, PartId broker) {
-  return the_only(board, broker, Role::broker, later("the broker"));
+  return the_only(board, broker, Role::broker, phrase_at(board, broker, later("the broker")));
 }
 
 std::string users_words(const Board& board, PartId users) {
@@ -351,7 +353,7 @@ std::string step_words(const Part& part, std::size_t step) {
 std::string crash_place(const Part& part, const Entry& crash, JobId of) {
   if (crash.detail == kCrashedByTime) return {};
   if ((crash.detail & kCrashedAfterEvent) != 0)
-    return after_handling(static_cast<Handled>(crash.detail & ~kCrashedAfterEvent), of);
+    return after_handling(part, static_cast<Handled>(crash.detail & ~kCrashedAfterEvent), of);
   const std::size_t step = (crash.detail - 1U) / 2;
   const bool after = (crash.detail - 1U) % 2 == 1;
   return between_steps(part, step + std::size_t{after}, of);

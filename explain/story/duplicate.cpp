@@ -5,11 +5,13 @@
 #include <string>
 
 #include "explain/story/chronicle.hpp"
+#include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/part_kind.hpp"
 #include "sim/step_kind.hpp"
@@ -190,8 +192,7 @@ class Duplicate {
     } else {
       say_second_copy();
     }
-    say_expired_guard();
-    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
+    say_guards();
     mention_record();
     return draft_.finish(StoryKind::duplicate, again_);
   }
@@ -232,8 +233,14 @@ class Duplicate {
       draft_.clause().say("the answer of {1} was lost {2}", {asked, at_time(lost)});
     } else if (const EntryId slow = delivery[What::slowed]; slow != kNoEntry && slow < again_) {
       say_trouble(draft_.clause(), chronicle_, slow);
+    } else if (const Entry& next = chronicle_.trace()[index(rival_)];
+               next.what == What::error_answered && next.cause == rival_) {
+      say_trouble(draft_.clause(), chronicle_, EntryId{static_cast<std::uint32_t>(rival_) + 1});
     } else {
       draft_.clause().say("{1} had not answered in time", {asked});
+      if (const EntryId queued = trouble_before(chronicle_, rival_);
+          chronicle_[queued].what == What::queued && chronicle_[queued].part == chronicle_[rival_].part)
+        say_because(draft_, chronicle_, queued);
     }
     draft_.clause().say("{1} asked again", {consumer.name});
     draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
@@ -274,13 +281,17 @@ class Duplicate {
   void say_delivered(const DeliveryTrack& delivery, bool is_next) {
     const EntryId before = chronicle_[delivery[What::sent]].cause;
     if (chronicle_[before].what == What::redriven)
-      draft_.clause().say("it was moved out of the dead-letter queue {1}", {at_time(before)});
+      draft_.clause().say(phrase_at(chronicle_.board(), chronicle_[before].part,
+                                    later("it was moved out of the dead-letter queue {1}")),
+                          {at_time(before)});
     const bool arrived = delivery.has(What::received);  // else it is told next how it was lost
     const std::string broker = broker_words(chronicle_.board(), chronicle_[delivery[What::sent]].part);
     const StoryPlace when = at_time(delivery[arrived ? What::received : What::sent]);
     if (is_next) {
-      draft_.clause().say(arrived ? later("{1} delivered it again {2}") : later("{1} sent it again {2}"),
-                          {broker, when});
+      draft_.clause().say(
+          phrase_at(chronicle_.board(), chronicle_[delivery[What::sent]].part,
+                    arrived ? later("{1} delivered it again {2}") : later("{1} sent it again {2}")),
+          {broker, when});
     } else {
       draft_.clause().say(arrived ? later("{1} delivered it {2} {3}") : later("{1} sent it {2} {3}"),
                           {broker, count_words(nth_time(delivery.number)), when});
@@ -346,6 +357,29 @@ class Duplicate {
     StoryDraft stop(chronicle_);
     say_stop(stop, chronicle_, earlier);
     return stop;
+  }
+
+  // Says why each guard let the repeat through: the claim, the deduplication table, and the called part.
+  void say_guards() {
+    const DeliveryTrack& first = track_.delivery(chronicle_[rival_]);
+    const DeliveryTrack& repeat = track_.delivery(chronicle_[again_]);
+    const Part& consumer = chronicle_.part_of(repeat[What::attempt_started]);
+    const bool is_call = chronicle_.part_of(again_).role == Role::called;
+    const bool has_table = has_step(consumer, StepRole::records) || has_step(consumer, StepRole::looks_up);
+    const bool has_claim = say_claim_let_through(draft_, chronicle_, first, repeat, again_);
+    const EntryId recorded = first[What::key_recorded];
+    const EntryId checked =
+        repeat[repeat.has(What::key_not_found) ? What::key_not_found : What::key_recorded];
+    const bool is_same_table =
+        chronicle_[recorded].part == chronicle_[checked].part && !first.has(What::rolled_back);
+    const bool is_erased = is_same_table && say_key_erased(draft_, chronicle_, recorded, checked);
+    if (!is_call && (is_erased || (has_claim && !has_table))) return;
+    const bool has_raced = is_call && repeat.has(What::key_not_found) &&
+                           (recorded == kNoEntry || recorded > checked) &&
+                           chronicle_.part_of(checked).kind->keeps_records;
+    if (has_raced) draft_.clause().say("its check found no key in {1}", {chronicle_.part_of(checked).name});
+    say_expired_guard();
+    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
   }
 
   // A call is repeated only if both the consumer's own table and the service let it through.

@@ -1,13 +1,18 @@
 // Why a measure came out as it did, told by the job that decided it.
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string>
 
 #include "explain/story/chronicle.hpp"
+#include "explain/story/claims.hpp"
 #include "explain/story/deciders.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
+#include "explain/story/stale.hpp"
+#include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/decimal_text.hpp"
 
 namespace ackboard {
@@ -106,18 +111,23 @@ class GoalStory {
 
   Cause tell_unsettled(bool is_applied) {
     waits_for_others_ = false;
-    draft_.say("{1} is still held by the broker", {job()});
+    const auto phrase = [this](std::string_view english) {
+      return phrase_at(chronicle_.board(), holder(), english);
+    };
+    draft_.say(phrase(later("{1} is still held by the broker")), {job()});
     if (!is_applied)
       draft_.extend(track_.effects.empty() ? later("{1}, and has no effect")
                                            : later("{1}, and lacks an effect"));
-    if (ended_unacknowledged()) draft_.extend("{1}, for its handler never acknowledges");
+    if (ended_unacknowledged()) draft_.extend(phrase(later("{1}, for its handler never acknowledges")));
     return tell_causes();
   }
 
-  Cause tell_without_effect() {
+  // If several effects are lost, it explains `wanted` or else the first.
+  Cause tell_without_effect(std::uint8_t wanted = 0) {
     if (track_.publishes.empty()) return tell_unpublished();
     if (const auto lost = lost_effects(chronicle_, track_); !lost.empty())
-      return of_story(tell_lost_write(chronicle_, track_, lost.front()));
+      return of_story(tell_lost_write(
+          chronicle_, track_, std::count(lost.begin(), lost.end(), wanted) > 0 ? wanted : lost.front()));
     for (const MessageTrack& message : track_.messages) {
       if (message.gone == kNoEntry || chronicle_[message.gone].what != What::dead_lettered) continue;
       return of_story(tell_dead_letter(chronicle_, track_, message.gone));
@@ -194,7 +204,8 @@ class GoalStory {
     return std::any_of(track_.messages.begin(), track_.messages.end(), [](const MessageTrack& message) {
       if (message.gone != kNoEntry || message.deliveries.empty()) return false;
       const DeliveryTrack& last = message.deliveries.back();
-      return last.has(What::attempt_ended) && !last.has(What::acknowledged) && !last.has(What::marked);
+      return last.has(What::attempt_ended) && !last.has(What::acknowledged) && !last.has(What::marked) &&
+             !last.has(What::failed);
     });
   }
   [[nodiscard]] Cause cause(EntryId decided) const {
@@ -216,7 +227,17 @@ class GoalStory {
     if (!road_.has_comebacks()) road_.add_losses(message.publish > 0, started);
     road_.say_publishes(message.publish);
     road_.say_meanwhile(Road::kAtTheEnd);
+    if (number <= message.deliveries.size()) say_waits(message.deliveries[number - 1], end);
     return cause(end);
+  }
+
+  // The delivery that came through may have waited for a claim, a free slot or a rate limit.
+  void say_waits(const DeliveryTrack& delivery, EntryId end) {
+    std::array waits{delivery[claim_events().busy], delivery[What::throttled], delivery[What::queued]};
+    std::sort(waits.begin(), waits.end());
+    for (const EntryId wait : waits) {
+      if (wait != kNoEntry && wait < end) say_trouble(draft_.clause(), chronicle_, wait);
+    }
   }
 
   // Of a head that names no moment, `decided` is kNoEntry.
@@ -234,16 +255,22 @@ class GoalStory {
       say_down(draft_.clause(), chronicle_, down);
     }
     road_.say_meanwhile(Road::kAtTheEnd);
+    for (const MessageTrack& message : track_.messages) {
+      if (decided == kNoEntry && chronicle_[message.gone].what != What::settled)
+        say_blocking_claim(draft_, chronicle_, message);
+    }
     if (!waits_for_others_) say_end_of_run();
     return cause(decided);
   }
 
   // After which the broker that holds it was not up again.
-  [[nodiscard]] EntryId crash_of_its_broker() const {
+  [[nodiscard]] EntryId crash_of_its_broker() const { return last_crash_of(chronicle_, holder()); }
+
+  // The broker that still holds a message of the job; kNoPart if none does.
+  [[nodiscard]] PartId holder() const {
     const auto held = std::find_if(track_.messages.begin(), track_.messages.end(),
                                    [](const MessageTrack& message) { return message.gone == kNoEntry; });
-    if (held == track_.messages.end()) return kNoEntry;
-    return last_crash_of(chronicle_, chronicle_[track_.publishes[held->publish].stored].part);
+    return held == track_.messages.end() ? kNoPart : chronicle_[track_.publishes[held->publish].stored].part;
   }
 
   // Nothing befell it: there was not the time.
@@ -281,6 +308,18 @@ std::optional<Cause> tell_not_drained(const Chronicle& chronicle, const Deciders
   return std::nullopt;
 }
 
+Cause tell_stale(const Chronicle& chronicle) {
+  const std::optional<StaleValue> stale = find_stale_value(chronicle);
+  if (!stale) return {};
+  if (stale->written != kNoEntry) return tell_overwrite(chronicle, *stale);
+  Cause cause = GoalStory(chronicle, stale->newest).tell_without_effect(stale->effect);
+  StoryDraft head(chronicle);
+  head.say("{1}, the newest event of its entity, never set `{2}`",
+           {job_words(stale->newest), chronicle.board().effects_of(stale->newest)[stale->effect].name});
+  cause.sentence = head.sentence() + " " + cause.sentence;
+  return cause;
+}
+
 // What a kind of measure tells before all others; nothing: what is told of all.
 std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deciders, ToldBy told_by) {
   const auto story = [&](const std::optional<JobId>& job) { return GoalStory(chronicle, *job); };
@@ -295,6 +334,7 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
       if (deciders.half_done) return story(deciders.half_done).tell_without_effect();
       break;
     case ToldBy::stale:
+      return tell_stale(chronicle);
     case ToldBy::out_of_order:
       if (deciders.out_of_order) return story(deciders.out_of_order).tell_overtaken(*deciders.overtaker);
       break;

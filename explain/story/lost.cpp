@@ -1,31 +1,20 @@
-// Why an accepted job lacks an effect, and why a message was set aside.
+// Why an accepted job lacks an effect.
 #include <algorithm>
 #include <utility>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
 namespace {
-
-bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
-  if (track.publishes.empty()) return false;
-  if (track.confirmed != kNoEntry) return true;  // though asked for again and then refused
-  const Part& users = chronicle.part_of(track.publishes.front().published);
-  const std::span<const EntryId> entries = chronicle.entries_of(track.job);
-  const auto count = [&](What what) {
-    return std::count_if(entries.begin(), entries.end(), [&](EntryId id) {
-      return chronicle[id].what == what && &chronicle.part_of(id) == &users;
-    });
-  };
-  return !awaits_confirms(users) && count(What::published) > count(What::told_failed);
-}
 
 const std::vector<Effect>& effects_due(const Chronicle& chronicle, const JobTrack& track) {
   return chronicle.board().effects_of(track.job);
@@ -77,21 +66,6 @@ bool is_set_aside(const Chronicle& chronicle, const JobTrack& track, QueueId que
                      [&](QueueId each) { return is_set_aside(chronicle, track, each); });
 }
 
-// The broker did not want to keep it any longer, whatever tries were left.
-bool has_outstayed(const Chronicle& chronicle, EntryId gone) {
-  const What why = chronicle[chronicle[gone].cause].what;
-  return why == What::overflowed || why == What::expired;
-}
-
-// `when`: kNoEntry if that is told already.
-void say_outstayed(StoryDraft& draft, const Chronicle& chronicle, EntryId gone, EntryId when) {
-  const std::string broker = broker_words(chronicle.board(), chronicle[gone].part);
-  draft.say(chronicle[chronicle[gone].cause].what == What::overflowed
-                ? later("the queue of {1} was full {2}, and this was its oldest message")
-                : later("it had waited in {1} for too long {2}"),
-            {broker, at_time(when)});
-}
-
 class LostWrite {
  public:
   LostWrite(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect)
@@ -105,7 +79,8 @@ class LostWrite {
     if (is_further && chronicle_[last.gone].what == What::settled) return tell_unpublished(last);
     switch (chronicle_[last.gone].what) {
       case What::dropped:
-        return tell_dropped(last);
+        say_dropped(draft_, chronicle_, last);
+        return finish(last.gone);
       case What::lost_in_crash:
         return tell_forgotten(last);
       case What::skipped:
@@ -159,6 +134,10 @@ class LostWrite {
     return broker_words(chronicle_.board(), chronicle_[entry].part);
   }
 
+  [[nodiscard]] std::string_view phrase(EntryId entry, std::string_view english) const {
+    return phrase_at(chronicle_.board(), chronicle_[entry].part, english);
+  }
+
   // It never came to the broker whose consumers were to do it: who handled it before did not publish it.
   Story tell_unpublished(const MessageTrack& message) {
     const QueueId queue = queue_of(chronicle_, track_, effect_);
@@ -169,6 +148,11 @@ class LostWrite {
       if (entry.what == What::unrouted && entry.part == next) return tell_unrouted(publish);
       if (entry.what == What::ignored && entry.part == next) return tell_ignored(publish);
     }
+    for (const Part& provider : chronicle_.board().parts) {
+      if (provider.notifies != next) continue;
+      draft_.clause().say("{1} never charged it, so it sent no event to {2}", {provider.name, where});
+      return finish(message.gone);
+    }
     for (const DeliveryTrack& delivery : message.deliveries) {
       if (!delivery.has(What::attempt_stopped) || !delivery.has(What::transaction_committed)) continue;
       say_stop(draft_.clause(), chronicle_, delivery);
@@ -176,7 +160,10 @@ class LostWrite {
     }
     const DeliveryTrack& last = message.deliveries.back();
     if (last.has(What::suppressed)) {
-      draft_.clause().say("the repeat was stopped, for its key was recorded").mention(last[What::suppressed]);
+      if (!say_skipped_by_claim(draft_, chronicle_, track_, last))
+        draft_.clause()
+            .say("the repeat was stopped, for its key was recorded")
+            .mention(last[What::suppressed]);
     } else if (is_acknowledged_after_failure(last)) {
       say_acknowledged_after_failure(last);
     } else {
@@ -270,22 +257,11 @@ class LostWrite {
     return false;
   }
 
-  Story tell_dropped(const MessageTrack& message) {
-    say_comebacks(draft_, chronicle_, message.deliveries);
-    if (has_outstayed(chronicle_, message.gone)) {
-      say_outstayed(draft_.clause(), chronicle_, message.gone, message.gone);
-      return finish(message.gone);
-    }
-    draft_.clause().say("{1} dropped it {2} after {3}, for there is no dead-letter queue",
-                        {broker(message.gone), at_time(message.gone), nth_try(message.deliveries.size())});
-    say_late_losses(draft_, chronicle_, message.deliveries);
-    return finish(message.gone);
-  }
-
   Story tell_forgotten(const MessageTrack& message) {
     draft_.mention(chronicle_[message.gone].cause);
-    draft_.clause().say(message.deliveries.empty() ? later("{1} crashed {2} before it had delivered it")
-                                                   : later("{1} crashed {2} before it was settled"),
+    draft_.clause().say(message.deliveries.empty()
+                            ? later("{1} crashed {2} before it had delivered it")
+                            : phrase(message.gone, later("{1} crashed {2} before it was settled")),
                         {broker(message.gone), at_time(message.gone)});
     draft_.clause().say(why_forgotten(message));
     return finish(message.gone);
@@ -317,6 +293,14 @@ class LostWrite {
                             ? later("the position that was committed with {1} {2} stood for it too")
                             : later("the acknowledgment of {1} {2} stood for it too"),
                         {job_words(chronicle_[commit].job), at_time(commit)});
+    const EntryId end = std::max(last[What::attempt_stopped], last[What::attempt_ended]);
+    if (end > message.gone) {
+      if (last[What::attempt_started] < message.gone)
+        draft_.extend("{1} while its handler was still running");
+      say_bad_end(draft_, chronicle_, last);
+    } else if (last[What::discarded] > message.gone) {
+      say_stop(draft_.clause(), chronicle_, last);
+    }
     return finish(message.gone);
   }
 
@@ -331,7 +315,7 @@ class LostWrite {
                         {consumer, at_time(last[What::acknowledged])});
     if (const EntryId end = chronicle_[last[What::discarded]].cause; chronicle_[end].what == What::crashed)
       draft_.clause().say("{1} crashed {2}", {consumer, at_time(end)});
-    draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+    say_nothing_left(message);
     return finish(message.gone);
   }
 
@@ -347,14 +331,17 @@ class LostWrite {
         consumer.steps.begin(), consumer.steps.end(),
         [this](const BoardStep& step) { return has_effect(step.kind->role) && step.effect == effect_; });
     if (effect == consumer.steps.end()) {
-      draft_.clause().say("it was acknowledged {1} by a handler that has no effect",
-                          {at_time(last[What::acknowledged])});
+      draft_.clause().say(
+          phrase(message.gone, later("it was acknowledged {1} by a handler that has no effect")),
+          {at_time(last[What::acknowledged])});
       return finish(message.gone);
     }
-    if (last.has(What::suppressed)) return tell_recorded_first(message, last);
+    if (last.has(What::suppressed))
+      return say_skipped_by_claim(draft_, chronicle_, track_, last) ? finish(message.gone)
+                                                                    : tell_recorded_first(message, last);
     if (is_acknowledged_after_failure(last)) {
       say_acknowledged_after_failure(last);
-      draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+      say_nothing_left(message);
       return finish(message.gone);
     }
     if (effect->kind->role == StepRole::calls && last.has(What::recognized) && !last.has(What::failed)) {
@@ -363,11 +350,11 @@ class LostWrite {
       return finish(message.gone);
     }
     draft_.clause().say(
-        "it was acknowledged {1} before {2}",
+        phrase(message.gone, later("it was acknowledged {1} before {2}")),
         {at_time(last[What::acknowledged]), step_words(consumer, step_that_counts(consumer, effect))});
-    if (last.has(What::failed)) say_failure(last);
+    if (last.has(What::failed)) say_why_failed(draft_.clause(), chronicle_, last);
     if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
-    draft_.clause().say("{1} had nothing left to deliver again", {broker(message.gone)});
+    say_nothing_left(message);
     return finish(message.gone);
   }
 
@@ -375,21 +362,22 @@ class LostWrite {
     return delivery.has(What::failed) && delivery[What::failed] < delivery[What::acknowledged];
   }
 
-  void say_failure(const DeliveryTrack& delivery) {
-    const EntryId failed = delivery[What::failed], trouble = trouble_behind(chronicle_, failed);
-    if (trouble != kNoEntry)
-      return say_trouble(draft_.clause(), chronicle_, trouble, delivery[What::attempt_started]);
-    draft_.clause().say("its handler failed {1}", {at_time(failed)});
+  void say_nothing_left(const MessageTrack& message) {
+    draft_.clause().say(phrase(message.gone, later("{1} had nothing left to deliver again")),
+                        {broker(message.gone)});
   }
 
-  // Besides `on_failure`, a call's `on_error`, `on_409` or `on_422` can ask for that.
+  // Besides `on_failure`, a call's `on_error`, `on_409` or `on_422`, or `if_missing`, can ask for that.
   void say_acknowledged_after_failure(const DeliveryTrack& delivery) {
-    say_failure(delivery);
-    const PartId consumer = chronicle_[delivery[What::failed]].part;
-    draft_.clause().say(chronicle_.board().params<ConsumerParams>(consumer).on_failure == OnFailure::ack
-                            ? later("it was acknowledged anyway {1}, because `on_failure` is `ack`")
-                            : later("it was acknowledged anyway {1}"),
-                        {at_time(delivery[What::acknowledged])});
+    say_why_failed(draft_.clause(), chronicle_, delivery);
+    const EntryId failed = delivery[What::failed];
+    const bool is_usual =
+        chronicle_.board().params<ConsumerParams>(chronicle_[failed].part).on_failure == OnFailure::ack;
+    draft_.clause().say(
+        phrase(failed, is_usual ? later("it was acknowledged anyway {1}, because `on_failure` is `ack`")
+                                : later("it was acknowledged anyway {1}")),
+        {at_time(delivery[What::acknowledged])});
+    if (!is_usual && delivery.has(What::effect_missing)) draft_.extend("{1}, because `if_missing` is `ack`");
   }
 
   using StepPlace = std::vector<BoardStep>::const_iterator;
@@ -432,29 +420,34 @@ class LostWrite {
     const DeliveryTrack* stopped_later = nullptr;
     for (const MessageTrack& each : track_.messages) {
       for (const DeliveryTrack& delivery : each.deliveries) {
-        if (!delivery.has(What::key_recorded) || delivery.has(What::rolled_back)) continue;
+        const bool is_in_cache = delivery.has(What::key_recorded) &&
+                                 chronicle_.part_of(delivery[What::key_recorded]).kind->keeps_records;
+        if (!is_in_cache && (!delivery.has(What::key_recorded) || delivery.has(What::rolled_back))) continue;
         draft_.mention(delivery[What::key_recorded]);
         if (was_redelivered_first(delivery, repeat)) {
           say_comeback(draft_.clause(), chronicle_, delivery);
           stopped_later = &delivery;
         } else if (delivery.has(What::attempt_stopped)) {
           say_stop(draft_.clause(), chronicle_, delivery);
+        } else {
+          say_bad_end(draft_, chronicle_, delivery);
         }
       }
     }
-    draft_.clause().say("{1} delivered it again {2}",
+    draft_.clause().say(phrase(repeat[What::sent], later("{1} delivered it again {2}")),
                         {broker(repeat[What::sent]), at_time(repeat[What::received])});
     draft_.clause().say("that repeat was stopped, for its key was recorded although it was never {1}",
                         {say(effects_due(chronicle_, track_)[effect_].done)});
     draft_.mention(repeat[What::suppressed]);
-    if (stopped_later != nullptr) say_stop(draft_.clause(), chronicle_, *stopped_later);
+    if (stopped_later != nullptr) say_bad_end(draft_, chronicle_, *stopped_later);
     return finish(message.gone);
   }
 
   // Its lease ended and the repeat came while it was still handled; what stopped it came after that.
   static bool was_redelivered_first(const DeliveryTrack& delivery, const DeliveryTrack& repeat) {
-    return delivery.has(What::lease_ended) && delivery.has(What::attempt_stopped) &&
-           delivery.message == repeat.message && repeat[What::received] < delivery[What::attempt_stopped];
+    return (delivery.has(What::lease_ended) || delivery.has(What::send_failed)) &&
+           std::max(delivery[What::attempt_stopped], delivery[What::failed]) > repeat[What::received] &&
+           delivery.message == repeat.message;
   }
 
   const Chronicle& chronicle_;
@@ -464,6 +457,19 @@ class LostWrite {
 };
 
 }  // namespace
+
+bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
+  if (track.publishes.empty()) return false;
+  if (track.confirmed != kNoEntry) return true;  // though asked for again and then refused
+  const Part& users = chronicle.part_of(track.publishes.front().published);
+  const std::span<const EntryId> entries = chronicle.entries_of(track.job);
+  const auto count = [&](What what) {
+    return std::count_if(entries.begin(), entries.end(), [&](EntryId id) {
+      return chronicle[id].what == what && &chronicle.part_of(id) == &users;
+    });
+  };
+  return !awaits_confirms(users) && count(What::published) > count(What::told_failed);
+}
 
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
   std::vector<std::uint8_t> lost;
@@ -482,31 +488,6 @@ std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrac
 
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect) {
   return LostWrite(chronicle, track, effect).tell();
-}
-
-// ---- why a message was set aside ----
-
-Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
-  StoryDraft draft(chronicle);
-  const MessageTrack& message = track.message(chronicle[set_aside].message);
-  const std::size_t tries = chronicle[set_aside].delivery;
-  if (has_outstayed(chronicle, set_aside)) {
-    draft.say("{1} was dead-lettered {2}", {job_words(track.job), at_time(set_aside)});
-    say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
-  } else {
-    draft.say("{1} was dead-lettered {2} after {3}",
-              {job_words(track.job), at_time(set_aside), nth_try(tries)});
-  }
-  const bool is_copy = track.messages.size() > 1 && message.publish > 0;
-  if (is_copy) say_published_again(draft, chronicle, track, message.publish, message.publish - 1);
-  say_comebacks(draft, chronicle, message.deliveries);
-  if (track.effects.empty()) say_late_losses(draft, chronicle, message.deliveries);
-  if (track.effects.empty()) return draft.finish(StoryKind::dead_lettered, set_aside);
-  const EntryId effect = track.effects.front();
-  draft.clause("{1}, though {2}")
-      .say(effect < set_aside ? later("it had been {1} {2}") : later("it was {1} {2} all the same"),
-           {done_words(chronicle, effect), at_time(effect)});
-  return draft.finish(StoryKind::dead_lettered, set_aside);
 }
 
 }  // namespace ackboard

@@ -2,9 +2,11 @@
 
 #include <map>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/story.hpp"
+#include "explain/story/webhook.hpp"
 
 namespace ackboard {
 namespace {
@@ -25,6 +27,8 @@ const char* vain_for_message(What gone) {
 std::string MomentWords::of(EntryId id) const {
   const Entry& entry = chronicle_[id];
   if (entry.job == kNoJob) return of_connection(entry);
+  if (entry.job != job_ && entry.what == What::timed_out)
+    return say("reached its timeout on job {1} of the same batch", {job_number(entry.job)});
   if (entry.job != job_) {  // with what of another job the connection was lost
     StoryDraft loss(chronicle_);
     say_crash_or_loss(loss, chronicle_, id, job_);
@@ -65,8 +69,19 @@ std::string MomentWords::applied_words(EntryId id) const {
 
 std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
   const PartKind& kind = *part_of(entry).kind;
+  const auto phrase = [&](std::string_view english) {
+    return say(phrase_at(chronicle_.board(), entry.part, english));
+  };
+  if (entry.what == claim_events().released && entry.detail != 0)
+    return say("deleted the key, which another delivery had written");
   switch (entry.what) {
+    case What::send_failed:
+      return say(send_failure_words(entry));
+    case What::effect_missing:
+      return say("required `{1}`, which was not committed",
+                 {chronicle_.board().effects_of(job_)[entry.detail].name});
     case What::published:
+      if (part_of(entry).role == Role::called) return say("sent an event for the charge");
       if (entry.delivery > 1) return say("published it again");
       break;
     case What::publish_lost:
@@ -84,14 +99,19 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
       if (was_last_try(id)) return say("the lease of the last try ended");
       break;
     case What::returned:
-      if (was_last_try(id)) return say("took it back after the last try");
+      if (was_last_try(id)) return phrase(later("took it back after the last try"));
       break;
     case What::suppressed:
+      if (chronicle_[entry.cause].what == claim_events().busy)
+        return say("skipped it, because its key was claimed");
       if (had_effect_before(entry))
         return say("found its key recorded, too late to stop the {1}", {say(kind.effect.noun)});
       break;
     case What::settled_nothing:
-      return of_vain_acknowledgment(id, entry);
+      if (!is_webhook_part(chronicle_.board(), entry.part)) return of_vain_acknowledgment(id, entry);
+      if (part_of(entry).role != Role::broker)
+        return say("could not respond, because the connection was closed");
+      break;
     case What::settled:
       if (is_accepted_late(entry)) return say("accepted the late acknowledgment and forgot the message");
       break;
@@ -104,7 +124,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
     default:
       break;
   }
-  return say(event_kind(entry.what).sentence);
+  return phrase(event_kind(entry.what).sentence);
 }
 
 // What is set aside, or dropped, at once is not delivered again.
@@ -196,6 +216,11 @@ class MomentFinder {
     const auto own = chronicle_.entries_of(job_);
     if (own.empty()) return {};
     mark_own(own.back());
+    for (const MessageTrack& message : chronicle_.track(job_).messages) {
+      for (const DeliveryTrack& delivery : message.deliveries)
+        matters_[index(chronicle_.timeout_of(delivery))] = true;
+    }
+    matters_[index(kNoEntry)] = false;
     std::vector<EntryId> found;
     for (std::size_t at = 1; at < matters_.size() && keep_going_.at(at); ++at) {
       const EntryId id{static_cast<std::uint32_t>(at)};
@@ -216,6 +241,9 @@ class MomentFinder {
       if (entry.job != job_) continue;
       mark_with_causes(id);
       mark_lost_connection(entry);
+      mark_erasure(id);
+      if (entry.what == What::send_failed && SendFailure{entry.detail} == SendFailure::refused)
+        mark_outage(id);
     }
   }
 
@@ -238,9 +266,30 @@ class MomentFinder {
     mark_with_causes(last);
   }
 
+  // A crash erased what the store had been told about this job before.
+  void mark_erasure(EntryId id) {
+    const Entry& entry = chronicle_[id];
+    const auto last = seen_at_.find(entry.part);
+    const EntryId erased = last == seen_at_.end()
+                               ? kNoEntry
+                               : chronicle_.last_event(What::keys_erased, entry.part, last->second, id);
+    if (erased != kNoEntry) mark_with_causes(erased);
+    seen_at_[entry.part] = id;
+  }
+
+  // The sender found no endpoint to connect to.
+  void mark_outage(EntryId failed) {
+    for (const LinkId link : chronicle_.part_of(failed).links) {
+      const Link& each = chronicle_.board().links[index(link)];
+      const EntryId last = connection_[index(each.client)];
+      if (each.talk == Talk::consuming && chronicle_[last].what == What::connection_lost)
+        mark_with_causes(last);
+    }
+  }
+
   static bool is_loss(What what) {
     return what == What::publish_lost || what == What::confirm_lost || what == What::delivery_lost ||
-           what == What::acknowledgment_lost;
+           what == What::acknowledgment_lost || what == What::timed_out;
   }
 
   [[nodiscard]] bool follows(EntryId id) const {
@@ -250,7 +299,7 @@ class MomentFinder {
   }
 
   void count_held(const Entry& entry) {
-    if (entry.what == What::stored) ++held_[entry.part];
+    if (entry.what == What::stored || entry.what == What::redriven) ++held_[entry.part];
     if (removes_message(entry.what)) --held_[entry.part];
   }
 
@@ -265,8 +314,9 @@ class MomentFinder {
   const Chronicle& chronicle_;
   const AskNowAndThen& keep_going_;
   JobId job_;
-  std::vector<EntryId> connection_;  // of each part, lost or there again: the last so far
-  std::map<PartId, int> held_;       // messages of the job, by the broker that holds them
+  std::vector<EntryId> connection_;    // of each part, lost or there again: the last so far
+  std::map<PartId, int> held_;         // messages of the job, by the broker that holds them
+  std::map<PartId, EntryId> seen_at_;  // the job's last entry at each part
   std::vector<bool> matters_;
 };
 

@@ -2,9 +2,13 @@
 #pragma once
 
 #include "explain/story/chronicle.hpp"
+#include "explain/story/draft.hpp"
 #include "explain/story/story.hpp"
 
 namespace ackboard {
+
+// Whether the job's user was told, or may believe, that it will be done.
+bool is_accepted(const Chronicle& chronicle, const JobTrack& track);
 
 // `again`: an entry applied_again.
 Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again);
@@ -14,6 +18,9 @@ Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId 
 // was to be is lost.
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track);
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect);
+
+// Adds the clauses that say why a broker dropped the message.
+void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTrack& message);
 
 // `set_aside`: an entry dead_lettered.
 Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside);

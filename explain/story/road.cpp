@@ -5,6 +5,7 @@
 
 #include "explain/story/comeback.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
 #include "sim/parts/users.hpp"
 
 namespace ackboard {
@@ -67,9 +68,9 @@ void say_crash_or_loss(StoryDraft& draft, const Chronicle& chronicle, EntryId id
   } else if (lost.own == nullptr) {
     say_trouble(draft, chronicle, id);
   } else if (entry.job == own) {
-    draft.say(lost.own, {at_time(id)});
+    draft.say(phrase_at(chronicle.board(), entry.part, lost.own), {at_time(id)});
   } else {
-    draft.say(lost.of_another, {job_words(entry.job), at_time(id)});
+    draft.say(phrase_at(chronicle.board(), entry.part, lost.of_another), {job_words(entry.job), at_time(id)});
   }
 }
 
@@ -201,13 +202,21 @@ StoryDraft why_published_again(const Chronicle& chronicle, const JobTrack& track
     why.say("its user asked for it again {1}", {at_time(asked)});
     return why;
   }
-  say_why_unconfirmed(why, chronicle, track.publishes[before], track.publishes[publish].published);
+  const EntryId published = track.publishes[publish].published;
+  if (chronicle.part_of(published).role == Role::called) {
+    why.say("{1} charged it again {2} and sent another event",
+            {chronicle.part_of(published).name, at_time(published)});
+    return why;
+  }
+  say_why_unconfirmed(why, chronicle, track.publishes[before], published);
   return why;
 }
 
 // The second of the two.
 void say_publish_of_users(StoryDraft& draft, const Chronicle& chronicle, EntryId published) {
-  if (asked_again_before(chronicle, published) != kNoEntry) return void(draft.mention(published));
+  if (asked_again_before(chronicle, published) != kNoEntry ||
+      chronicle.part_of(published).role == Role::called)
+    return void(draft.mention(published));
   draft.clause().say("{1} published it again {2}",
                      {users_words(chronicle.board(), chronicle[published].part), at_time(published)});
 }
@@ -231,12 +240,23 @@ void say_published_again(StoryDraft& draft, const Chronicle& chronicle, const Jo
   say_publish_of_users(draft, chronicle, track.publishes[publish].published);
 }
 
+std::size_t publish_before(const Chronicle& chronicle, const JobTrack& track, std::size_t publish) {
+  const auto broker_of = [&](std::size_t at) {
+    return broker_of_publish(chronicle.board(), chronicle[track.publishes[at].published]);
+  };
+  for (std::size_t before = publish; before-- > 0;) {
+    if (broker_of(before) == broker_of(publish)) return before;
+  }
+  return publish;
+}
+
 // A late acknowledgment may have settled the last all the same.
 void Road::add_comebacks(const MessageTrack& message, std::uint32_t number) {
   const bool is_settled = message.gone != kNoEntry && chronicle_[message.gone].what == What::settled;
   for (const DeliveryTrack& delivery : message.deliveries) {
     const bool is_last = delivery.number == message.deliveries.size();
-    if (!has_come(delivery.given_back()) || (is_last && is_settled) || delivery.number >= number) continue;
+    const bool is_back = has_come(delivery.given_back()) || has_come(delivery[What::send_failed]);
+    if (!is_back || (is_last && is_settled) || delivery.number >= number) continue;
     back_.push_back(delivery);
   }
 }
@@ -255,12 +275,8 @@ std::size_t Road::say_publishes(std::size_t last) {
 // What a handler or a relay sends on, to another broker, is no repeat the first time.
 void Road::say_publish_after(std::size_t at) {
   const EntryId published = track_.publishes[at].published;
-  const auto broker_of = [this](std::size_t publish) {
-    return broker_of_publish(chronicle_.board(), chronicle_[track_.publishes[publish].published]);
-  };
-  std::size_t before = at;
-  while (before > 0 && (before == at || broker_of(before) != broker_of(at))) --before;
-  if (broker_of(before) != broker_of(at)) return;
+  const std::size_t before = publish_before(chronicle_, track_, at);
+  if (before == at) return;
   const StoryDraft why = why_published_again(chronicle_, track_, at, before);
   say_meanwhile(why.last_time() == kNoEntry ? published : why.last_time());
   draft_.clause().say("{1}", {why});
@@ -275,10 +291,13 @@ bool Road::tells_publishing() const {
 }
 
 void Road::say_meanwhile(EntryId moment) {
-  const auto later = std::stable_partition(
-      back_.begin(), back_.end(), [&](const DeliveryTrack& each) { return each.given_back() < moment; });
-  std::sort(back_.begin(), later, [](const DeliveryTrack& left, const DeliveryTrack& right) {
-    return left.given_back() < right.given_back();
+  const auto end_of = [](const DeliveryTrack& each) {
+    return each.has(What::send_failed) ? each[What::send_failed] : each.given_back();
+  };
+  const auto later = std::stable_partition(back_.begin(), back_.end(),
+                                           [&](const DeliveryTrack& each) { return end_of(each) < moment; });
+  std::sort(back_.begin(), later, [&](const DeliveryTrack& left, const DeliveryTrack& right) {
+    return end_of(left) < end_of(right);
   });
   if (later != back_.begin()) say_comebacks(draft_, chronicle_, {back_.begin(), later});
   back_.erase(back_.begin(), later);

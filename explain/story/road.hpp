@@ -25,6 +25,10 @@ bool awaits_confirms(const Part& users);
 void say_why_unconfirmed(StoryDraft& draft, const Chronicle& chronicle, const PublishTrack& publish,
                          EntryId then);
 
+// The job's previous publish to the same broker, as an index into JobTrack::publishes; `publish` itself if it
+// is the first.
+std::size_t publish_before(const Chronicle& chronicle, const JobTrack& track, std::size_t publish);
+
 // Two clauses: why the publish before was not confirmed, and that the users published the job again.
 // `publish`: an index into JobTrack::publishes, not the first. `before`: the one it repeats. `meanwhile`: a
 // clause of what happened before that, told in the order of time unless it is told already.

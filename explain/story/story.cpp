@@ -7,6 +7,7 @@
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
+#include "explain/story/webhook.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "sim/step_kind.hpp"
@@ -268,7 +269,7 @@ std::string crossing_words(const Board& board, const FaultPoint& point) {
   if (asks) job = say("{1}, step {2}", {job, board.parts[index(link.client)].steps[point.step].kind->name});
   const std::string crossing = asks && point.request == 0  // it has no answer
                                    ? say("the rollback of {1}", {job})
-                                   : say(words_of(what), {job, point.number});
+                                   : say(phrase_at(board, link.server, words_of(what)), {job, point.number});
   const bool has_comma = crossing.find(',') != std::string::npos;
   if (point.question == Question::connection)
     return has_comma ? say("disconnect with {1}, on {2}", {crossing, link.name})
@@ -298,7 +299,9 @@ std::string step_that_asked(const Board& board, const FaultPoint& point) {
 
 std::string handled_words(const Board& board, const FaultPoint& point) {
   const std::string& part = board.parts[point.place].name;
-  const auto of_job = [&](const char* words) { return say(words, {part, subject(point, false)}); };
+  const auto of_job = [&](const char* words) {
+    return say(phrase_at(board, PartId{point.place}, words), {part, subject(point, false)});
+  };
   // The first connection is there from the start, so connection 2 is the first that comes after a loss.
   const auto of_connection = [&](const char* words) {
     return say(words, {part, say("connection {1} of {2}", {point.number, board.links[point.copy].name})});

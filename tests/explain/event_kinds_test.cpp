@@ -5,6 +5,7 @@
 
 #include "cli/trace/trace_formats.hpp"
 #include "explain/film/film_story.hpp"
+#include "explain/story/claims.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
 #include "tests/explain/event_sample.hpp"
@@ -47,8 +48,9 @@ TEST_CASE("a job's timeline gives an event the sentence of its row, unless it kn
     CAPTURE(kind.name);
     const Recording recording(variant, 1);
     const std::string words = timeline_words(recording, plant_event(recording.trace(), kind.what));
-    if (is_one_of(kind.what, {What::publish_lost, What::effect_done, What::applied, What::applied_again,
-                              What::settled_nothing, What::suppressed})) {
+    if (is_one_of(kind.what,
+                  {What::publish_lost, What::effect_done, What::applied, What::applied_again,
+                   What::settled_nothing, What::suppressed, What::send_failed, What::effect_missing})) {
       CHECK(!words.empty());
     } else {
       CHECK(words == kind.sentence);
@@ -88,8 +90,9 @@ TEST_CASE("the story on a page has a step for each highlight that it does not om
     CAPTURE(kind.name);
     const Recording recording(variant, 1);
     CHECK(page_title(recording, plant_event(recording.trace(), kind.what)).empty() ==
-          is_one_of(kind.what, {What::rolled_back, What::waiting_for_key, What::lease_ended, What::returned,
-                                What::rejected, What::commit_refused}));
+          is_one_of(kind.what,
+                    {What::rolled_back, What::waiting_for_key, What::lease_ended, What::returned,
+                     What::rejected, What::commit_refused, What::rewritten, claim_events().found_completed}));
   }
 }
 

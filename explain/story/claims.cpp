@@ -1,0 +1,211 @@
+#include "explain/story/claims.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "explain/story/comeback.hpp"
+#include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+What event_named(std::string_view name) {
+  const std::span<const EventKind> kinds = event_kinds();
+  return std::find_if(kinds.begin(), kinds.end(), [name](const EventKind& kind) { return kind.name == name; })
+      ->what;
+}
+
+const BoardStep* step_named(const Part& consumer, std::string_view name) {
+  for (const BoardStep& step : consumer.steps) {
+    if (step.kind->name == name) return &step;
+  }
+  return nullptr;
+}
+
+std::int64_t option_named(const BoardStep& step, std::string_view name) {
+  const std::span<const ParamSpec> specs = step.kind->options();
+  std::size_t at = 0;
+  while (specs[at].name != name) ++at;
+  return step.options[at];
+}
+
+// "for 5 min": how long the key lives that the delivery wrote with that step.
+std::string lifetime_words(const Chronicle& chronicle, const DeliveryTrack& writer, std::string_view name) {
+  const BoardStep& step = *step_named(chronicle.part_of(writer[What::attempt_started]), name);
+  const Duration ttl{option_named(step, "ttl")};
+  const bool has_timeout = timeout_of_worker(chronicle.part_of(writer[What::attempt_started])) < ttl;
+  if (name == "claim" && option_named(step, "until_timeout") != 0 && has_timeout)
+    return say("until the invocation's timeout");
+  return ttl == kEndless ? say("without an expiry") : say("for {1}", {exact_text(ttl)});
+}
+
+// The last time that the delivery found another delivery's key, unless it claimed the key after that.
+EntryId blocked_at(const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  const ClaimEvents& events = claim_events();
+  if (delivery.has(events.claimed)) return kNoEntry;
+  return delivery.has(events.found_completed) ? delivery[events.found_completed]
+                                              : chronicle.last_of(delivery, events.busy);
+}
+
+DeliveryTrack writer_of_key(const Chronicle& chronicle, EntryId found) {
+  const Entry& written = chronicle[chronicle[found].kept_by];
+  return chronicle.track(written.job).delivery(written);
+}
+
+void say_claim_left(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& holder,
+                    EntryId busy) {
+  const std::string& keeper = chronicle.part_of(busy).name;
+  const EntryId end = std::max(holder[What::attempt_stopped], holder[What::attempt_ended]);
+  draft.mention(holder[claim_events().claimed]).mention(busy);
+  if (holder.job != chronicle[busy].job)
+    return void(draft.clause().say("{1} had claimed the same key in {2}", {job_words(holder.job), keeper}));
+  if (end == kNoEntry || end > busy) {
+    draft.clause().say("a handler in {1} still held the claim",
+                       {chronicle.part_of(holder[What::attempt_started]).name});
+    return;
+  }
+  say_bad_end(draft, chronicle, holder);
+  const What stop = chronicle[root_of_disconnect(chronicle, chronicle[end].cause)].what;
+  const char* words = stop == What::crashed     ? later("the crash left its claim in {1} {2}")
+                      : stop == What::timed_out ? later("the timeout left its claim in {1} {2}")
+                      : holder.has(What::attempt_stopped)
+                          ? later("the stopped handler left its claim in {1} {2}")
+                      : holder.has(What::failed) ? later("the failed handler left its claim in {1} {2}")
+                                                 : later("an earlier delivery left its claim in {1} {2}");
+  draft.clause().say(words, {keeper, lifetime_words(chronicle, holder, "claim")});
+}
+
+// The first expiry or release of the job's key between these two entries.
+EntryId removal_between(const Chronicle& chronicle, EntryId written, EntryId until, bool only_that_write) {
+  const ClaimEvents& events = claim_events();
+  const std::span<const EntryId> entries = chronicle.entries_of(chronicle[written].job);
+  for (auto at = std::upper_bound(entries.begin(), entries.end(), written);
+       at != entries.end() && *at < until; ++at) {
+    const Entry& entry = chronicle[*at];
+    const bool removes = entry.what == events.expired || entry.what == events.released;
+    if (removes && entry.part == chronicle[written].part && (!only_that_write || entry.kept_by == written))
+      return *at;
+  }
+  return kNoEntry;
+}
+
+void say_removal(StoryDraft& draft, const Chronicle& chronicle, EntryId removal) {
+  const Entry& entry = chronicle[removal];
+  const std::string& keeper = chronicle.part_of(removal).name;
+  const DeliveryTrack writer = writer_of_key(chronicle, removal);
+  if (entry.what == claim_events().expired) {
+    say_bad_end(draft, chronicle, writer, removal);
+    draft.clause().say(entry.detail != 0 ? later("the finished record, which {1} kept {2}, had expired")
+                                         : later("the claim, which {1} kept {2}, had expired"),
+                       {keeper, lifetime_words(chronicle, writer, entry.detail != 0 ? "complete" : "claim")});
+  } else if (entry.detail == 0) {
+    say_bad_end(draft, chronicle, writer, removal);
+    draft.clause().say("the failed handler had released its claim in {1}", {keeper});
+  } else {
+    say_bad_end(draft, chronicle, chronicle.track(entry.job).delivery(entry), removal);
+    draft.clause().say("a failed handler that no longer held the claim had deleted the key in {1}", {keeper});
+  }
+  draft.mention(removal);
+}
+
+}  // namespace
+
+const ClaimEvents& claim_events() {
+  static const ClaimEvents events{event_named("claimed"),         event_named("claim_busy"),
+                                  event_named("claim_released"),  event_named("claim_expired"),
+                                  event_named("claim_completed"), event_named("found_completed")};
+  return events;
+}
+
+bool is_blocked_by_claim(const DeliveryTrack& delivery) {
+  return delivery.has(claim_events().busy) && !delivery.has(claim_events().claimed);
+}
+
+void say_blocking_claim(StoryDraft& draft, const Chronicle& chronicle, const MessageTrack& message) {
+  const auto last =
+      std::find_if(message.deliveries.rbegin(), message.deliveries.rend(), [&](const DeliveryTrack& each) {
+        return each.has(What::attempt_started) &&
+               (message.gone == kNoEntry || each[What::attempt_started] < message.gone);
+      });
+  if (last == message.deliveries.rend()) return;
+  const EntryId busy = blocked_at(chronicle, *last);
+  if (chronicle[busy].what != claim_events().busy) return;
+  const DeliveryTrack holder = writer_of_key(chronicle, busy);
+  say_claim_left(draft, chronicle, holder, busy);
+  if (holder.job == last->job && !holder.has(What::applied)) say_bad_end(draft, chronicle, holder);
+}
+
+bool say_skipped_by_claim(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track,
+                          const DeliveryTrack& skipped) {
+  const EntryId found = blocked_at(chronicle, skipped);
+  if (found == kNoEntry) return false;
+  const DeliveryTrack writer = writer_of_key(chronicle, found);
+  const std::vector<DeliveryTrack>& all = track.message(skipped.message).deliveries;
+  say_comebacks(draft, chronicle, {all.begin(), all.begin() + skipped.number - 1});
+  const bool is_own =
+      writer.job == track.job && track.message(writer.message).queue == track.message(skipped.message).queue;
+  const std::string& keeper = chronicle.part_of(found).name;
+  if (!is_own) {
+    draft.clause().say(
+        "{1} had written the same key to {2} for {3}",
+        {chronicle.part_of(writer[What::attempt_started]).name, keeper, job_words(writer.job)});
+  } else if (chronicle[found].what == claim_events().busy) {
+    say_claim_left(draft, chronicle, writer, found);
+  } else {
+    say_bad_end(draft, chronicle, writer, found);
+    draft.clause().say("its key was marked as completed in {1} before the work was done", {keeper});
+  }
+  const PartId consumer = chronicle[skipped[What::attempt_started]].part;
+  draft.mention(found).clause().say(
+      phrase_at(chronicle.board(), consumer, later("{1} acknowledged and skipped a copy {2}")),
+      {chronicle.board().parts[index(consumer)].name, at_time(skipped[What::suppressed])});
+  if (is_own) say_bad_end(draft, chronicle, writer);
+  return true;
+}
+
+bool say_key_erased(StoryDraft& draft, const Chronicle& chronicle, EntryId written, EntryId until) {
+  if (written == kNoEntry) return false;
+  const EntryId erased = chronicle.last_event(What::keys_erased, chronicle[written].part, written, until);
+  if (erased == kNoEntry) return false;
+  const EntryId crash = chronicle[erased].cause;
+  draft.mention(erased).clause().say("the crash of {1} {2} had erased its key",
+                                     {chronicle.part_of(erased).name, at_time(crash)});
+  return true;
+}
+
+bool say_claim_let_through(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& first,
+                           const DeliveryTrack& repeat, EntryId again) {
+  const ClaimEvents& events = claim_events();
+  const BoardStep* const claim = step_named(chronicle.part_of(repeat[What::attempt_started]), "claim");
+  if (claim == nullptr) return false;
+  if (!repeat.has(events.claimed) || repeat[events.claimed] > again || !first.has(events.claimed)) {
+    draft.clause().say("the key was not claimed before the {1}", {effect_noun(chronicle, again)});
+    return true;
+  }
+  const DeliveryTrack& earlier = first[events.claimed] < repeat[events.claimed] ? first : repeat;
+  const EntryId second = std::max(first[events.claimed], repeat[events.claimed]);
+  const bool was_completed = earlier.has(events.completed) && earlier[events.completed] < second;
+  const EntryId written = earlier[was_completed ? events.completed : events.claimed];
+  draft.mention(written).mention(second);
+  if (chronicle[written].part != chronicle[second].part) {
+    draft.clause().say("the claim in {1} was unknown to {2}",
+                       {chronicle.part_of(written).name, chronicle.part_of(second).name});
+    return true;
+  }
+  EntryId removal = removal_between(chronicle, written, second, true);
+  if (removal == kNoEntry && say_key_erased(draft, chronicle, written, second)) return true;
+  if (removal == kNoEntry && claim->key == KeyOf::business_id)
+    removal = removal_between(chronicle, written, second, false);
+  if (removal != kNoEntry) {
+    say_removal(draft, chronicle, removal);
+  } else {
+    draft.clause().say("the copy claimed another key, because its `{1}` had changed",
+                       {key_names()[static_cast<std::size_t>(claim->key)]});
+  }
+  return true;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,67 @@
+// Why a broker gave a message up.
+#include "explain/story/claims.hpp"
+#include "explain/story/comeback.hpp"
+#include "explain/story/draft.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "explain/story/webhook.hpp"
+
+namespace ackboard {
+namespace {
+
+// The broker did not want to keep it any longer, whatever tries were left.
+bool has_outstayed(const Chronicle& chronicle, EntryId gone) {
+  const What why = chronicle[chronicle[gone].cause].what;
+  return why == What::overflowed || why == What::expired;
+}
+
+// `when`: kNoEntry if that is told already.
+void say_outstayed(StoryDraft& draft, const Chronicle& chronicle, EntryId gone, EntryId when) {
+  const std::string broker = broker_words(chronicle.board(), chronicle[gone].part);
+  draft.say(chronicle[chronicle[gone].cause].what == What::overflowed
+                ? later("the queue of {1} was full {2}, and this was its oldest message")
+                : later("it had waited in {1} for too long {2}"),
+            {broker, at_time(when)});
+}
+
+}  // namespace
+
+void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTrack& message) {
+  say_comebacks(draft, chronicle, message.deliveries);
+  say_blocking_claim(draft, chronicle, message);
+  if (has_outstayed(chronicle, message.gone))
+    return say_outstayed(draft.clause(), chronicle, message.gone, message.gone);
+  const PartId broker = chronicle[message.gone].part;
+  draft.clause().say(
+      phrase_at(chronicle.board(), broker,
+                later("{1} dropped it {2} after {3}, for there is no dead-letter queue")),
+      {broker_words(chronicle.board(), broker), at_time(message.gone), nth_try(message.deliveries.size())});
+  say_late_losses(draft, chronicle, message.deliveries);
+}
+
+Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
+  StoryDraft draft(chronicle);
+  const MessageTrack& message = track.message(chronicle[set_aside].message);
+  const std::size_t tries = chronicle[set_aside].delivery;
+  if (has_outstayed(chronicle, set_aside)) {
+    draft.say("{1} was dead-lettered {2}", {job_words(track.job), at_time(set_aside)});
+    say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
+  } else {
+    draft.say("{1} was dead-lettered {2} after {3}",
+              {job_words(track.job), at_time(set_aside), nth_try(tries)});
+  }
+  const std::size_t before = publish_before(chronicle, track, message.publish);
+  if (track.messages.size() > 1 && before != message.publish)
+    say_published_again(draft, chronicle, track, message.publish, before);
+  say_comebacks(draft, chronicle, message.deliveries);
+  say_blocking_claim(draft, chronicle, message);
+  if (track.effects.empty()) say_late_losses(draft, chronicle, message.deliveries);
+  if (track.effects.empty()) return draft.finish(StoryKind::dead_lettered, set_aside);
+  const EntryId effect = track.effects.front();
+  draft.clause("{1}, though {2}")
+      .say(effect < set_aside ? later("it had been {1} {2}") : later("it was {1} {2} all the same"),
+           {done_words(chronicle, effect), at_time(effect)});
+  return draft.finish(StoryKind::dead_lettered, set_aside);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,24 @@
+// Explanations for a webhook sender, which has no leases or acknowledgments: it gets a 2xx, or it retries.
+#pragma once
+
+#include <string_view>
+
+#include "explain/story/chronicle.hpp"
+#include "explain/story/draft.hpp"
+
+namespace ackboard {
+
+// True for a webhook sender and for its endpoint.
+bool is_webhook_part(const Board& board, PartId part);
+
+// Returns the webhook wording of a phrase about brokers if `part` is a sender or an endpoint, and otherwise
+// the phrase itself.
+std::string_view phrase_at(const Board& board, PartId part, std::string_view english);
+
+// Writes one clause that says why the sender got no 2xx for this delivery.
+void say_failed_send(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery);
+
+// Describes a `send_failed` entry for a job's timeline.
+std::string_view send_failure_words(const Entry& failed);
+
+}  // namespace ackboard
