@@ -98,11 +98,11 @@ TEST_CASE("on many more random boards the search finds what running every schedu
 }
 
 TEST_CASE("on random designs the search finds what running every schedule from the start finds") {
-  for (std::uint64_t number = 1; number <= 20; number += kOneIn) compare_on_board(kDesigns + number);
+  for (std::uint64_t number = 1; number <= 6; number += kOneIn) compare_on_board(kDesigns + number);
 }
 
 TEST_CASE("on many more random designs the search finds what running every schedule finds", "[long]") {
-  for (std::uint64_t number = 21; number <= 1000; ++number) compare_on_board(kDesigns + number);
+  for (std::uint64_t number = 7; number <= 1000; ++number) compare_on_board(kDesigns + number);
 }
 
 TEST_CASE("a slow step is paired with a crash, and with nothing else") {

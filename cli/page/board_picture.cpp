@@ -220,11 +220,13 @@ class PictureWriter {
     const double above = upper.bottom - 10, below = lower.top + 12;
     const double from = u(trip.from), to = std::min(u(trip.to), clock_.length());
     const double gap = lower.top - lower.gap / 2;
-    const double start = is_answer ? below : above, end = trip.is_lost ? gap : is_answer ? above : below;
+    // A worker can stand below the database that it shares with another.
+    const bool goes_up = is_answer != (link.talk == Talk::asking && one.top > other.top);
+    const double start = goes_up ? below : above, end = trip.is_lost ? gap : goes_up ? above : below;
     const bool is_message = trip.kind == Crossing::publish || trip.kind == Crossing::delivery;
     const std::string x = short_number(x_of(trip.job));
-    const std::string tail = is_answer ? "<path class=\"trail\" d=\"M" + x + " 10v12\"/>"
-                                       : "<path class=\"trail\" d=\"M" + x + " -12v-12\"/>";
+    const std::string tail = goes_up ? "<path class=\"trail\" d=\"M" + x + " 10v12\"/>"
+                                     : "<path class=\"trail\" d=\"M" + x + " -12v-12\"/>";
     const char* look = is_message ? "token" : is_answer ? "ack" : "ask";
     sprites_.add(kMoving, "fly " + std::string(look) + star(trip.job),
                  tail + (is_message ? token(trip.job) : sign(is_answer ? "ak" : "qu", trip.job)),

@@ -39,8 +39,9 @@ std::uint8_t replicas_of(const Board& board, PartId first, std::size_t parts) {
 }  // namespace
 
 std::string protocol_words(const Link& link) {
-  static const std::map<std::string_view, std::string_view> kWords{
-      {"amqp", "AMQP"}, {"http1", "HTTP/1.1"}, {"http2", "HTTP/2"}, {"sql", "SQL"}, {"sqs", "SQS"}};
+  static const std::map<std::string_view, std::string_view> kWords{{"amqp", "AMQP"},    {"http1", "HTTP/1.1"},
+                                                                   {"http2", "HTTP/2"}, {"sql", "SQL"},
+                                                                   {"sqs", "SQS"},      {"resp", "RESP"}};
   const auto found = kWords.find(link.protocol->name);
   return name_as_words(found != kWords.end() ? found->second : link.protocol->name);
 }
@@ -80,7 +81,12 @@ BoardRows::BoardRows(const Board& board, const std::map<RowKey, std::uint8_t>& u
     const Part& part = board.parts[index(id)];
     Band band;
     band.part = id;
-    if (!bands_.empty() && !part.links.empty()) {
+    const auto notifier = std::find_if(board.parts.begin(), board.parts.end(),
+                                       [id](const Part& each) { return each.notifies == id; });
+    if (notifier != board.parts.end()) {
+      band.protocol = "↓ an event for each charge at " + name_as_words(notifier->drafted);
+      band.gap = 32;
+    } else if (!bands_.empty() && !part.links.empty()) {
       // What a part is asked over, or what it takes its messages from.
       const auto above = std::find_if(board.links.begin(), board.links.end(), [&](const Link& link) {
         return link.to == id || PartId{board.parts[index(link.to)].first_replica} == id;

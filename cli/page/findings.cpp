@@ -46,12 +46,14 @@ struct Harm {
   std::string_view measure;
   std::string_view one, many, none;  // `@`: payment or job
 };
-constexpr std::array<Harm, 8> kHarms{{
+constexpr std::array<Harm, 9> kHarms{{
     {"jobs_charged_twice", "1 card was charged twice", "% cards were charged twice",
      "no card was charged twice"},
     {"duplicates", "1 @ was done twice", "work was repeated % times", "nothing was done twice"},
     {"half_done", "1 @ was left half done", "% @s were left half done", "no @ was left half done"},
     {"lost_writes", "1 @ was lost", "% @s were lost", "nothing was lost"},
+    {"stale", "1 entity ended with an old value", "% entities ended with an old value",
+     "every entity ended with its newest value"},
     {"told_wrong", "1 user was told that it had failed, though it had not",
      "% users were told that it had failed, though it had not", "nobody was told wrong"},
     {"dead_lettered", "1 @ was set aside", "% @s were set aside", "no @ was set aside"},
@@ -123,13 +125,16 @@ const Harm* harm_of(const VariantResult& result) {
   const auto is_missed = [&](const Harm& harm) {
     return std::any_of(result.report.goals.begin(), result.report.goals.end(), [&](const GoalResult& goal) {
       const std::string_view missed = goal.goal.measure->name;
+      // A job that lost only one of its effects is half done.
+      if (!goal.met && missed == "lost_writes" && harm.measure == "half_done")
+        return value_of(result.report, "half_done") == goal.value;
       // A card that is charged twice is a duplicate, in plainer words.
       return !goal.met &&
              (missed == harm.measure || (missed == "duplicates" && harm.measure == "jobs_charged_twice"));
     });
   };
   // What a goal forbids counts more than what merely happened.
-  const auto worst = kHarms.begin() + 6;
+  const auto worst = kHarms.begin() + 7;
   auto found = std::find_if(kHarms.begin(), worst,
                             [&](const Harm& harm) { return is_there(harm) && is_missed(harm); });
   if (found == worst) found = std::find_if(kHarms.begin(), worst, is_there);
@@ -227,8 +232,11 @@ namespace {
 struct KeyParam {
   std::string_view name, label, label_of_charge;
 };
-constexpr std::array<KeyParam, 5> kKeyParams{{
+constexpr std::array<KeyParam, 8> kKeyParams{{
     {"handling_time", "for the work itself", "to charge a card"},
+    {"timeout", "until the worker's invocation is killed", ""},
+    {"response_timeout", "until the sender stops waiting for a response", ""},
+    {"max_renewal", "until the worker stops renewing a lease", ""},
     {"tries", "tries for each message", ""},
     {"lease", "until the broker hands a message out again", ""},
     {"confirm_timeout", "until the users publish again", ""},
@@ -247,9 +255,16 @@ std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, cons
     const Value value = spec.get(part.params);
     if (std::holds_alternative<std::monostate>(value)) return std::nullopt;
     if (spec.in_vain != nullptr && !spec.in_vain(board, part_at).empty()) return std::nullopt;
+    if (spec.name == "max_renewal" && value == Value{kEndless}) return std::nullopt;
+    if (spec.name == "tries" && part.queue_kind->is_sender)
+      return KeyNumber{value_text(spec, value),
+                       part.tries == 1 ? "attempt for each event" : "attempts for each event",
+                       "The first request, and one for each pause in the sender's retry schedule."};
     const bool is_charge = !key.label_of_charge.empty() && part.kind->effect.done == "charged";
     const std::string usual = value_text(spec, spec.standard);
-    const std::string shown = value_text(spec, value);
+    std::string shown = value_text(spec, value);
+    std::erase_if(shown,
+                  [](char each) { return each == '{' || each == '}' || each == '"'; });  // of percentiles
     const std::string origin = shown == usual  ? "The default. "
                                : usual.empty() ? "Set for this board. "
                                                : "Set for this board; the default is " + usual + ". ";

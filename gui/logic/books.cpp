@@ -1,6 +1,7 @@
 #include "gui/logic/books.hpp"
 
 #include <algorithm>
+#include <map>
 #include <unordered_map>
 
 namespace ackboard {
@@ -23,6 +24,11 @@ class Bookkeeper {
 
   // Whether the entry changed the books of its part.
   bool take(const Entry& entry, std::size_t entries) {
+    if (entry.what == What::keys_erased) {
+      std::erase_if(claims_, [&](const auto& claim) { return claim.first.first == entry.part; });
+      now_[index(entry.part)].records = now_[index(entry.part)].claims = 0;
+      return true;
+    }
     if (entry.job == kNoJob || entry.part == kNoPart) return false;
     PartBooks& books = now_[index(entry.part)];
     Job& job = jobs_[index(entry.job)];
@@ -60,7 +66,8 @@ class Bookkeeper {
         if (is_inside) ++open->second.rows;
         return false;
       case What::key_recorded:
-        if (is_inside) return ++open->second.keys, false;
+        if (is_inside && !board_.parts[index(entry.part)].kind->keeps_records)
+          return ++open->second.keys, false;
         ++books.records;
         return job.is_booked = true;
       case What::key_forgotten:
@@ -79,9 +86,25 @@ class Bookkeeper {
           job.is_booked = true;
         }
         return true;
+      case What::overwrote:
+        ++books.overwritten;
+        return true;
       default:
-        return false;
+        return take_claim(entry, books);
     }
+  }
+
+  // A completed claim counts as a record.
+  bool take_claim(const Entry& entry, PartBooks& books) {
+    const std::string_view name = name_of(entry.what);
+    const bool completes = name == "claim_completed", writes = completes || name == "claimed";
+    if (!writes && name != "claim_released" && name != "claim_expired") return false;
+    if (const auto old = claims_.extract({entry.part, entry.job}))
+      --(old.mapped() ? books.records : books.claims);
+    if (!writes) return true;
+    claims_[{entry.part, entry.job}] = completes;
+    ++(completes ? books.records : books.claims);
+    return true;
   }
 
   bool close(const Entry& entry, const Transaction& transaction, PartBooks& books, Job& job) {
@@ -112,6 +135,7 @@ class Bookkeeper {
   std::vector<PartBooks> now_;
   std::vector<Job> jobs_;
   std::unordered_map<std::uint64_t, Transaction> open_;  // only looked up, never walked
+  std::map<std::pair<PartId, JobId>, bool> claims_;      // whether each is completed
   std::vector<Unbooked>& unbooked_;
 };
 

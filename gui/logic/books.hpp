@@ -11,10 +11,12 @@
 namespace ackboard {
 
 struct PartBooks {
-  std::uint32_t effects = 0;     // charges, rows; with the duplicates
-  std::uint32_t duplicates = 0;  // of them
-  std::uint32_t records = 0;     // keys that are remembered
-  std::uint32_t undone = 0;      // transactions that had written something and were rolled back
+  std::uint32_t effects = 0;      // charges, rows; with the duplicates
+  std::uint32_t duplicates = 0;   // of them
+  std::uint32_t records = 0;      // keys that are remembered
+  std::uint32_t undone = 0;       // transactions that had written something and were rolled back
+  std::uint32_t claims = 0;       // jobs that are claimed and not completed
+  std::uint32_t overwritten = 0;  // writes that replaced a newer version
 };
 
 // A job that a provider has charged, and no row or record of ours says so.

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/document/patch.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/value_parts.hpp"
 #include "sim/handler.hpp"
 #include "sim/step_kind.hpp"
 
@@ -20,27 +23,31 @@ std::string_view usual_key(const Node& step) {
   return has_key(kind->role) && kind->follows.empty() ? "business_id" : "";
 }
 
-// A step of which nothing but its name is stated is written as that.
-Node with_key(const Node& step, std::string_view key) {
+// Sets one member of a step; an empty text removes it. A step that states only its name is written as that.
+Node with_member(const Node& step, std::string_view name, std::string_view text) {
   Node with = empty_node(Node::Kind::object);
   with.members.push_back({std::string(kStepMember), {}, string_node(step_name(step))});
   for (const Member& member : step.members) {
-    if (member.name != kStepMember && member.name != kKeyMember) with.members.push_back(member);
+    if (member.name != kStepMember && member.name != name) with.members.push_back(member);
   }
-  if (key != usual_key(step)) with.members.push_back({std::string(kKeyMember), {}, string_node(key)});
+  if (!text.empty()) with.members.push_back({std::string(name), {}, value_from_text(text)});
   return with.members.size() == 1 ? string_node(step_name(step)) : with;
 }
 
 // As they would be written one by one.
 std::vector<Node> steps_of(const HandlerPreset& preset) {
   std::vector<Node> steps;
-  for (const std::string_view name : preset.steps) {
-    const Node step = string_node(name);
-    const bool has_own_key = preset.call_key && find_step_kind(name)->role == StepRole::calls;
-    const auto key = static_cast<std::size_t>(preset.call_key.value_or(KeyOf::none));
-    steps.push_back(has_own_key ? with_key(step, key_names()[key]) : step);
-  }
+  const Handler handler = handler_preset(preset.name).value_or(Handler{});
+  for (const HandlerStep& step : handler.steps) steps.push_back(value_from_text(handler_step_text(step)));
   return steps;
+}
+
+// A value such as "ack" or "5 min" says little unless it follows the name of its member.
+bool needs_its_name(const Node& step, std::string_view member) {
+  const StepKind* kind = find_step_kind(step_name(step));
+  const bool is_custom = kind != nullptr && kind->role == StepRole::custom;
+  return (is_custom && member != "to") || member == "only_if" || member == "requires" ||
+         member == "if_missing";
 }
 
 bool says_the_same(const Node& one, const Node& other) {
@@ -72,13 +79,27 @@ std::string step_key(const Node& step) {
 std::string step_words(const Node& step) {
   std::string words = step_name(step);
   for (const Member& member : step.members) {
-    if (member.name != kStepMember) words += " · " + member.value.text;
+    if (member.name == kStepMember) continue;
+    const Node& value = member.value;
+    words += " · " + (needs_its_name(step, member.name) ? name_as_words(member.name) + " " : "");
+    words += value.kind == Node::Kind::string ? value.text : without_json_signs(document_text(value));
   }
   return words;
 }
 
+std::string without_json_signs(std::string text) {
+  std::erase_if(text,
+                [](char each) { return std::string_view("{}\":\n").find(each) != std::string_view::npos; });
+  text.erase(0, text.find_first_not_of(' '));
+  text.erase(
+      std::unique(text.begin(), text.end(), [](char one, char next) { return one == ' ' && next == ' '; }),
+      text.end());
+  return text;
+}
+
 Node handler_of(std::vector<Node> steps) {
   for (const HandlerPreset& preset : handler_presets()) {
+    if (preset.calls_if_linked) continue;  // its name could mean other steps
     const std::vector<Node> usual = steps_of(preset);
     if (std::equal(steps.begin(), steps.end(), usual.begin(), usual.end(), says_the_same))
       return string_node(preset.name);
@@ -110,11 +131,29 @@ Node with_step_moved(const Node& handler, std::size_t from, std::size_t to) {
   return handler_of(std::move(steps));
 }
 
-Node with_step_key(const Node& handler, std::size_t step, std::string_view key) {
+Node with_step_member(const Node& handler, std::size_t step, std::string_view name, std::string_view text) {
   std::vector<Node> steps = handler_steps(handler);
   if (step >= steps.size()) return handler;
-  steps[step] = with_key(steps[step], key);
+  steps[step] = with_member(steps[step], name, text);
   return handler_of(std::move(steps));
+}
+
+Node with_step_key(const Node& handler, std::size_t step, std::string_view key) {
+  const std::vector<Node> steps = handler_steps(handler);
+  const bool is_usual = step < steps.size() && key == usual_key(steps[step]);
+  return with_step_member(handler, step, kKeyMember, is_usual ? "" : key);
+}
+
+Node as_it_runs(const Node& handler, bool can_call) {
+  for (const HandlerPreset& preset : handler_presets()) {
+    if (preset.name != handler.text || !preset.calls_if_linked || !can_call) continue;
+    std::vector<Node> steps = steps_of(preset);
+    for (Node& step : steps) {
+      if (step.text == "effect") step = string_node("call");
+    }
+    return handler_of(std::move(steps));
+  }
+  return handler;
 }
 
 }  // namespace ackboard

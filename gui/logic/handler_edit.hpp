@@ -23,6 +23,8 @@ std::string step_name(const Node& step);
 std::string step_key(const Node& step);
 // "call · business_id", "effect · ledger": its name, and what else it states.
 std::string step_words(const Node& step);
+// Removes the braces, quotes and colons from a value's text: "p50 150 ms, p99 1 s".
+std::string without_json_signs(std::string text);
 Node handler_of(std::vector<Node> steps);
 
 Node with_step(const Node& handler, std::size_t before, Node step);
@@ -30,5 +32,9 @@ Node without_step(const Node& handler, std::size_t step);
 // Moves a step so that it stands at place `to` afterwards.
 Node with_step_moved(const Node& handler, std::size_t from, std::size_t to);
 Node with_step_key(const Node& handler, std::size_t step, std::string_view key);
+// Sets a member of a step to the value that `text` spells. An empty text removes the member.
+Node with_step_member(const Node& handler, std::size_t step, std::string_view name, std::string_view text);
+// Writes out a preset whose effect becomes a call if the worker has a part to call.
+Node as_it_runs(const Node& handler, bool can_call);
 
 }  // namespace ackboard

@@ -35,6 +35,8 @@ std::vector<Mark> marks_of(const Playback& playback, const std::vector<Story>& s
   for (const Entry& entry : playback.trace()) {
     ++id;
     if (is_fault(playback, entry)) marks.push_back({MarkKind::fault, entry.at, EntryId{id}, entry.job});
+    if (entry.what == What::overwrote)
+      marks.push_back({MarkKind::overwrite, entry.at, EntryId{id}, entry.job});
   }
   for (const Story& story : stories) marks.push_back({kind_of(story), story.at, story.entry, story.job});
   std::stable_sort(marks.begin(), marks.end(),
@@ -45,7 +47,7 @@ std::vector<Mark> marks_of(const Playback& playback, const std::vector<Story>& s
 std::vector<PlacedMark> place_marks(const std::vector<Mark>& marks, const std::function<float(Time)>& x_of,
                                     float least, float width) {
   constexpr float kNowhere = -1e9F;
-  constexpr std::size_t kKinds = 4;
+  constexpr std::size_t kKinds = 5;
   std::array<std::array<float, kKinds>, kKinds> last{};  // by row and kind; no row is needed beyond the kinds
   for (auto& row : last) row.fill(kNowhere);
   std::array<float, kKinds> last_of_kind{};
@@ -78,6 +80,8 @@ const char* name_of(MarkKind kind) {
       return later("duplicate");
     case MarkKind::lost_write:
       return later("lost write");
+    case MarkKind::overwrite:
+      return later("newer version overwritten");
     case MarkKind::set_aside:
       break;
   }

@@ -11,7 +11,7 @@
 
 namespace ackboard {
 
-enum class MarkKind : std::uint8_t { fault, duplicate, lost_write, set_aside };
+enum class MarkKind : std::uint8_t { fault, duplicate, lost_write, set_aside, overwrite };
 
 struct Mark {
   MarkKind kind{};

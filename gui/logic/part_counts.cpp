@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/queues/queue_kind.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -40,6 +42,11 @@ void count_deliveries(const Board& board, const State& state, std::vector<PartCo
   for (const DeliveryRow& row : state.deliveries) {
     PartCounts& of = counts[index(board.links[index(row.link)].client)];
     if (row.client_side == ClientSide::done) ++of.handled;
+    const PartId broker = board.links[index(row.link)].server;
+    const bool waits = row.is_delayed && row.broker_side == BrokerSide::unsettled;
+    if (!waits || !board.parts[index(broker)].queue_kind->is_sender) continue;
+    --counts[index(broker)].unsettled;
+    ++counts[index(broker)].to_retry;
   }
 }
 

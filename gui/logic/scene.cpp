@@ -50,7 +50,8 @@ void Scene::find_known(Held& attempt) {
   attempt.is_known = true;
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
   for (auto at = static_cast<std::size_t>(attempt.done + 1); at < steps.size(); ++at) {
-    if (steps[at].role != StepRole::records && steps[at].role != StepRole::looks_up) continue;
+    const StepRole role = steps[at].role;
+    if (role != StepRole::records && role != StepRole::looks_up && role != StepRole::custom) continue;
     attempt.done = static_cast<int>(at);
     return;
   }
@@ -69,6 +70,9 @@ void Scene::take(const Entry& entry) {
       return;
     case What::told_failed:
       customers[index(entry.job)].told_failed = true;
+      return;
+    case What::keys_erased:
+      std::erase_if(notes, [&](const Note& note) { return note.keeper == entry.part; });
       return;
     case What::key_forgotten:
       std::erase_if(notes,

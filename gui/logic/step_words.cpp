@@ -1,8 +1,11 @@
 #include "gui/logic/step_words.hpp"
 
+#include <algorithm>
+
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/text/quoted_text.hpp"
+#include "sim/part_kind.hpp"
 
 namespace ackboard {
 namespace {
@@ -35,6 +38,9 @@ StepLine effect_line(const Node& step) {
   if (name.empty() || name == "charge")
     return line_with(say("take $20"),
                      say("Take $20 from the customer’s account, which is in our own books."));
+  if (step.find("only_if") != nullptr)
+    return line_with(say("set if newer: {1}", {what}),
+                     say("Set {1}, unless a newer version is there.", {what}));
   if (member_text(step, "does") == "set")
     return line_with(say("set: {1}", {what}),
                      say("Set it in our own books: {1}. A second time changes nothing.", {what}));
@@ -96,6 +102,16 @@ StepLine line_of(const Node& step, const StepKind& kind) {
   return {};
 }
 
+// Precondition: the document has a board.
+bool can_call(const Node& document, std::string_view part) {
+  const Node* links = document.find("links");
+  return links != nullptr && std::any_of(links->items.begin(), links->items.end(), [&](const Node& link) {
+           const Node* other = document.find("board")->find(member_text(link, "to"));
+           const PartKind* kind = other != nullptr ? find_part_kind(member_text(*other, "kind")) : nullptr;
+           return member_text(link, "from") == part && kind != nullptr && kind->can_be_called;
+         });
+}
+
 }  // namespace
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
@@ -107,6 +123,8 @@ StepLine step_line(const Node& step) {
   if (kind == nullptr) return line;
   line.name = kind->name;
   line.role = kind->role;
+  if (const std::string required = member_text(step, "requires"); !required.empty())
+    line.means += " " + say("It needs {1} first.", {with_words(required)});
   return line;
 }
 
@@ -114,7 +132,7 @@ Node handler_in(const Node& document, std::string_view part) {
   const Node* board = document.find("board");
   const Node* found = board != nullptr ? board->find(part) : nullptr;
   const Node* handler = found != nullptr ? found->find("handler") : nullptr;
-  return handler != nullptr ? *handler : usual_handler();
+  return handler != nullptr ? as_it_runs(*handler, can_call(document, part)) : usual_handler();
 }
 
 std::vector<StepLine> lines_in(const Node& document, std::string_view part) {

@@ -66,7 +66,12 @@ std::string position_words(Switch which, bool on) {
 
 std::optional<bool> is_on(const Node& handler, Switch which) {
   const std::vector<Node> steps = handler_steps(handler);
-  if (which == Switch::id_check) return std::any_of(steps.begin(), steps.end(), remembers);
+  if (which == Switch::id_check) {
+    // A handler with a claim deduplicates in a way of its own, which the switch would misdescribe.
+    const auto claims = [](const Node& step) { return has_role(step, StepRole::custom); };
+    if (std::any_of(steps.begin(), steps.end(), claims)) return std::nullopt;
+    return std::any_of(steps.begin(), steps.end(), remembers);
+  }
   std::optional<bool> all;
   for (const Node& step : steps) {
     if (has_role(step, StepRole::calls)) all = all.value_or(true) && step_key(step) == kPaymentId;

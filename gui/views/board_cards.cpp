@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <string>
 
+#include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/board_drawing.hpp"
@@ -36,7 +37,7 @@ std::string arrivals_of(const Part& part) {
 
 std::string value_of(const Part& part, std::string_view name) {
   for (const ParamSpec& spec : part.kind->params()) {
-    if (spec.name == name) return value_text(spec, spec.get(part.params));
+    if (spec.name == name) return without_json_signs(value_text(spec, spec.get(part.params)));
   }
   return {};
 }
@@ -45,9 +46,12 @@ void append(std::string& list, const std::string& words) {
   if (!words.empty()) list += (list.empty() ? "" : " · ") + words;
 }
 
-// "2 vCPU · 2 GB".
+bool is_sender(const Part& part) { return part.role == Role::broker && part.queue_kind->is_sender; }
+
+// "2 vCPU · 2 GB". A webhook sender is not our machine.
 std::string size_of(const Part& part) {
   std::string text;
+  if (is_sender(part)) return text;
   const std::string processors = value_of(part, "vcpu");
   if (!processors.empty()) append(text, processors + " vCPU");
   append(text, value_of(part, "memory"));
@@ -64,26 +68,36 @@ std::string facts_of(const Part& part) {
   switch (part.role) {
     case Role::publisher:
       append(text, say_count(part.jobs, "{1} job", "{1} jobs"));
+      named("entities");
       append(text, arrivals_of(part));
       return text;
     case Role::broker:
       if (part.queue_kind->is_timed()) named("lease");
       named("tries");
+      if (is_sender(part)) append(text, say("waits {1}", {value_of(part, "response_timeout")}));
+      named("redrive_every");
       if (value_of(part, "dead_letter_queue") == "true") append(text, say("dead letters"));
-      return text;
-    case Role::store:
       return text;
     case Role::relay:
       named("every");
       named("batch");
       return text;
+    case Role::store:
     case Role::called:
-      named("handling_time");
+      append(text, value_of(part, "rate_limit"));
+      named("concurrency");
+      if (const std::string takes = value_of(part, "handling_time"); takes.starts_with("p50")) {
+        append(text, takes);
+      } else {
+        named("handling_time");
+      }
+      if (value_of(part, "outlives_crash") == "nothing") append(text, say("a crash erases its keys"));
       return text;
     case Role::consumer:
       break;
   }
   named("workers");
+  named("timeout");
   named("prefetch");
   return text;
 }
@@ -106,15 +120,22 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
     case Role::broker: {
       std::vector<Line> lines{{say("queue {1}", {number(counts.ready)}), theme.text},
                               {say("unsettled {1}", {number(counts.unsettled)}), theme.text}};
+      if (counts.to_retry > 0)
+        lines.push_back({say("to retry {1}", {number(counts.to_retry)}), theme.warning});
       if (counts.dead_lettered > 0)
         lines.push_back({say("◆ set aside {1}", {number(counts.dead_lettered)}), theme.warning});
       if (counts.dropped > 0) lines.push_back({say("■ dropped {1}", {number(counts.dropped)}), theme.bad});
       return lines;
     }
     case Role::store: {
-      if (!part.kind->is_transactional) return {};
-      std::vector<Line> lines{{say("rows {1}", {number(counts.books.effects)}), theme.text},
-                              {say("records {1}", {number(counts.books.records)}), theme.text}};
+      std::vector<Line> lines;
+      if (part.kind->is_transactional || counts.books.effects > 0)
+        lines.push_back({say("rows {1}", {number(counts.books.effects)}), theme.text});
+      lines.push_back({say("records {1}", {number(counts.books.records)}), theme.text});
+      if (part.kind->keeps_records || counts.books.claims > 0)
+        lines.push_back({say("claims {1}", {number(counts.books.claims)}), theme.text});
+      if (counts.books.overwritten > 0)
+        lines.push_back({say("✗ overwritten {1}", {number(counts.books.overwritten)}), theme.bad});
       if (counts.books.undone > 0)
         lines.push_back({say("✗ undone {1}", {number(counts.books.undone)}), theme.warning});
       if (counts.in_outbox > 0)
@@ -168,7 +189,9 @@ struct CardText {
 };
 
 CardText text_of(const Part& part, bool up, CardWords how_many) {
-  const std::string kind = up ? with_words(part.kind->name) : say("✗ down");
+  const std::string kind = !up               ? say("✗ down")
+                           : is_sender(part) ? say("webhook sender")
+                                             : with_words(part.kind->name);
   if (how_many == CardWords::few) return {price_text(part), {kind}};
   CardText words{price_text(part), {kind, facts_of(part)}};
   if (how_many == CardWords::all) {

@@ -41,7 +41,11 @@ Chips chips_of(const BoardDrawing& drawing, PartId part, std::size_t most) {
       if (!row.is_open) continue;
       const DeliveryRow& delivery = state.deliveries[row.delivery];
       const Part& client = board.parts[index(board.links[index(delivery.link)].client)];
-      if (&board.record_keeper(client) != &board.parts[index(part)]) continue;
+      const auto begins_here = [&](const BoardStep& step) {
+        return step.role == StepRole::opens && step.link != kNoLink &&
+               board.links[index(step.link)].server == part;
+      };
+      if (std::none_of(client.steps.begin(), client.steps.end(), begins_here)) continue;
       chips.add({state.messages[index(delivery.message)].job, true, delivery.number > 1}, most);
     }
   } else if (board.parts[index(part)].role == Role::called) {

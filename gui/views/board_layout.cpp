@@ -107,14 +107,18 @@ BoardLayout lay_out(const Board& board, ImVec2 from, ImVec2 to, const Camera& ca
   const ImVec2 middle((from.x + to.x) / 2 + camera.moved.x, (from.y + to.y) / 2 + camera.moved.y);
   layout.is_folded = grid.tallest.size() > 1;
   std::vector<float> placed(grid.heights.size());
-  for (const std::size_t rank : grid.ranks) {
+  std::vector<std::size_t> unplaced = grid.heights;
+  for (const Part& part : board.parts) {
+    const std::size_t rank = grid.ranks[layout.centres.size()];
+    // A provider that notifies stands last in its column, so that its arrow to the next row crosses no card.
+    const float place = part.notifies == kNoPart ? placed[rank]++ : static_cast<float>(--unplaced[rank]);
     const std::size_t row = rank / grid.columns, in_row = rank % grid.columns;
     const std::size_t column = row % 2 == 0 ? in_row : grid.columns - 1 - in_row;
     const float along = static_cast<float>(column) - (static_cast<float>(grid.columns) - 1) / 2;
     const auto rows = grid.tallest.begin();
     const float above = std::accumulate(rows, rows + static_cast<std::ptrdiff_t>(row),
                                         Grid::kBetweenRows * static_cast<float>(row));
-    const float in_column = placed[rank]++ + (grid.tallest[row] - static_cast<float>(grid.heights[rank])) / 2;
+    const float in_column = place + (grid.tallest[row] - static_cast<float>(grid.heights[rank])) / 2;
     const float aside = above + in_column - (grid.height() - 1) / 2;
     const ImVec2 at =
         shape.across ? ImVec2(along * step.x, aside * step.y) : ImVec2(aside * step.x, along * step.y);

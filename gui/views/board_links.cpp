@@ -112,10 +112,16 @@ ImVec2 made_room(const BoardDrawing& drawing, ImVec2 at, ImVec2 extent, std::vec
   return at;
 }
 
+// "http1 · 1 ms". A round trip that varies has a "~" before its median or mean.
+std::string link_words(const Link& link) {
+  if (link.protocol == nullptr) return say("events");
+  return std::string(link.protocol->name) + (link.spread ? " · ~" : " · ") + exact_text(link.round_trip);
+}
+
 void draw_protocol(const BoardDrawing& drawing, const Link& link, bool up, bool is_named,
                    std::vector<Area>& taken) {
   const Ui& ui = drawing.player.ui;
-  const std::string words = std::string(link.protocol->name) + " · " + exact_text(link.round_trip);
+  const std::string words = link_words(link);
   const std::string lost = say("✗ down");
   const Track track = ends_of(drawing, link);
   const bool across = goes_across(drawing, link);
@@ -133,6 +139,22 @@ void draw_protocol(const BoardDrawing& drawing, const Link& link, bool up, bool 
   };
   if (is_named) write(place.protocol, extent, words, ui.theme.faint);
   if (!up) write(is_named ? place.down : place.protocol, down, lost, ui.theme.bad);
+}
+
+// A provider's events cross no link, so they get an arrow.
+void draw_notification(const BoardDrawing& drawing, PartId provider, PartId broker,
+                       std::vector<Area>& taken) {
+  Link way;
+  way.from = provider;
+  way.to = broker;
+  const auto [from, to] = ends_of(drawing, way);
+  const float share = drawing.size(12) / std::max(1.0F, std::hypot(to.x - from.x, to.y - from.y));
+  const ImVec2 head((to.x - from.x) * share, (to.y - from.y) * share), base(to.x - head.x, to.y - head.y);
+  const ImU32 colour = drawing.player.ui.theme.faint;
+  drawing.list.AddLine(from, base, colour, drawing.size(2));
+  drawing.list.AddTriangleFilled(to, {base.x - head.y / 2, base.y + head.x / 2},
+                                 {base.x + head.y / 2, base.y - head.x / 2}, colour);
+  draw_protocol(drawing, way, true, true, taken);
 }
 
 }  // namespace
@@ -159,6 +181,10 @@ void draw_links(const BoardDrawing& drawing) {
     // The links of replicas are alike.
     const bool is_named = board.links[at].first_replica == at;
     draw_protocol(drawing, board.links[at], state.links[at].client_up, is_named, taken);
+  }
+  for (std::uint16_t at = 0; at < board.parts.size(); ++at) {
+    if (board.parts[at].notifies != kNoPart)
+      draw_notification(drawing, PartId{at}, board.parts[at].notifies, taken);
   }
 }
 

@@ -17,8 +17,12 @@ namespace ackboard {
 std::string design_title(std::string_view name) {
   std::string title(name.substr(0, name.find('.')));
   std::replace(title.begin(), title.end(), '-', ' ');
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kProducts{
-      {{"rabbitmq", "RabbitMQ"}, {"sqs", "SQS"}, {"postgres", "PostgreSQL"}}};
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kProducts{
+      {{"rabbitmq", "RabbitMQ"},
+       {"sqs", "SQS"},
+       {"postgres", "PostgreSQL"},
+       {"lambda", "Lambda"},
+       {"powertools", "Powertools"}}};
   for (const auto& [word, product] : kProducts) {
     const std::size_t at = title.find(word);
     if (at != std::string::npos) title.replace(at, word.size(), product);

@@ -1,4 +1,5 @@
 // The handler as a list of step cards: add, remove, move, with the mouse and with the keyboard.
+#include <array>
 #include <string>
 #include <vector>
 
@@ -7,6 +8,8 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/document/patch.hpp"
+#include "io/values/value_text.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
@@ -16,13 +19,50 @@ void change(Player& player, const std::string& part, Node handler, std::string n
   player.session.set_value({"board", part, "handler"}, std::move(handler), std::move(name));
 }
 
-// What names the payment to a step; it opens by a click on the step. A level does not let it be changed.
+// A list for each option that has choices, and a text field for each other one.
+void draw_options(Player& player, const std::string& part, const Node& handler, const Node& step,
+                  std::size_t at) {
+  for (const ParamSpec& spec : find_step_kind(step_name(step))->options()) {
+    const Node* written = step.find(spec.name);
+    const Parsed<Value> read =
+        read_value(spec, written != nullptr ? *written : value_node(spec, spec.standard));
+    const std::string now = read ? value_text(spec, *read.value) : "", name(spec.name);
+    const auto take = [&](const std::string& words) {
+      const Parsed<Value> typed = read_value(spec, value_from_text(words));
+      if (!typed && !words.empty()) return player.tell(name + ": " + typed.sentence, true);
+      change(player, part, with_step_member(handler, at, name, words), name + " " + words);
+    };
+    std::array<char, 32> buffer{};
+    now.copy(buffer.data(), buffer.size() - 1);
+    bool is_on = now == "true";
+    ImGui::SetNextItemWidth(player.ui.px(190));
+    if (spec.type == ParamType::boolean) {
+      if (ImGui::Checkbox(name.c_str(), &is_on)) take(is_on ? "true" : "");
+    } else if (spec.choices.empty()) {
+      if (ImGui::InputText(name.c_str(), buffer.data(), buffer.size(),
+                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll))
+        take(buffer.data());
+    } else if (ImGui::BeginCombo(name.c_str(), now.c_str())) {
+      for (const std::string_view choice : spec.choices) {
+        if (ImGui::Selectable(std::string(choice).c_str(), choice == now)) take(std::string(choice));
+        player.ui.note(name + " " + std::string(choice));
+      }
+      ImGui::EndCombo();
+      continue;
+    }
+    player.ui.note("option " + name);
+    if (ImGui::IsItemHovered()) tooltip(player.ui, spec.meaning);
+  }
+}
+
+// The options and the key of a step. A click on the step opens them, except in a level.
 void draw_keys(Player& player, const std::string& part, const Node& handler, const Node& step,
                std::size_t at) {
   if (!ImGui::BeginPopup("keys")) return;
-  heading(player.ui, say("Key of {1}", {step_name(step)}));
+  draw_options(player, part, handler, step, at);
   const std::string now = step_key(step);
-  for (const std::string_view key : key_names()) {
+  if (!now.empty()) heading(player.ui, say("Key of {1}", {step_name(step)}));
+  for (const std::string_view key : key_names().first(now.empty() ? 0 : key_names().size())) {
     const bool calls = find_step_kind(step_name(step))->role == StepRole::calls;
     if (key == "none" && !calls) continue;  // a record without one would remember nothing
     if (ImGui::Selectable(std::string(key).c_str(), key == now))
@@ -64,7 +104,11 @@ void draw_step(Player& player, const std::string& part, const Node& handler, con
       shortened(ui.fonts.body, place + "   " + step_words(steps[at]), width - ui.px(12));
   const bool has_key = player.levels.level() == nullptr && !step_key(steps[at]).empty();
   std::string meaning = say(kind != nullptr ? kind->meaning : "");
-  if (has_key) meaning += "\n" + say("Click it to choose its key.");
+  const bool has_options = player.levels.level() == nullptr && kind != nullptr && !kind->options().empty();
+  if (!label.ends_with(step_words(steps[at]))) meaning = step_words(steps[at]) + "\n" + meaning;
+  if (has_key || has_options)
+    meaning +=
+        "\n" + (has_options ? say("Click it to set its options.") : say("Click it to choose its key."));
   const bool clicked =
       button(ui, label.c_str(), ButtonLook::plain, meaning.c_str(), "step " + place + " " + name, {width, 0});
   ImGui::PopStyleVar();
@@ -75,7 +119,7 @@ void draw_step(Player& player, const std::string& part, const Node& handler, con
   }
   if (ImGui::IsItemFocused()) player.focused_step = at;  // also by a click, which shows no focus
   drag(player, part, handler, at, name);
-  if (clicked && has_key) ImGui::OpenPopup("keys");
+  if (clicked && (has_key || has_options)) ImGui::OpenPopup("keys");
   draw_keys(player, part, handler, steps[at], at);
   const auto small = [&](const char* sign, const char* hint, const char* what) {
     ImGui::SameLine(0, ui.px(4));

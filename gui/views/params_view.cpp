@@ -17,13 +17,13 @@ namespace ackboard {
 namespace {
 
 // What the document says, or the default in brackets.
-std::string shown_value(const ParamSpec& spec, const Node* written, const PartKind& kind) {
+std::string shown_value(const ParamSpec& spec, const Node* written, const std::any& defaults) {
   if (written != nullptr && written->kind == Node::Kind::string) return written->text;
   if (written != nullptr) {
     const Parsed<Value> value = read_value(spec, *written);
     return value ? value_text(spec, *value.value) : std::string(written->text);
   }
-  return value_text(spec, spec.get(kind.defaults()));
+  return value_text(spec, spec.get(defaults));
 }
 
 void set(Player& player, const std::string& part, const ParamSpec& spec, Node value,
@@ -104,10 +104,10 @@ void draw_text_field(Player& player, const std::string& part, const ParamSpec& s
   if (counts) draw_count_buttons(player, part, spec, shown);
 }
 
-void draw_param(Player& player, const std::string& part, const PartKind& kind, const ParamSpec& spec,
+void draw_param(Player& player, const std::string& part, const std::any& defaults, const ParamSpec& spec,
                 const Node* written) {
   const Ui& ui = player.ui;
-  const std::string shown = shown_value(spec, written, kind);
+  const std::string shown = shown_value(spec, written, defaults);
   ImGui::TableNextRow();
   ImGui::TableNextColumn();
   ImGui::AlignTextToFramePadding();
@@ -141,9 +141,16 @@ void draw_table(Player& player, const std::string& part, const PartKind& kind) {
   // A copy: a value that is changed here replaces the document.
   const Node written = *player.session.seen().find("board")->find(part);
   const bool all = player.levels.level() == nullptr;
+  // A product changes the defaults of the other parameters.
+  std::any defaults = kind.defaults();
+  for (const ParamSpec& spec : kind.params()) {
+    const Node* product = spec.name == "product" ? written.find(spec.name) : nullptr;
+    if (product == nullptr) continue;
+    if (const Parsed<Value> value = read_value(spec, *product)) spec.set(defaults, *value.value);
+  }
   for (const ParamSpec& spec : kind.params()) {
     if (spec.type == ParamType::handler || (!all && !player.may_change(part, spec.name))) continue;
-    draw_param(player, part, kind, spec, written.find(spec.name));
+    draw_param(player, part, defaults, spec, written.find(spec.name));
   }
   ImGui::EndTable();
 }

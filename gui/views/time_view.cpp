@@ -93,7 +93,8 @@ ImU32 colour_of(MarkKind kind, const Theme& theme) {
   return kind == MarkKind::fault || kind == MarkKind::set_aside ? theme.warning : theme.bad;
 }
 
-// A fault is a cross, a duplicate a triangle, a lost write a square, a message set aside a diamond.
+// A fault is a cross, a duplicate a triangle, a lost write a square, a message set aside a diamond, and an
+// overwritten version a disc.
 void draw_mark(ImDrawList& list, MarkKind kind, ImVec2 at, float size, const Theme& theme) {
   const ImU32 colour = colour_of(kind, theme);
   switch (kind) {
@@ -108,6 +109,8 @@ void draw_mark(ImDrawList& list, MarkKind kind, ImVec2 at, float size, const The
       return list.AddRectFilled({at.x - size, at.y - size}, {at.x + size, at.y + size}, colour);
     case MarkKind::set_aside:
       return list.AddNgonFilled(at, size * 1.3F, colour, 4);
+    case MarkKind::overwrite:
+      return list.AddCircleFilled(at, size * 1.1F, colour, 12);
   }
 }
 
