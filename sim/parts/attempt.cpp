@@ -116,13 +116,14 @@ bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
   if (row_.throws) {
     note(What::threw, row_);
     result = StepResult::refuse;
-  } else if (step.topic != kNoLink) {
-    stage(step.topic);
   } else if (step.role == StepRole::acknowledges) {
     if (!row_.acknowledged) Subscription(*this).acknowledge(row_, &step == &part_.steps.back());
-  } else if (step.role == StepRole::custom) {
-    ask_itself(row_.step);
-    return false;
+  } else if (step.role >= StepRole::publishes && (step.topic != kNoLink || step.role == StepRole::custom)) {
+    if (step.role == StepRole::custom) {
+      ask_itself(row_.step);
+      return false;
+    }
+    stage(step.topic);
   } else {
     result = own_store().run(errand, step, row_.step, step.key == KeyOf::none ? 0 : key_of(step));
   }

@@ -58,14 +58,19 @@ std::int64_t Broker::room_at_consumers(QueueId queue) const {
 
 // Of a queue that is no topic: where the oldest message is; nullptr: there is none.
 ReadySet* Broker::first_ready(QueueId id) {
-  static const Groups kAll = Groups().set();
-  if (params_.message_groups) return first_of_groups(id, &kAll);
+  if (params_.message_groups) [[unlikely]]
+    return first_of_all_groups(id);
   const BrokerQueue& queue = queue_row(id);
   ReadySet* lane = &ready(id, 0);
   for (std::uint32_t left = queue.partitions; left > 0; --left, ++lane) {
     if (!lane->empty()) return lane;
   }
   return nullptr;
+}
+
+[[gnu::noinline]] ReadySet* Broker::first_of_all_groups(QueueId id) {
+  const Groups all = Groups().set();
+  return first_of_groups(id, &all);
 }
 
 // The same of the message that may be handed out next. While many are unsettled, only what was handed out
@@ -132,7 +137,7 @@ void Broker::dispatch(QueueId id) {
 }
 
 // A webhook sender uses up an attempt even if no endpoint is reachable.
-void Broker::send_to_nobody(QueueId id) {
+[[gnu::noinline]] void Broker::send_to_nobody(QueueId id) {
   while (ReadySet* const ready = next_ready(id))
     send(queue_row(id).consumers.front(), simulation_.state().places[ready->first()]);
 }

@@ -109,6 +109,7 @@ class Broker {
     return next_allowed(queue, in_batch);
   }
   ReadySet* next_allowed(QueueId queue, const Groups* in_batch);
+  ReadySet* first_of_all_groups(QueueId queue);
   ReadySet* first_of_groups(QueueId queue, const Groups* open);
   void send_batch(LinkId link, QueueId queue);
   void send_to_nobody(QueueId queue);
