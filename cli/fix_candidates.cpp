@@ -125,7 +125,6 @@ class CandidateList {
   std::vector<FixCandidate> collect() {
     for_each_part(Role::consumer, &CandidateList::add_for_order);
     for_each_part(Role::consumer, &CandidateList::add_for_handler);
-    for_each_part(Role::consumer, &CandidateList::add_for_claim);
     for_each_part(Role::consumer, &CandidateList::add_for_limits);
     for_each_part(Role::store, &CandidateList::add_for_cache);
     for_each_part(Role::consumer, &CandidateList::add_for_table);
@@ -164,6 +163,10 @@ class CandidateList {
   }
 
   void add_for_handler(std::size_t at) {
+    add_handler_change(
+        at, replace_claim,
+        "replace the claim with a deduplication table that is written in the same transaction as "
+        "the effect. A claim and its effect cannot commit together.");
     add_handler_change(at, key_every_call,
                        "send an idempotency key derived from the job's business ID with every call. Your own "
                        "database cannot stop another service from repeating its work.");
@@ -173,6 +176,10 @@ class CandidateList {
         "insert the job's business ID into a deduplication table in the same transaction as the "
         "effect, and send the <ack> after the commit. This protects only writes to that database.");
     add_handler_change(at, separate_subscribers, "include the subscriber in the deduplication key.");
+    add_handler_change(
+        at, claim_as_lock,
+        "use the claim as a lock: give it a short expiry, fail a copy that finds it, release it "
+        "on failure, and mark the key as completed after the work.");
   }
 
   void add_for_order(std::size_t at) {
@@ -184,17 +191,6 @@ class CandidateList {
     add_handler_change(
         at, retry_if_missing,
         "fail the delivery while the record that it requires is missing, so that it is retried.");
-  }
-
-  void add_for_claim(std::size_t at) {
-    add_handler_change(
-        at, replace_claim,
-        "replace the claim with a deduplication table that is written in the same transaction as "
-        "the effect. A claim and its effect cannot commit together.");
-    add_handler_change(
-        at, claim_as_lock,
-        "use the claim as a lock: give it a short expiry, fail a copy that finds it, release it "
-        "on failure, and mark the key as completed after the work.");
   }
 
   void add_for_cache(std::size_t at) {

@@ -87,4 +87,32 @@ TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") 
   CHECK_FALSE(contains(out, "crash before ack"));
 }
 
+TEST_CASE("webhooks, claims, time limits and event order get the fix of their cause") {
+  const auto advice = [](const std::string& name, const std::string& variant,
+                         const std::string& setting = "") {
+    ReadOptions options;
+    if (!setting.empty()) options.set.emplace_back(setting, "false");
+    const ReadResult read =
+        read_scenario(file_text(source_path("scenarios/incidents/" + name + ".json")), options);
+    REQUIRE(read.scenario);
+    for (const Variant& each : read.scenario.value().variants) {
+      if (each.name != variant) continue;
+      const VerifiedFix fix = fix_for_run(each, 1).value_or(VerifiedFix{});
+      CHECK(fix.evidence.ends_with("every goal passes."));
+      return fix.settings.empty() ? "" : fix.settings.back().path + "=" + fix.settings.back().value;
+    }
+    return std::string();
+  };
+  CHECK(contains(advice("older-event-overwrites", "blind"), R"("only_if": "newer")"));
+  CHECK(contains(advice("webhook-before-the-order", "answers-200"), R"("if_missing": "requeue")"));
+  CHECK(advice("offset-passes-work-in-flight", "own-offset") == R"(board.endpoint.commits="lowest_open")");
+  CHECK(advice("renewal-has-an-end", "default-limit") == R"(board.worker.max_renewal="never")");
+  CHECK(advice("sender-never-retries", "deploy") == R"(board.github.redrive_every="5 min")");
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys") ==
+        "board.endpoint.batch=25");
+  CHECK(advice("marker-released-on-error", "released-crash") ==
+        R"(board.endpoint.handler=["begin", "record", {"step": "effect", "name": "credit", "to": "db"}, )"
+        R"("commit", "ack"])");
+}
+
 }  // namespace ackboard::testing::cli_fix_test

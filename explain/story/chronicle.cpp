@@ -16,6 +16,8 @@ void StepCount::read(What what) {
   is_over_ = is_over_ || what == What::attempt_stopped;
   if (is_over_) return;
   if (what == What::transaction_begun) pending_ = 0;
+  if (what == What::transaction_begun || what == What::transaction_committed)
+    is_open_ = what == What::transaction_begun;
   if (what == What::effect_done) ++pending_;
   const bool is_write = what == What::applied || what == What::applied_again || what == What::unchanged ||
                         what == What::rewritten;
@@ -25,6 +27,14 @@ void StepCount::read(What what) {
   }
   if (what == What::transaction_committed) by_commit_ = pending_;
   done_ += std::size_t{event_kind(what).ends_step};
+}
+
+std::size_t StepCount::current(const Part& consumer) const {
+  for (std::size_t at = 0; is_open_ && at <= done_ && at < consumer.steps.size(); ++at) {
+    if (consumer.steps[at].role == StepRole::custom && consumer.steps[at].is_inside)
+      return consumer.steps.size();
+  }
+  return done_;
 }
 
 namespace {
@@ -208,8 +218,8 @@ void Chronicle::note_killed_batch(EntryId timeout) {
   }
 }
 
-EntryId Chronicle::timeout_of(const DeliveryTrack& delivery) const {
-  const auto found = timeouts_.find({delivery.message, delivery.number});
+EntryId Chronicle::timeout_of(MessageId message, std::uint32_t number) const {
+  const auto found = timeouts_.find({message, number});
   return found == timeouts_.end() ? kNoEntry : found->second;
 }
 
@@ -280,6 +290,15 @@ std::span<const EntryId> Chronicle::entries_of(JobId job) const {
   if (job == kNoJob) return {};
   const std::size_t from = first_[index(job)];
   return std::span(by_job_).subspan(from, first_[index(job) + 1] - from);
+}
+
+PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
+  if (delivery.has(What::received)) return chronicle[delivery[What::received]].part;
+  const Board& board = chronicle.board();
+  const Entry& sent = chronicle[delivery[What::sent]];
+  const QueueId queue = board.parts[index(sent.part)].queues.front();
+  return board.links[sent.detail < 255 ? sent.detail : index(board.queues[index(queue)].consumers.front())]
+      .client;
 }
 
 JobTrack Chronicle::track(JobId job) const {

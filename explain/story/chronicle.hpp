@@ -24,10 +24,14 @@ class StepCount {
   void read(What what);
   // The index of the step that it has not finished, which may be one past the last.
   [[nodiscard]] std::size_t done() const { return done_; }
+  // The step that the handler is in, or one past the last if the trace does not show it. A step that counts
+  // at the commit, like `complete` in a transaction, has no entry until then.
+  [[nodiscard]] std::size_t current(const Part& consumer) const;
 
  private:
   std::size_t done_ = 0;
   int pending_ = 0, by_commit_ = 0;
+  bool is_open_ = false;  // the handler is in a transaction
   bool is_over_ = false;  // what others still do for it is no step of its own
 };
 
@@ -115,7 +119,10 @@ class Chronicle {
   // The delivery's last event of that kind; DeliveryTrack has the first.
   [[nodiscard]] EntryId last_of(const DeliveryTrack& delivery, What what) const;
   // The `timed_out` that killed the invocation of this delivery or of its batch; kNoEntry if none did.
-  [[nodiscard]] EntryId timeout_of(const DeliveryTrack& delivery) const;
+  [[nodiscard]] EntryId timeout_of(MessageId message, std::uint32_t number) const;
+  [[nodiscard]] EntryId timeout_of(const DeliveryTrack& delivery) const {
+    return timeout_of(delivery.message, delivery.number);
+  }
 
  private:
   void count_handled_before_moves();
@@ -131,5 +138,9 @@ class Chronicle {
   std::map<std::pair<PartId, What>, std::vector<EntryId>> of_parts_;  // the events that belong to no job
   std::map<std::pair<MessageId, std::uint32_t>, EntryId> timeouts_;   // by delivery
 };
+
+// The consumer to which the delivery was sent. Entries name only the first 255 links, so on a larger board a
+// delivery that never arrived gets the broker's first consumer.
+PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery);
 
 }  // namespace ackboard

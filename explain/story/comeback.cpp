@@ -82,7 +82,9 @@ class Comeback {
  private:
   [[nodiscard]] EntryId operator[](What what) const { return delivery_[what]; }
   [[nodiscard]] bool has(What what) const { return delivery_.has(what); }
-  [[nodiscard]] const Part& consumer() const { return chronicle_.part_of((*this)[What::received]); }
+  [[nodiscard]] const Part& consumer() const {
+    return chronicle_.board().parts[index(consumer_of(chronicle_, delivery_))];
+  }
   [[nodiscard]] bool is_webhook() const {
     return is_webhook_part(chronicle_.board(), chronicle_[(*this)[What::sent]].part);
   }
@@ -221,8 +223,8 @@ class Comeback {
       draft_.say("its connection was lost {1}", {at_time(root)});
       return say_progress(kWhileThisOne);
     } else if (entry.job != kNoJob && queues != nullptr && queues->has_positions) {
-      return void(draft_.say("{1} went back to {2} {3} and read on from there",
-                             {consumer().name, whose, at_time(root)}));
+      draft_.say("{1} went back to {2} {3} and read on from there", {consumer().name, whose, at_time(root)});
+      return say_because(draft_, chronicle_, chronicle_.timeout_of(entry.message, entry.delivery));
     } else if (entry.job == kNoJob) {  // it was cut
       draft_.say("its connection was lost {1}", {at_time(root)});
     } else if (entry.what == What::failed || entry.what == What::threw) {
@@ -252,7 +254,8 @@ class Comeback {
   void say_broker_crash(EntryId crash) {
     draft_.say("{1} crashed {2}", {broker_words(chronicle_.board(), chronicle_[crash].part), at_time(crash)});
     const bool was_settled = has(What::settled) && (*this)[What::settled] < crash;
-    if (has(What::acknowledged) && (*this)[What::acknowledged] < crash && !was_settled) {
+    if (is_webhook() && !is_stopped_by(crash)) return;
+    if (!is_webhook() && has(What::acknowledged) && (*this)[What::acknowledged] < crash && !was_settled) {
       draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::settled_nothing]);
     } else if (is_stopped_by(crash)) {
       draft_.extend("{1} and {2} stopped it", {consumer().name});
@@ -283,7 +286,7 @@ class Comeback {
 
   void say_progress(const Progress& words) {
     if (is_stopped_by(root_of_loss())) {
-      const std::size_t step = delivery_.steps.done();
+      const std::size_t step = delivery_.steps.current(consumer());
       if (step < consumer().steps.size()) draft_.extend(words.during, {step_words(consumer(), step)});
     } else if (has(What::discarded)) {
       draft_.extend(has(What::received) ? words.buffered : words.travelling);

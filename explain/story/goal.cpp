@@ -236,7 +236,8 @@ class GoalStory {
     std::array waits{delivery[claim_events().busy], delivery[What::throttled], delivery[What::queued]};
     std::sort(waits.begin(), waits.end());
     for (const EntryId wait : waits) {
-      if (wait != kNoEntry && wait < end) say_trouble(draft_.clause(), chronicle_, wait);
+      if (wait != kNoEntry && wait < end && !draft_.tells(wait))
+        say_trouble(draft_.clause(), chronicle_, wait);
     }
   }
 

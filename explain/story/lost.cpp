@@ -149,7 +149,12 @@ class LostWrite {
       if (entry.what == What::ignored && entry.part == next) return tell_ignored(publish);
     }
     for (const Part& provider : chronicle_.board().parts) {
-      if (provider.notifies != next) continue;
+      const auto is_its_event = [&](const PublishTrack& each) {
+        return &chronicle_.part_of(each.published) == &provider;
+      };
+      if (provider.notifies != next ||
+          std::any_of(track_.publishes.begin(), track_.publishes.end(), is_its_event))
+        continue;
       draft_.clause().say("{1} never charged it, so it sent no event to {2}", {provider.name, where});
       return finish(message.gone);
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
 #include "explain/story/trouble.hpp"
 #include "explain/story/webhook.hpp"
@@ -54,6 +55,9 @@ bool repeats(const Entry& entry, const Entry& lost) {
 
 // A crash, the loss of what crossed a link, or another trouble.
 bool is_crash_or_loss(What what) {
+  const bool delays_no_other_job = what == What::renewal_ended || what == What::keys_erased ||
+                                   what == What::effect_missing || what == claim_events().busy;
+  if (delays_no_other_job) return false;
   return !event_kind(what).trouble.empty() || lost_crossing(what).own != nullptr;
 }
 
@@ -321,6 +325,8 @@ void Road::add_losses(bool crashes_only, EntryId limit) {
     const EntryId id{static_cast<std::uint32_t>(at)};
     const What what = chronicle_[id].what;
     const bool is_loss = !crashes_only && is_crash_or_loss(what) && could_hold_up(id, limit);
+    const bool is_load = what == What::queued || what == What::throttled;
+    if (is_load && !losses_.empty() && chronicle_[losses_.back()].what == what) continue;
     if (what == What::crashed || is_loss) losses_.push_back(id);
   }
 }

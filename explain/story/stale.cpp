@@ -17,8 +17,13 @@ bool sets_value(const Chronicle& chronicle, EntryId id, std::size_t effect) {
   const bool writes =
       entry.what == What::applied || entry.what == What::rewritten || entry.what == What::unchanged;
   const bool is_last = index(id) == chronicle.trace().size();
-  return writes && entry.detail == effect &&
-         (is_last || chronicle.trace()[index(id)].what != What::kept_newer);
+  if (!writes || entry.detail != effect) return false;
+  if (!is_last && chronicle.trace()[index(id)].what == What::kept_newer) return false;
+  EntryId start = id;  // two consumers of one queue may differ in whether their step sets or adds
+  while (start != kNoEntry && chronicle[start].what != What::attempt_started) start = chronicle[start].cause;
+  const std::vector<BoardStep>& steps = chronicle.part_of(start).steps;
+  return std::any_of(steps.begin(), steps.end(),
+                     [&](const BoardStep& step) { return step.sets && step.effect == effect; });
 }
 
 // `jobs` are the entity's events, oldest first.

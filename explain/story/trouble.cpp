@@ -38,6 +38,7 @@ EntryId crash_of_step_server(const Chronicle& chronicle, EntryId failed) {
 
 // Counts only the steps whose response the handler had, which are those among the causes of its entry.
 std::size_t step_in_progress(const Chronicle& chronicle, EntryId id) {
+  const Part& consumer = chronicle.part_of(id);
   std::vector<What> events;
   for (; id != kNoEntry && chronicle[id].what != What::attempt_started; id = chronicle[id].cause) {
     const What what = chronicle[id].what;
@@ -49,7 +50,7 @@ std::size_t step_in_progress(const Chronicle& chronicle, EntryId id) {
   }
   StepCount count;
   std::for_each(events.rbegin(), events.rend(), [&count](What what) { count.read(what); });
-  return count.done();
+  return count.current(consumer);
 }
 
 void say_missing_effect(StoryDraft& draft, const Chronicle& chronicle, EntryId missing) {
@@ -103,8 +104,10 @@ void say_because(StoryDraft& draft, const Chronicle& chronicle, EntryId trouble)
 
 void say_why_failed(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {
   const EntryId failed = delivery[What::failed], trouble = trouble_behind(chronicle, failed);
-  if (trouble != kNoEntry) return say_trouble(draft, chronicle, trouble, delivery[What::attempt_started]);
+  if (trouble != kNoEntry && chronicle[trouble].what != What::queued)
+    return say_trouble(draft, chronicle, trouble, delivery[What::attempt_started]);
   draft.say("its handler failed {1}", {at_time(failed)});
+  say_because(draft, chronicle, trouble);
 }
 
 void say_timeout(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {

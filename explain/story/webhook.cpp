@@ -82,14 +82,7 @@ class FailedSend {
     return chronicle_.board().parts[index(endpoint_id())].drafted;
   }
 
-  [[nodiscard]] PartId endpoint_id() const {
-    const Board& board = chronicle_.board();
-    const Entry& sent = chronicle_[delivery_[What::sent]];
-    const LinkId link = sent.detail < 255
-                            ? LinkId{sent.detail}
-                            : board.queues[index(board.parts[index(sent.part)].queues[0])].consumers.front();
-    return board.links[index(link)].client;
-  }
+  [[nodiscard]] PartId endpoint_id() const { return consumer_of(chronicle_, delivery_); }
 
   void say_unreachable() {
     const EntryId sent = delivery_[What::sent];
