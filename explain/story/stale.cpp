@@ -26,20 +26,20 @@ bool sets_value(const Chronicle& chronicle, EntryId id, std::size_t effect) {
                      [&](const BoardStep& step) { return step.sets && step.effect == effect; });
 }
 
-// `jobs` are the entity's events, oldest first.
+// `jobs` are the entity's events, newest first.
 std::optional<StaleValue> stale_value_of(const Chronicle& chronicle, const std::vector<JobId>& jobs) {
-  const auto newest = std::find_if(jobs.rbegin(), jobs.rend(),
+  const auto newest = std::find_if(jobs.begin(), jobs.end(),
                                    [&](JobId job) { return is_accepted(chronicle, chronicle.track(job)); });
-  if (newest == jobs.rend()) return std::nullopt;
+  if (newest == jobs.end()) return std::nullopt;
   const std::vector<Effect>& effects = chronicle.board().effects_of(*newest);
   for (std::size_t effect = 0; effect < effects.size(); ++effect) {
     if (!effects[effect].sets) continue;
     StaleValue value{*newest, static_cast<std::uint8_t>(effect)};
     // The newer jobs come first, so `written` is final when the older ones are compared with it.
-    for (auto job = jobs.rbegin(); job != jobs.rend(); ++job) {
-      for (const EntryId id : chronicle.entries_of(*job)) {
+    for (const JobId job : jobs) {
+      for (const EntryId id : chronicle.entries_of(job)) {
         if (id < value.written || !sets_value(chronicle, id, effect)) continue;
-        if (*job >= *newest) {
+        if (job >= *newest) {
           value.written = id;
         } else if (value.overwritten == kNoEntry || id < value.overwritten) {
           value.overwritten = id;
@@ -74,6 +74,7 @@ std::optional<StaleValue> find_stale_value(const Chronicle& chronicle) {
       std::vector<JobId> jobs;
       for (std::uint32_t at = entity; at < users.jobs; at += users.entities)
         jobs.push_back(JobId{static_cast<std::uint32_t>(users.first_job) + at});
+      std::reverse(jobs.begin(), jobs.end());
       if (const auto value = stale_value_of(chronicle, jobs)) return value;
     }
   }
