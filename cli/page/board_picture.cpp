@@ -9,6 +9,7 @@
 #include "cli/page/sprites.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/queues/queue_kind.hpp"
 
 namespace ackboard {
 namespace {
@@ -240,7 +241,8 @@ class PictureWriter {
     const double x = x_of(trip.job);
     const bool is_right = x > 190;
     sprites_.add(kUnder, is_right ? "alarm end" : "alarm",
-                 text_at(is_right ? x - 15 : x + 15, 4, "", std::string(name_of(trip.kind)) + " lost"),
+                 text_at(is_right ? x - 15 : x + 15, 4, "",
+                         std::string(name_of(trip.kind)) + (trip.is_ignored ? " ignored" : " lost")),
                  {from, std::min(from + 2.6, clock_.length()), y, y});
   }
 
@@ -294,6 +296,7 @@ class PictureWriter {
     });
     if (replicas > 1) title.size = std::to_string(replicas) + " × " + title.size;
     if (part.role == Role::publisher) title.size = plural(part.jobs, job_noun(board_));
+    if (part.role == Role::broker && part.queue_kind->is_sender) title.size = {};  // it is not our machine
     const std::string name = clipped(title.name, 22);
     const bool fits = name.size() * 8 + title.kind.size() * 6 + title.size.size() * 6 < 290;
     std::string svg = "<text x=\"12\" y=\"" + short_number(band.top + 22) + "\"><tspan class=\"name\">" +
@@ -301,6 +304,15 @@ class PictureWriter {
     if (!title.kind.empty() && fits)
       svg += "<tspan class=\"small\" dx=\"7\">" + html_text(title.kind) + "</tspan>";
     return svg + "</text>" + text_at(316, band.top + 22, "small end", title.size);
+  }
+
+  [[nodiscard]] bool has_claims(const std::string& store) const {
+    return std::any_of(board_.parts.begin(), board_.parts.end(), [&](const Part& part) {
+      return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& step) {
+        return step.role == StepRole::custom &&
+               board_.parts[index(board_.key_spaces[step.key_space].keeper)].drafted == store;
+      });
+    });
   }
 
   [[nodiscard]] std::string row_label(const RowKey& key) const {
@@ -318,7 +330,7 @@ class PictureWriter {
         return is_one ? "work" : "work " + std::to_string(key.which + 1);
       }
       case Shelf::record:
-        return "record";
+        return has_claims(key.part) ? "claim" : "record";
       case Shelf::effect: {
         const Effect& effect = board_.effects_of(of_.followed)[key.which];
         return effect.is_charge() ? "charges" : clipped(effect.name, 8);
@@ -405,6 +417,7 @@ class PictureWriter {
       const bool is_lost =
           !missing.empty() && step.what != What::dead_lettered && step.what != What::told_failed;
       State state{u(step.at), is_lost ? missing : step.title, "at " + moment_text(step.at.at), "", true};
+      if (step.what == What::overwrote) state.title = "Newer version lost";
       for (const State& each : states) {
         if (each.from <= state.from) state.sum = each.sum;
       }

@@ -310,6 +310,7 @@ void add_trips(BoardFilm& film, const Recording& recording, Time until) {
                 .kind = lane.kind,
                 .job = flight.job,
                 .is_lost = flight.end != FlightEnd::arrived,
+                .is_ignored = flight.end == FlightEnd::undelivered && lane.kind == Crossing::acknowledgment,
                 .is_repeat = flight.is_repeat(),
                 .from = {flight.start, flight.sent},
                 .to = {flight.start + lane.way, flight.ended}};

@@ -65,6 +65,7 @@ struct Trip {
   Crossing kind{};
   JobId job = kNoJob;
   bool is_lost = false;
+  bool is_ignored = false;  // an acknowledgment that arrived too late to count; it is also `is_lost`
   bool is_repeat = false;
   FilmMoment from{}, to{};
 };

@@ -62,8 +62,10 @@ std::string flight_words(const Player& player, const PickedFlight& picked) {
   if (flight->refused) words = say("{1} (refused)", {words});
   if (flight->is_repeat()) words = say("{1} (a repeat)", {words});
   if (flight->end == FlightEnd::lost) words = say("{1}: lost", {words});
-  if (flight->end == FlightEnd::undelivered) words = say("{1}: its connection is gone", {words});
-  return words;
+  if (flight->end != FlightEnd::undelivered) return words;
+  return lane_of(player, picked).kind == Crossing::acknowledgment
+             ? say("{1}: too late to count", {words})
+             : say("{1}: its connection is gone", {words});
 }
 
 void pick(Player& player, const PickedFlight& picked) {

@@ -112,7 +112,9 @@ void Dealer::mend(BoardDraft& draft, std::size_t at) {
     std::any params = element(draft, at).params;
     spec.set(params, value(spec, draft));
     put(changed, at, std::move(params));
-    keep_if_good(draft, std::move(changed));
+    // A fault may need several values before it has fewer problems. A part would only trade one for another.
+    if (at >= draft.parts.size() || problems_of(changed) < problems_of(draft))
+      keep_if_good(draft, std::move(changed));
   }
 }
 
@@ -259,11 +261,13 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
   return std::string_view(link_name_);
 }
 
-Node Dealer::goals() {
+Node Dealer::goals(const BoardDraft& draft) {
   constexpr std::string_view kComparisons[] = {"", "< ", "<= ", "> ", ">= "};
   Node goals = value_from_text("{}");
+  const BoardResult made = make_board(draft);
+  const bool has_entities = made.board && made.board->has_entities;
   for (const MeasureKind* measure : measure_kinds()) {
-    if (!one_in(4)) continue;
+    if (!one_in(4) || (measure->told_by == ToldBy::stale && !has_entities)) continue;
     const bool truth = measure->unit == Unit::truth;
     const std::string amount_text = exact_text(measure->unit, amount(0, range_of(measure->unit).most));
     const std::string text = std::string(kComparisons[below(std::size(kComparisons))]) + amount_text;

@@ -30,7 +30,7 @@ class Dealer {
   std::pair<std::string, std::string> change(BoardDraft& draft);
   // A value that its declaration allows. Names are those of the draft.
   Value value(const ParamSpec& spec, const BoardDraft& draft);
-  Node goals();
+  Node goals(const BoardDraft& draft);
 
   // Up to one less than `sides`.
   std::size_t below(std::size_t sides) {

@@ -16,7 +16,7 @@ Node variants_of(Dealer& dealer, const BoardDraft& draft, const Node& file) {
     BoardDraft changed = draft;
     for (std::size_t changes = dealer.below(4); changes > 0; --changes) dealer.change(changed);
     Node patch = patch_between(file, document_of(changed));
-    if (dealer.one_in(4)) patch.members.push_back({"goals", {}, dealer.goals()});
+    if (dealer.one_in(4)) patch.members.push_back({"goals", {}, dealer.goals(changed)});
     if (dealer.one_in(4)) patch.members.push_back({"expect", {}, string_node("miss")});
     variants.members.push_back({"v" + std::to_string(more), {}, std::move(patch)});
   }
@@ -30,7 +30,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const BoardDraft draft = dealer.board();
   Node file = document_of(draft);
   Node variants = variants_of(dealer, draft, file);
-  file.members.push_back({"goals", {}, dealer.goals()});
+  file.members.push_back({"goals", {}, dealer.goals(draft)});
   file.members.push_back({"variants", {}, std::move(variants)});
   std::string text = document_text(file);
   if (dealer.rarely(16)) text.insert(dealer.below(text.size()), dealer.junk());
