@@ -117,10 +117,10 @@ class StoryReader {
   }
 
   void let_go(const Entry& entry) {
+    story_.last_let_go = entry.at;
     // With `auto_ack`, a consumer can still reject a message whose offset it has committed.
     if (of_queue(entry).at_broker.erase(entry.message) == 0) return;
     --story_.held;
-    story_.last_let_go = entry.at;
   }
 
   [[nodiscard]] PartId client_of(const Entry& entry) const { return board_.links[entry.detail].client; }

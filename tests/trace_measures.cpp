@@ -306,7 +306,17 @@ bool is_hidden(const MeasureKind& measure, const Board& board, Ending ending) {
   const auto pauses = [](const Fault& fault) {
     return fault.question == Question::pausing || fault.kind->name == "freeze";
   };
-  if (measure.name == "provider_calls") return std::any_of(board.faults.begin(), board.faults.end(), pauses);
+  // Nor does one say whether a crash came before the reply to a claim in memory, at the same instant.
+  const auto charges_after_claim = [](const Part& part) {
+    const auto claim = std::find_if(part.steps.begin(), part.steps.end(),
+                                    [](const BoardStep& step) { return step.role == StepRole::custom; });
+    return std::any_of(claim, part.steps.end(), [](const BoardStep& step) { return step.charges; });
+  };
+  if (measure.name == "provider_calls") {
+    return std::any_of(board.faults.begin(), board.faults.end(), pauses) ||
+           (!board.faults.empty() &&
+            std::any_of(board.parts.begin(), board.parts.end(), charges_after_claim));
+  }
   constexpr std::string_view kHidden[] = {"lost_writes", "half_done", "completion_time", "drain_time"};
   if (std::find(std::begin(kHidden), std::end(kHidden), measure.name) == std::end(kHidden)) return false;
   const bool asks = std::any_of(board.links.begin(), board.links.end(),
