@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <thread>
 #include <utility>
 
 #include "io/text/spelling.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -68,6 +70,33 @@ CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::opti
                                const std::string& help) {
   return app.add_option_function<std::string>(
       name, [&value](const std::string& text) { value = text; }, help);
+}
+
+void add_threads_option(CLI::App& app, std::uint32_t& threads) {
+  constexpr int kMostThreads = 1024;
+  threads = std::max(std::thread::hardware_concurrency(), 1U);
+  app.add_option("--threads", threads, "Number of threads (default: one for each processor)")
+      ->check(CLI::Range(1, kMostThreads).description(""))
+      ->type_name("N");
+}
+
+void add_shard_option(CLI::App& app, std::uint32_t& shard, std::uint32_t& shards, const std::string& work) {
+  const auto read = [&shard, &shards](const std::string& text) {
+    constexpr std::int64_t kMostShards = 10'000;
+    const std::size_t slash = std::min(text.find('/'), text.size());
+    const std::int64_t number = parse_amount(Quantity::count, text.substr(0, slash)).value.value_or(0);
+    const std::int64_t all =
+        parse_amount(Quantity::count, text.substr(std::min(slash + 1, text.size()))).value.value_or(0);
+    if (number < 1 || number > all || all > kMostShards)
+      throw CLI::ValidationError(
+          "--shard",
+          "\"" + text + "\" is not a shard; expected K/N, such as 3/16, with at most 10,000 shards");
+    shard = static_cast<std::uint32_t>(number);
+    shards = static_cast<std::uint32_t>(all);
+  };
+  app.add_option_function<std::string>(
+         "--shard", read, "Run shard K of N of a distributed " + work + "; see ackboard merge --help")
+      ->type_name("K/N");
 }
 
 CLI::Validator not_empty(const std::string& sentence) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -32,6 +33,11 @@ void add_format(CLI::App& app, Format& format, const std::vector<Format>& possib
 // std::optional<std::string>: with add_option(), newer releases of CLI11 treat "" as not given.
 CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::optional<std::string>& value,
                                const std::string& help);
+
+// --threads. It also sets the default, which is one for each processor.
+void add_threads_option(CLI::App& app, std::uint32_t& threads);
+// --shard K/N, for a distributed `work`: "search".
+void add_shard_option(CLI::App& app, std::uint32_t& shard, std::uint32_t& shards, const std::string& work);
 
 // Refuses the empty word, with that sentence.
 CLI::Validator not_empty(const std::string& sentence);

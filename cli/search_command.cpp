@@ -24,7 +24,6 @@ namespace ackboard {
 namespace {
 
 constexpr std::string_view kUsualTogether = "lose,crash";
-constexpr int kMostThreads = 1024;
 constexpr std::uint64_t kMostSchedules = 1'000'000'000'000;  // weeks
 
 Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
@@ -83,9 +82,7 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
                  "Stop after N fault schedules; the result is the same on every machine")
       ->check(CLI::Range(std::uint64_t{1}, kMostSchedules).description(""))
       ->type_name("N");
-  app.add_option("--threads", settings.threads, "Number of threads (default: one for each processor)")
-      ->check(CLI::Range(1, kMostThreads).description(""))
-      ->type_name("N");
+  add_threads_option(app, settings.threads);
 }
 
 constexpr const char* kSearchFooter =
@@ -128,21 +125,6 @@ Parsed<FaultKinds> parse_fault_kinds(std::string_view names) {
 
 namespace {
 
-constexpr std::uint32_t kMostParts = 10'000;
-
-// "3/16".
-void read_part(const std::string& text, SearchArguments& command) {
-  const std::size_t slash = std::min(text.find('/'), text.size());
-  const Parsed<std::int64_t> part = parse_amount(Quantity::count, text.substr(0, slash));
-  const Parsed<std::int64_t> parts =
-      parse_amount(Quantity::count, text.substr(std::min(slash + 1, text.size())));
-  if (!part || !parts || *part.value < 1 || *part.value > *parts.value || *parts.value > kMostParts)
-    throw CLI::ValidationError(
-        "--shard", "\"" + text + "\" is not a shard; expected K/N, such as 3/16, with at most 10,000 shards");
-  command.part = static_cast<std::uint32_t>(*part.value);
-  command.parts = static_cast<std::uint32_t>(*parts.value);
-}
-
 ExitStatus search_shard(const SearchArguments& command, Console& console) {
   const auto refuse = [&](const char* why) { return report_bad_input(why, "", command.format, console); };
   // Each shard would reach the end of a budget at a different point.
@@ -167,10 +149,7 @@ CommandAction declare_search(CLI::App& app) {
   app.add_flag("--allow-empty", command->allows_empty, "Exit with 0 if every variant is expected to fail");
   add_optional_text(app, "--out", command->out, "Save the first counterexample as a scenario")
       ->type_name("FILE");
-  app.add_option_function<std::string>(
-         "--shard", [command](const std::string& text) { read_part(text, *command); },
-         "Run shard K of N of a distributed search; see ackboard merge --help")
-      ->type_name("K/N");
+  add_shard_option(app, command->part, command->parts, "search");
   app.footer(kSearchFooter);
   return [command](Console& console) {
     return command->parts > 0 ? search_shard(*command, console) : search_files(*command, console);

@@ -1,4 +1,5 @@
 // ackboard merge: the answer of a search whose parts were done by several machines.
+#include <algorithm>
 #include <memory>
 #include <ostream>
 #include <set>
@@ -10,6 +11,7 @@
 #include "cli/parts/part_file.hpp"
 #include "cli/problems.hpp"
 #include "cli/report/gate_options.hpp"
+#include "cli/sweep/sweep_shard.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
 
@@ -20,7 +22,34 @@ struct MergeArguments : GateArguments {
   std::optional<std::string> out;
 };
 
+ExitStatus merge_sweep(const MergeArguments& arguments, Console& console) {
+  const auto refuse = [&](const std::string& why) {
+    return report_bad_input(why, "", arguments.format, console);
+  };
+  const std::vector<std::string_view> formats = sweep_report_formats();
+  const bool has_other_report =
+      std::any_of(arguments.reports.begin(), arguments.reports.end(), [&](const ReportTarget& target) {
+        return std::find(formats.begin(), formats.end(), target.format->name) == formats.end();
+      });
+  if (arguments.out || arguments.baseline || arguments.fails_on_regression || arguments.quiet ||
+      has_other_report)
+    return refuse("the shards of a sweep take only --format, and --report with json, csv or html");
+  SweepArguments sweep{{}, arguments.format, arguments.reports, SearchArguments().threads};
+  for (const std::string& file : arguments.files) {
+    const std::optional<std::string> text = read_whole_file(file);
+    const std::string problem = text ? read_sweep_shard(*text, sweep) : "cannot be read";
+    if (!problem.empty()) return refuse(in_quotes(file) + " " + problem);
+  }
+  const auto missing = std::count(sweep.known.begin(), sweep.known.end(), Json());
+  if (missing > 0)
+    console.error << "The shards lack " << missing << " of " << sweep.known.size()
+                  << " rows. The rest runs here.\n";
+  return run_sweep(sweep, console);
+}
+
 ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
+  if (is_sweep_shard(read_whole_file(arguments.files.front()).value_or("")))
+    return merge_sweep(arguments, console);
   PartFile parts;
   std::set<std::uint32_t> there;
   for (const std::string& file : arguments.files) {
@@ -50,7 +79,7 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
 
 CommandAction declare_merge(CLI::App& app) {
   const auto arguments = std::make_shared<MergeArguments>();
-  app.add_option("PART", arguments->files, "Shard files from ackboard search --shard, in any order")
+  app.add_option("PART", arguments->files, "Shard files from --shard of search or sweep, in any order")
       ->required()
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json});
@@ -70,6 +99,6 @@ CommandAction declare_merge(CLI::App& app) {
 }  // namespace
 
 extern const Command merge_command;
-const Command merge_command{"merge", "Combine the shards of a distributed search", declare_merge};
+const Command merge_command{"merge", "Combine the shards of a distributed search or sweep", declare_merge};
 
 }  // namespace ackboard

@@ -13,14 +13,12 @@ namespace ackboard {
 namespace {
 
 // "junit=report.xml".
-ReportTarget read_report_target(const std::string& text) {
+ReportTarget read_report_target(const std::string& text, const std::vector<std::string_view>& names) {
   const std::size_t equals = text.find('=');
   const std::string name = text.substr(0, equals);
-  std::vector<std::string_view> names;
-  for (const ReportFormat& format : report_formats()) names.push_back(format.name);
   const auto format = std::find_if(report_formats().begin(), report_formats().end(),
                                    [&name](const ReportFormat& each) { return each.name == name; });
-  if (format != report_formats().end()) {
+  if (std::find(names.begin(), names.end(), name) != names.end()) {
     if (equals == std::string::npos || equals + 1 == text.size())
       throw CLI::ValidationError("--report", "\"" + text + "\" names no file; expected " + name + "=FILE");
     return {&*format, text.substr(equals + 1)};
@@ -33,18 +31,24 @@ ReportTarget read_report_target(const std::string& text) {
 
 }  // namespace
 
-void add_gate_options(CLI::App& app, GateArguments& arguments) {
+void add_report_option(CLI::App& app, std::vector<ReportTarget>& targets,
+                       const std::vector<std::string_view>& formats) {
   std::string names;
-  for (const ReportFormat& format : report_formats())
-    names += (names.empty() ? "" : "|") + std::string(format.name);
+  for (const std::string_view format : formats) names += (names.empty() ? "" : "|") + std::string(format);
   app.add_option_function<std::vector<std::string>>(
          "--report",
-         [&arguments](const std::vector<std::string>& texts) {
-           for (const std::string& text : texts) arguments.reports.push_back(read_report_target(text));
+         [&targets, formats](const std::vector<std::string>& texts) {
+           for (const std::string& text : texts) targets.push_back(read_report_target(text, formats));
          },
          "Also write a report, pass or fail; - is standard output (repeatable)")
       ->allow_extra_args(false)
       ->type_name(names + "=FILE");
+}
+
+void add_gate_options(CLI::App& app, GateArguments& arguments) {
+  std::vector<std::string_view> formats;
+  for (const ReportFormat& format : report_formats()) formats.push_back(format.name);
+  add_report_option(app, arguments.reports, formats);
   add_optional_text(app, "--baseline", arguments.baseline,
                     "Compare with an earlier report from --report json=FILE")
       ->type_name("FILE");

@@ -90,7 +90,8 @@ TEST_CASE("each reported design has its counts, and a search finds its bug") {
 TEST_CASE("the capacity example has its counts for each lease") {
   const std::map<std::string, std::int64_t> duplicates{{"5 s", 197}, {"10 s", 16}, {"14 s", 2}, {"20 s", 0}};
   for (const auto& [lease, count] : duplicates) {
-    CHECK(run_board(text_of_file("tests/data/capacity.json"), with(R"("sqs": {"lease": ")" + lease + R"("})"))
+    CHECK(run_board(patched(text_of_file("scenarios/capacity.json"), R"({"variants": null})"),
+                    with(R"("sqs": {"lease": ")" + lease + R"("})"))
               .count("duplicates") == count);
   }
 }
