@@ -253,6 +253,7 @@ static_assert(sizeof(AttemptRow) == 72);
 struct TransactionRow {  // one for each worker, and one for each commit that a worker left behind
   std::uint64_t key = 0;
   std::uint64_t looked_up = 0;        // a key that it did not find; 0: none
+  std::uint64_t locked = 0;           // the key of a custom step that has joined it; 0: none
   std::uint32_t pending_effects = 0;  // bit i: step i of the handler, an effect, is done in it
   std::uint32_t delivery = kNone;
   std::uint32_t left_by = kNone;  // the worker, where that has gone on to its next transaction
@@ -262,12 +263,12 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   bool awaits_result = false;  // and the result is still to come
   bool was_there = false;      // a row of that key was, without a result
   void hash(StateHasher& to) const {
-    to.add(is_open, pending_effects, has_key);
+    to.add(is_open, pending_effects, has_key, locked);
     to.add_exact(has_key ? key : 0U, is_open ? looked_up : 0U, is_committing, awaits_result, was_there);
     if (is_open && to.is_exact()) to.add_delivery(delivery);
   }
 };
-static_assert(sizeof(TransactionRow) == 40);
+static_assert(sizeof(TransactionRow) == 48);
 
 struct WaitingRow {  // for a key that an open transaction holds; who came first goes on first
   std::uint64_t key = 0;

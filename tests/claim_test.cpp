@@ -109,6 +109,22 @@ TEST_CASE("a completion inside a transaction of its database counts at the commi
   CHECK(run(kPlaces[0], before).count("lost_writes") == 1);
 }
 
+TEST_CASE("a claim waits for the transaction that has completed its row") {
+  // The commit takes until 6 s. The copy comes at 3 s, when the claim has expired.
+  const auto run = [](const std::string& more_faults) {
+    return run_board(
+        kEndpointBoard,
+        with(guarded(kPlaces[1] + R"(, "ttl": "2 s")",
+                     R"("begin", "effect", "complete", {"step": "commit", "takes": "5 s"}, "ack")"),
+             repeat_after("3 s") + more_faults));
+  };
+  CHECK(run("").moments(What::applied) == Times{6s});
+  CHECK(run("").count("effects") == 1);
+  // The first transaction rolls back at 6 s, so the copy goes on.
+  const Run failed = run(R"(, {"kind": "fail", "part": "endpoint", "step": "commit", "job": 1})");
+  CHECK(failed.moments(What::applied) == Times{12s});
+}
+
 TEST_CASE("a crash erases the keys of a cache or a worker without persistence") {
   const auto effects = [](const std::string& parts, const std::string& crashed) {
     return run_board(kEndpointBoard, with(parts, crash_of(crashed, "5 s") + ", " + repeat_after("20 s")))

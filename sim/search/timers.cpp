@@ -62,6 +62,18 @@ Duration key_lifetime(const Part& part) {
   return duration_named(part, part.role == Role::called ? "keys_kept_for" : "record_kept_for");
 }
 
+Duration marker_lifetime(const Board& board, const BoardStep& step) {
+  if (step.role == StepRole::records && step.link != kNoLink) {
+    const Part& store = board.parts[index(board.links[index(step.link)].server)];
+    return store.kind->keeps_records ? key_lifetime(store) : kEndless;
+  }
+  const std::span<const ParamSpec> options = step.kind->options();
+  for (std::size_t at = 0; at < options.size(); ++at) {
+    if (options[at].type == ParamType::duration) return Duration{step.options.at(at)};
+  }
+  return kEndless;
+}
+
 Duration shortest_time_to_live(const Board& board) {
   Duration shortest = kEndless;
   for (const Part& part : board.parts) shortest = std::min(shortest, duration_named(part, "time_to_live"));

@@ -66,6 +66,27 @@ void add_crashes_of_slow_server(const Board& board, SearchOptions options, const
   }
 }
 
+// A marker that expires before the redelivery hides a crash, unless a pause has made it late. So the attempt
+// pauses until just before or just after each timer, writes the marker, and crashes.
+void add_crashes_after_late_marker(const Board& board, SearchOptions options, const Probe& pause,
+                                   std::vector<TimingTask>& tasks) {
+  std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash; });
+  const std::vector<Duration> timers = timers_of(board);
+  std::vector<Duration> durations = just_past(timers, 0s, pause.fault.amount);
+  for (const Duration timer : timers) {
+    if (timer < pause.fault.amount) durations.push_back(timer - std::min<Duration>(timer / 10, 1s));
+  }
+  FaultPoint after = pause.fault.point;
+  after.question = Question::step_boundary;
+  after.after = true;
+  for (const Duration duration : durations) {
+    const Schedule before = with_duration({pause.fault}, duration);
+    for (const Probe& probe : probes_at(board, options, {after.job}, before)) {
+      if (probe.fault.point == after) tasks.push_back({before, {probe.fault, probe.at, false}});
+    }
+  }
+}
+
 // Whether the point is a store's work on a commit, or on a write outside a transaction.
 bool is_lasting_write(const Board& board, const FaultPoint& point) {
   if (point.question != Question::working || board.parts[point.place].role != Role::store) return false;
@@ -100,6 +121,9 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
     const FaultPoint& point = probe.fault.point;
     if (point.question == Question::pausing && point.step == 0 && shares_acknowledgments(board, point.place))
       add_crashes_during_pause(board, options, probe, tasks);
+    if (point.question == Question::pausing && point.number == 1 &&
+        marker_lifetime(board, board.parts[point.place].steps[point.step]) != kEndless)
+      add_crashes_after_late_marker(board, options, probe, tasks);
     if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
     if (options.most_faults >= 2 && point.question == Question::working &&
         board.parts[point.place].role == Role::called)

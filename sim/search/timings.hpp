@@ -4,7 +4,8 @@
 // - with shorter durations than assumed, just past each timer (timers.hpp), and with a late retry or redrive;
 // - in the interleavings of two attempts of one job (races.hpp);
 // - while an attempt is paused whose message a later acknowledgment or offset commit covers;
-// - while a store works on a write of the process that crashes or disconnects.
+// - while a store works on a write of the process that crashes or disconnects;
+// - after a claim that a pause has delayed, so that it is still there at the redelivery.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,7 @@
 #include "sim/stores/database.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/parts/machine.hpp"
 #include "sim/stores/load.hpp"
@@ -41,7 +42,8 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
       return StepResult::go_on;
     case StepRole::closes:
       return commit(errand);
-    case StepRole::custom:  // one that has joined the transaction
+    case StepRole::custom:  // one that has joined the transaction, which now locks its row
+      open.locked = key;
       open.pending_effects |= 1U << place;
       return StepResult::go_on;
     case StepRole::acknowledges:
@@ -143,6 +145,7 @@ StepResult Store::commit(const Errand& errand) {
 
 // Repeats the step's request, which came shortly before the commit's.
 void Store::commit_custom_step(const Errand& errand, std::size_t step) {
+  transaction(errand).locked = 0;
   std::uint32_t id = errand.call;
   while (state_.calls[id].delivery != errand.delivery || state_.calls[id].step != step ||
          state_.calls[id].rolls_back)
@@ -170,6 +173,7 @@ void Store::roll_back(const Errand& errand) {
   closed.is_open = closed.is_committing = false;
   closed.pending_effects = 0;
   note(What::rolled_back, errand);
+  if (closed.locked != 0) wake_waiters(simulation_, part_id_, std::exchange(closed.locked, 0));
   if (!closed.has_key) return;
   closed.has_key = false;
   std::uint32_t& row = simulation_.key_row(closed.key);
@@ -249,7 +253,7 @@ class Database {
       return is_current(simulation_, event) ? show_outbox(event) : void();
     const Request request(simulation_, event);
     if (!request.call().rolls_back && request.step().role == StepRole::custom && !request.step().is_inside)
-      return serve_custom_step(simulation_, part_id_, event);
+      return on_custom_step(event);
     if (!is_current(simulation_, event)) return;
     event.signal == Signal::request_arrives ? on_request(request, event.cause) : work(request);
   }
@@ -270,6 +274,24 @@ class Database {
 
   [[nodiscard]] const Part& client_of(LinkId link) const {
     return simulation_.board().parts[index(simulation_.board().links[index(link)].client)];
+  }
+
+  void on_custom_step(const Event& event) {
+    if (event.signal == Signal::store_timer) return serve_custom_step(simulation_, part_id_, event);
+    Request request(simulation_, event);
+    if (is_ready_to_serve(request, event) && !waits_for_lock(request)) request.step().kind->serve(request);
+  }
+
+  // As in PostgreSQL, a write waits for the open transaction that has written the same row.
+  bool waits_for_lock(const Request& request) {
+    const CallRow& call = request.call();
+    const auto locks = [&call](const TransactionRow& row) {
+      return row.locked == call.key && row.delivery != call.delivery;
+    };
+    if (std::none_of(state_.transactions.begin(), state_.transactions.end(), locks)) return false;
+    request.note(What::waiting_for_key);
+    request.wait();
+    return true;
   }
 
   // Waiting requests go first. Otherwise a rollback would wake a transaction that is about to end too.
@@ -349,6 +371,7 @@ class Database {
     if ((steps[call.step].is_inside && !is_open(call)) || (opens && !is_awaited))
       return is_awaited ? request.answer(Answer::error) : void();
     if (opens) end_earlier(call, steps);
+    if (steps[call.step].role == StepRole::custom && waits_for_lock(request)) return;
     const StepResult result = store().run(errand, steps[call.step], call.step, call.key);
     if (result == StepResult::wait) return;  // it answers when the key is free
     if (result == StepResult::refuse && !is_awaited) store().roll_back(errand);  // nobody else will

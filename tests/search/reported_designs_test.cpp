@@ -125,6 +125,15 @@ TEST_CASE("a client retry races a handler that outlasts its claim") {
   CHECK(conclusion("never") == Conclusion::pass);
 }
 
+TEST_CASE("a claim that expires before the retry still skips it if a pause has made the claim late") {
+  const std::string skips = handler(
+      R"({"step": "claim", "ttl": "20 s", "release": "on_failure"}, {"step": "call", "key": "business_id"}, "complete", "ack")");
+  CHECK_THAT(violated(queue_board("stripe-webhooks"), with(skips)), Contains("lost_writes"));
+  CHECK_THAT(violated(queue_board("sqs-standard"),
+                      patched(with(skips), with(R"("endpoint": {"on_failure": "leave"})"))),
+             Contains("lost_writes"));
+}
+
 TEST_CASE("a search finds that a full batch cannot finish, although the file has one job") {
   const auto lambda = [](const std::string& each) {
     return violated(queue_board("sqs-standard"),

@@ -146,8 +146,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          open, throws, acknowledged, holds_place, applied_first, has_effect);
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
-         key, looked_up, pending_effects, delivery, left_by, is_open, is_committing, has_key, awaits_result,
-         was_there);
+         key, looked_up, locked, pending_effects, delivery, left_by, is_open, is_committing, has_key,
+         awaits_result, was_there);
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.
