@@ -1,4 +1,5 @@
 // ackboard catalog: what a scenario can name, straight from the declarations.
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -22,7 +23,27 @@ struct CatalogArguments {
   bool schema = false;
 };
 
+// The entries that have a parameter of that name, or that word as one of a parameter's values.
+std::vector<std::string> entries_using(const std::string& word) {
+  std::vector<std::string> names;
+  const auto uses = [&word](const CatalogParam& param) {
+    return param.name == word ||
+           (param.type == "choice" && param.form.find(in_quotes(word)) != std::string::npos);
+  };
+  for (const CatalogGroup& group : catalog()) {
+    for (const CatalogEntry& entry : group.entries) {
+      if (std::any_of(entry.params.begin(), entry.params.end(), uses)) names.push_back(in_quotes(entry.name));
+    }
+  }
+  return names;
+}
+
 ExitStatus report_unknown_kind(const CatalogArguments& arguments, Console& console) {
+  if (const std::vector<std::string> users = entries_using(*arguments.kind); !users.empty()) {
+    return report_bad_input(
+        in_quotes(*arguments.kind) + " has no entry of its own; it is described under " + listed(users), "",
+        arguments.format, console);
+  }
   return report_bad_input("the catalog has no entry named " + in_quotes(*arguments.kind),
                           nearest_name(*arguments.kind, catalog_names()), arguments.format, console);
 }

@@ -56,6 +56,7 @@ void key_every_call(Handler& handler) {
 void acknowledge_last(Handler& handler) { handler.steps.push_back(extract_step(handler, "ack")); }
 
 void deduplicate_in_transaction(Handler& handler) {
+  if (handler_has(handler, StepRole::custom)) return;  // a claim does not belong in a transaction
   if (!handler_has(handler, StepRole::applies) && !handler_has(handler, StepRole::records)) return;
   extract_step(handler, "check");
   const HandlerStep begin = extract_step(handler, "begin");
@@ -123,6 +124,7 @@ class CandidateList {
   explicit CandidateList(const Board& board) : board_(board), terms_(terms_of(board)) {}
 
   std::vector<FixCandidate> collect() {
+    for_each_part(Role::consumer, &CandidateList::add_for_full_batch);
     for_each_part(Role::consumer, &CandidateList::add_for_order);
     for_each_part(Role::consumer, &CandidateList::add_for_handler);
     for_each_part(Role::consumer, &CandidateList::add_for_limits);
@@ -178,7 +180,7 @@ class CandidateList {
     add_handler_change(at, separate_subscribers, "include the subscriber in the deduplication key.");
     add_handler_change(
         at, claim_as_lock,
-        "use the claim as a lock: give it a short expiry, fail a copy that finds it, release it "
+        "use the claim as a lock: let it expire after 2 min, fail a copy that finds it, release it "
         "on failure, and mark the key as completed after the work.");
   }
 
@@ -202,13 +204,36 @@ class CandidateList {
     }
   }
 
+  // No change to the handler helps a batch that cannot finish, so these candidates come first.
+  void add_for_full_batch(std::size_t at) {
+    const Part& part = board_.parts[at];
+    const auto& params = std::any_cast<const ConsumerParams&>(part.params);
+    Duration each{};
+    for (const BoardStep& step : part.steps) {
+      each = sum_of(each, step.takes.mean);
+      if (step.role != StepRole::calls) continue;
+      const Part& called = board_.parts[index(board_.links[index(step.link)].server)];
+      each = sum_of(each, std::get<Delay>(spec_named(called, "handling_time")->get(called.params)).mean);
+    }
+    if (!params.timeout || each < *params.timeout / params.batch || each == Duration::zero()) return;
+    if (const std::int64_t batch = *params.timeout / each / 2; batch > 0) add_smaller_batch(part, batch);
+    if (each > 1h) return;
+    const std::string timeout = exact_text(each * params.batch * 2);
+    add(part, "raise the timeout to " + timeout + ", so that a full batch finishes within it.",
+        {part_setting(part, "timeout", in_quotes(timeout))});
+  }
+
+  void add_smaller_batch(const Part& part, std::int64_t batch) {
+    add(part, "reduce the batch to " + std::to_string(batch) + ", so that it finishes within the timeout.",
+        {part_setting(part, "batch", std::to_string(batch))});
+  }
+
   void add_for_limits(std::size_t at) {
     const Part& part = board_.parts[at];
     const auto& params = std::any_cast<const ConsumerParams&>(part.params);
     for (const std::int64_t batch : {params.batch / 2, std::int64_t{1}}) {
       if (!params.timeout || params.batch == 1) break;
-      add(part, "reduce the batch to " + std::to_string(batch) + ", so that it finishes within the timeout.",
-          {part_setting(part, "batch", std::to_string(batch))});
+      add_smaller_batch(part, batch);
     }
     if (params.renew_every && params.max_renewal.value_or(kEndless) != kEndless) {
       add(part, "renew the <lease> for as long as the handler runs.",

@@ -274,7 +274,8 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
   if (!search.broken.empty()) return {};
   std::vector<std::string> goals;
   for (const Goal& goal : search.variant->goals) {
-    if (!goal.is_implied) goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
+    if (!goal.is_implied || goal.measure->told_by == ToldBy::stale)
+      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
   }
   const bool implies_applied =
       std::any_of(search.variant->goals.begin(), search.variant->goals.end(),

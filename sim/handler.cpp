@@ -50,6 +50,14 @@ const std::vector<HandlerPreset>& presets() {
   return kAll;
 }
 
+bool differs_from_leader(const std::vector<HandlerStep>& steps, const HandlerStep& step) {
+  return std::any_of(steps.begin(), steps.end(), [&step](const HandlerStep& leader) {
+    if (leader.kind->name != step.kind->follows) return false;
+    return (step.key && step.key != leader.key.value_or(KeyOf::business_id)) ||
+           (!step.to.empty() && step.to != leader.to);
+  });
+}
+
 }  // namespace
 
 std::span<const std::string_view> key_names() {
@@ -106,6 +114,10 @@ std::vector<HandlerFault> check_handler(const Handler& handler) {
     };
     if (kind.if_repeated != nullptr && comes_after(kind.name)) faults.push_back({at, kind.if_repeated});
     if (kind.if_first != nullptr && !comes_after(kind.follows)) faults.push_back({at, kind.if_first});
+    if (kind.role == StepRole::custom && differs_from_leader(steps, steps[at]))
+      faults.push_back(
+          {at,
+           "{1} uses the key and the store of the step that it follows; remove its own \"key\" and \"to\""});
     if (steps[at].only_if_newer && !steps[at].sets)
       faults.push_back({at, "{1} has \"only_if\", which needs \"does\": \"set\""});
     if (steps[at].if_missing && steps[at].required.empty())

@@ -363,9 +363,13 @@ struct PartRow {
   bool up = true;
   std::uint32_t crashes = 0;
   std::uint32_t oldest_key = kNone, newest_key = kNone;  // of State::kept
-  std::uint32_t sent = 0;  // of a database: its outbox knows all rows before this one as sent
+  std::uint32_t sent = 0;         // of a database: its outbox knows all rows before this one as sent
+  std::uint32_t record_rows = 0;  // in its deduplication table
   Time frozen_until{};
-  void hash(StateHasher& to) const { to.add(up, crashes, sent, std::max(frozen_until, to.now())); }
+  void hash(StateHasher& to) const {
+    to.add(up, crashes, sent, std::max(frozen_until, to.now()));
+    to.add_exact(record_rows);
+  }
 };
 static_assert(sizeof(PartRow) == 32);
 

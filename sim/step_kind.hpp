@@ -60,6 +60,8 @@ struct StepKind {
   void (*on_commit)(Request&) = nullptr;
   // Whether the worker sends the step again, as a cleanup, if the handler fails after it.
   bool (*runs_on_failure)(const BoardStep&) = [](const BoardStep&) { return false; };
+  // Why the step is probably not what its author meant, as a note on the handler. Empty if it looks right.
+  Sentence (*doubt)(const Board&, const Part&, const BoardStep&) = nullptr;
   bool ends_cleanup = false;  // a failure at or after this step does not clean up the step that it follows
   // How long the step holds something that a slow handler can lose, or kEndless. The pause that a search
   // assumes by default outlasts it.

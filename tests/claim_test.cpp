@@ -166,9 +166,40 @@ TEST_CASE("a powertools claim ends with the invocation, and its work is the call
   CHECK(run.count("jobs_charged_twice") == 1);
 }
 
+TEST_CASE("a claim that is probably not what its author meant gets a note") {
+  const auto notes = [](const std::string& parts) {
+    std::string text;
+    for (const Problem& note :
+         read_scenario(patched(queue_board("sqs-standard"), with(parts)), {}).scenario.value().notes)
+      text += note.message + "\n";
+    return text;
+  };
+  CHECK_THAT(notes(handler(R"("begin", "claim", "effect", "commit", "ack")")),
+             Contains("inside a transaction"));
+  CHECK_THAT(notes(guarded(R"("key": "fresh")")), Contains("a new key each time"));
+  CHECK_THAT(notes(R"("endpoint": {"handler": "powertools"})"), Contains("lasts for its whole TTL"));
+  CHECK_THAT(notes(guarded(kPlaces[2], R"("effect", "ack")", R"("replicas": 2)")),
+             Contains("no other process sees them"));
+  CHECK_THAT(notes(handler(R"({"step": "effect", "to": "redis"}, "ack")")), Contains("stays counted"));
+  CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "1 h"})"), Contains("at most 15 min"));
+  CHECK_THAT(notes(R"("endpoint": {"product": "aws-lambda", "timeout": "1 min"})"),
+             Contains("visibility timeout"));
+  CHECK_THAT(notes(guarded(kPlaces[0])), !Contains("claim"));
+}
+
+TEST_CASE("a crash that erases a table without a unique key removes all its rows from the count") {
+  const Run run = run_board(kLeaseBoard, with(R"("users": {"jobs": 2, "arrivals": "every 1 min"},
+      "payments": {"kind": "worker", "handler": "id_check", "unique_record": false, "outlives_crash": "nothing"})",
+                                              repeat_after("1 s") + ", " + crash_of("payments", "5 s")));
+  CHECK(run.tally().counters.record_rows == 1);
+}
+
 TEST_CASE("claims and caches that make no sense are errors that say why") {
   CHECK_THAT(errors_of(kEndpointBoard, with(handler(R"("effect", "complete", "ack")"))),
              Contains("needs a `claim` step before it"));
+  CHECK_THAT(errors_of(kEndpointBoard,
+                       with(guarded(kPlaces[0], R"("effect", {"step": "complete", "to": "db"}, "ack")"))),
+             Contains("remove its own"));
   CHECK_THAT(errors_of(kEndpointBoard, with(guarded(R"("to": "bank")"))), Contains("no suitable link"));
   CHECK_THAT(errors_of(kEndpointBoard, with(R"("db": {"kind": "cache"}, )" + guarded(R"("ttl": "1 s")"))),
              Contains("several possible destinations"));

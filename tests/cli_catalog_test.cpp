@@ -126,4 +126,9 @@ TEST_CASE("an unknown kind is answered with the nearest name") {
   CHECK(nlohmann::json::parse(json.out)["errors"][0]["nearest"] == "broker");
 }
 
+TEST_CASE("the catalog says under which entry a parameter or a value is described") {
+  CHECK_THAT(ackboard_says({"catalog", "webhook"}).error, Catch::Contains("described under \"broker\""));
+  CHECK_THAT(ackboard_says({"catalog", "only_if"}).error, Catch::Contains("described under \"effect\""));
+}
+
 }  // namespace ackboard::testing::cli_catalog_test

@@ -109,7 +109,9 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
   CHECK(advice("renewal-has-an-end", "default-limit") == R"(board.worker.max_renewal="never")");
   CHECK(advice("sender-never-retries", "deploy") == R"(board.github.redrive_every="5 min")");
   CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys") ==
-        "board.endpoint.batch=25");
+        "board.endpoint.batch=15");
+  // An idempotency key would pass too, but each full batch would still be killed once.
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed") == "board.endpoint.batch=15");
   CHECK(advice("marker-released-on-error", "released-crash") ==
         R"(board.endpoint.handler=["begin", "record", {"step": "effect", "name": "credit", "to": "db"}, )"
         R"("commit", "ack"])");

@@ -51,6 +51,15 @@ bool publishes_twice_to_one(const Board& board, std::size_t part) {
   });
 }
 
+Sentence doubt_about_step(const Board& board, const Part& part, const BoardStep& step) {
+  if (step.kind->doubt != nullptr) return step.kind->doubt(board, part, step);
+  if (step.role != StepRole::applies || step.link == kNoLink) return {};
+  const Part& store = board.parts[index(board.links[index(step.link)].server)];
+  if (!store.kind->keeps_records) return {};
+  return {"writes an effect to the cache `{1}`; it stays counted even if a crash erases the cache",
+          {store.drafted}};
+}
+
 Sentence pointless_handler(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
   const bool settles = params.auto_ack || has_step(board, part, StepRole::acknowledges);
@@ -71,6 +80,9 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
   }
   if (has_step(board, part, StepRole::looks_up) && !has_step(board, part, StepRole::records)) {
     return "checks a key that no step records; add the step \"record\"";
+  }
+  for (const BoardStep& step : board.parts[part].steps) {
+    if (Sentence doubt = doubt_about_step(board, board.parts[part], step); !doubt.empty()) return doubt;
   }
   return shares_no_record(board, part);
 }

@@ -17,6 +17,7 @@ std::vector<ParamSpec> consumer_params(const ConsumerParams& defaults, std::stri
 // Of a part of which there can be several, each crashing and restarting by itself.
 ParamSpec replicas_param();
 void add_worker_params(std::vector<ParamSpec>& all);
+Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param);  // PartKind::lacks
 void adapt_consumer(Board& board, PartId part);
 void check_consumer(const Board& board, PartId part, std::vector<PartKind::Complaint>& complaints);
 void lay_out_consumer(Board& board, PartId part);

@@ -133,6 +133,7 @@ const PartKind worker_part = part_kind<ConsumerParams, ConsumerState>({
         "services and publish.",
     .role = Role::consumer,
     .params = worker_params,
+    .lacks = refused_by_runtime,
     .defaults = [] { return std::any(worker_defaults()); },
     .adapt = adapt_consumer,
     .check = check_consumer,

@@ -73,6 +73,16 @@ void add_worker_params(std::vector<ParamSpec>& all) {
   all.push_back(param<ConsumerParams, &ConsumerParams::outlives_crash>(outlives_crash_spec(keeps_no_key)));
 }
 
+Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param) {
+  const auto& params = std::any_cast<const ConsumerParams&>(board.parts[part].params);
+  if (param != "product" || !params.runtime) return {};
+  if (params.timeout > 15min) return "is simulated, but AWS allows a timeout of at most 15 min";
+  const auto& broker = board.params<BrokerParams>(link_of(board, part).server);
+  if (kind_of_queues(broker).is_timed() && params.timeout > broker.lease)
+    return "is simulated, but AWS rejects a timeout that is longer than the queue's visibility timeout";
+  return {};
+}
+
 void adapt_consumer(Board& board, PartId id) {
   Part& part = board.parts[index(id)];
   if (part.links.empty() || link_of(board, index(id)).talk != Talk::consuming) return;
@@ -86,6 +96,7 @@ void adapt_consumer(Board& board, PartId id) {
     params.on_failure = usual_on_failure(*broker.product).value_or(params.on_failure);
   if (broker.product && !params.max_renewal) params.max_renewal = usual_max_renewal(*broker.product);
   if (!queues.is_sender) return;
+  params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request
   // whose connection has closed.
   if (!params.states_batch) params.batch = 1;

@@ -1,5 +1,6 @@
 // A store without transactions, such as Redis, and the steps `claim` and `complete`. A database or the
 // worker's own memory can serve those steps too. The rules were measured on Redis 7.0.15 (docs/fidelity.md).
+#include "sim/parts/consumer.hpp"
 #include "sim/parts/machine.hpp"
 #include "sim/stores/database.hpp"
 #include "sim/stores/load.hpp"
@@ -159,6 +160,28 @@ Duration claim_hold(const Handler& handler, const BoardStep& step) {
   return is_lock && step.options[kUntilTimeout] == 0 ? Duration{step.options[kTtl]} : kEndless;
 }
 
+Sentence doubt_about_claim(const Board& board, const Part& worker, const BoardStep& claim) {
+  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
+  const auto count = [&](StepRole role) {
+    return std::count_if(worker.steps.data(), &claim,
+                         [role](const BoardStep& step) { return step.role == role; });
+  };
+  if (count(StepRole::opens) > count(StepRole::closes))
+    return "has a `claim` inside a transaction, which it does not join; use `record` for a key that rolls "
+           "back";
+  if (claim.key == KeyOf::fresh || claim.key == KeyOf::per_call)
+    return "claims a new key each time, so it detects no duplicate";
+  if (claim.options[kUntilTimeout] != 0 && !params.timeout)
+    return "has a claim that should end with the invocation, but no \"timeout\" is set, so it lasts for its "
+           "whole TTL";
+  const bool is_shared =
+      board.queues[index(board.links[index(worker.links.front())].queue)].consumers.size() > 1;
+  if (claim.link == kNoLink && (is_shared || !params.handler.preset.empty()))
+    return "keeps its claims in the worker itself, where no other process sees them; link it to a cache or a "
+           "database";
+  return {};
+}
+
 constexpr StepKind kClaimSteps[] = {
     {.name = "claim",
      .meaning = "Sets the key if it is absent (Redis SET NX, an \"in progress\" row), outside any "
@@ -173,6 +196,7 @@ constexpr StepKind kClaimSteps[] = {
      .on_timer = on_claim_timer,
      .runs_on_failure =
          [](const BoardStep& step) { return Release(step.options[kRelease]) != Release::never; },
+     .doubt = doubt_about_claim,
      .hold = claim_hold},
     {.name = "complete",
      .meaning = "Turns the claim into a finished record, so that a later delivery is acknowledged and "

@@ -105,6 +105,7 @@ void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_resu
   Counters& counters = state_.counters;
   simulation_.key_row(key) = awaits_result ? kWithoutResult : kCommitted;
   if (was_there) return;
+  ++state_.parts[index(part_id_)].record_rows;
   if (++counters.record_rows > counters.record_peak) counters.record_peak = counters.record_rows;
   if (params_.record_kept_for != kEndless)
     keep_key(simulation_, part_id_, key, errand.delivery, *errand.entry);
@@ -227,11 +228,8 @@ ParamSpec outlives_crash_spec(decltype(ParamSpec::in_vain) in_vain) {
 
 void erase_keys(Simulation& simulation, PartId keeper, EntryId cause) {
   State& state = simulation.state();
-  const auto erase = [&state](std::uint32_t& value) {
-    if (value == kCommitted || value == kWithoutResult) --state.counters.record_rows;
-    value = kNoRow;
-  };
-  for_each_key(simulation, keeper, erase);
+  state.counters.record_rows -= std::exchange(state.parts[index(keeper)].record_rows, 0);
+  for_each_key(simulation, keeper, [](std::uint32_t& value) { value = kNoRow; });
   state.parts[index(keeper)].oldest_key = state.parts[index(keeper)].newest_key = kNone;
   erase_rows(simulation, keeper, cause);
   simulation.note(What::keys_erased, keeper, kNoJob, kNoMessage, 0, cause);

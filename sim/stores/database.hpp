@@ -126,8 +126,10 @@ class Store {
   void put_in_outbox(const Errand& errand);
   void forget_old_rows() {
     if (params_.record_kept_for == kEndless) return;
-    state_.counters.record_rows -=
+    const std::uint32_t forgotten =
         forget_old_keys(simulation_, part_id_, params_.record_kept_for, params_.unique_record);
+    state_.counters.record_rows -= forgotten;
+    state_.parts[index(part_id_)].record_rows -= forgotten;
   }
   void note(What what, const Errand& errand, std::uint8_t detail = 0) {
     if (!simulation_.keeps_entries()) return;

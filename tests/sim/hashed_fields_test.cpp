@@ -164,8 +164,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          server_session, client_up, server_up, reads, cuts, outstanding, connecting, tags, ticks_from,
          connected_at, lost, silent_until, loses_all, to_client, to_server);
   // The list of kept keys follows from State::kept and the keys that are still recorded.
-  FIELDS(state.parts[0], "oldest_key newest_key", "", up, crashes, oldest_key, newest_key, sent,
-         frozen_until);
+  FIELDS(state.parts[0], "oldest_key newest_key", "record_rows", up, crashes, oldest_key, newest_key, sent,
+         record_rows, frozen_until);
   // The first three measure the simulation itself. The other two follow from the messages.
   FIELDS(state.counters, "events draws entries lost_in_crash held", "all", events, draws, entries, publishes,
          deliveries, redeliveries, effects, suppressed, provider_calls, dead_lettered, dropped, lost_in_crash,
