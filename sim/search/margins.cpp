@@ -17,12 +17,16 @@ Duration resolution_at(Duration length) {
   return length < 5s ? 100ms : length < 5min ? 1s : length < 5h ? 1min : Duration{1h};
 }
 
-// An outage of a link is one of its server, as its client sees it. Every pause is that of one process.
+// An outage of a link is one of its server, as its client sees it; a webhook sender sees its endpoint down.
+// Every pause is that of one process.
 std::string component_of(const Board& board, const Injection& fault, Assumption assumption) {
   if (assumption != &Assumptions::outage && assumption != &Assumptions::pause) return {};
   if (!is_moment_of(fault.point, Signal::disconnect)) return board.parts[fault.point.place].drafted;
   const Link& link = board.links[fault.point.place];
-  return board.parts[index(assumption == &Assumptions::outage ? link.server : link.client)].drafted;
+  const bool is_to_endpoint =
+      link.talk == Talk::consuming && board.parts[index(link.server)].queue_kind->is_sender;
+  return board.parts[index(assumption == &Assumptions::outage && !is_to_endpoint ? link.server : link.client)]
+      .drafted;
 }
 
 class MarginFinder {

@@ -181,6 +181,11 @@ TEST_CASE("the margin for an outage of an endpoint is its sender's retry schedul
   REQUIRE(outage != margins.end());
   CHECK(outage->safe_up_to >= 5min);
   CHECK(outage->safe_up_to <= 6min);
+  // A sender that is down uses no attempts.
+  for (const Margin& margin : margins) {
+    if (margin.assumption == &Assumptions::outage && margin.where == "sender")
+      CHECK(margin.safe_up_to > 6min);
+  }
 }
 
 }  // namespace ackboard::testing::reported_designs_test
