@@ -62,6 +62,7 @@ struct Run : FaultSchedule {
   bool is_duplicating = false, is_stalled = false;  // such a fault is in progress
   bool is_stuck = false;                            // the consumer stopped making progress
   std::string trouble;                              // the consumer's most recent failure
+  std::string response;                             // the body with which it last rejected a delivery
   bool reused_key = false, awaits_retry = false, had_ack_timeout = false, has_lost_replica = false;
   bool gave_up_early = false;  // on missing effects, because no relay was known
 

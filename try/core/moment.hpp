@@ -26,6 +26,19 @@ enum class MomentKind : std::uint8_t {
   published,     // a message that the guest publishes is on its way to the broker
   acknowledged,  // the guest has settled the job, and nobody has heard of that yet
   settled,       // it is heard: what the guest still does for the job nobody will repeat
+  calling,       // a request to a proxied service is on its way
+  called,        // the proxied service has responded, and the consumer has not heard of it
+  writing,       // the consumer is about to commit to SQLite
+  written,       // SQLite has committed
+  mailing,       // the mail server has received a mail, but has not accepted it yet
+  mailed,        // the mail server has accepted it, and the consumer has not heard of that
+};
+
+// A delivery that a source can send in addition to a job's usual one.
+enum class Extra : std::uint8_t {
+  second_event,  // the same news about the same payment, with another event ID
+  older_event,   // the same payment in an earlier state
+  republished    // the same message, which the broker does not mark as a redelivery
 };
 
 struct Moment {
@@ -101,6 +114,7 @@ struct FurtherFaults {
   bool provider_stalls = false;
   bool works_in_child = false;
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
+  bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.

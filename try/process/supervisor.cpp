@@ -157,9 +157,8 @@ std::string Supervisor::last_output() const {
   return text.substr(lines > kMostLines ? start + 1 : 0);
 }
 
-Task<bool> Supervisor::count_effects(bool may_fail) {
-  const std::string script = options.setting("effects");
-  if (script.empty()) co_return true;
+Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
+                                                         bool may_fail) {
   const FilePointer output = temporary_file(), errors = temporary_file();
   const Launch command{{"/bin/sh", "-c", script}, {}, fileno(output.get()), fileno(errors.get())};
   const Launched launched = launch(command, guard_);
@@ -172,9 +171,17 @@ Task<bool> Supervisor::count_effects(bool may_fail) {
   kill_group(launched.group);
   guard_.forget(launched.group);
   if (status != 0 && !may_fail)
-    loop.fail(TrialEnd::guest_failed, "the --effects command failed: " + script,
+    loop.fail(TrialEnd::guest_failed, "the --" + option + " command failed: " + script,
               read_at(errors, 0, size_of(errors)));
-  co_return status == 0 && record_counts(read_at(output, 0, size_of(output)));
+  if (status != 0) co_return std::nullopt;
+  co_return read_at(output, 0, size_of(output));
+}
+
+Task<bool> Supervisor::count_effects(bool may_fail) {
+  const std::string script = options.setting("effects");
+  if (script.empty()) co_return true;
+  const std::optional<std::string> output = co_await run_command("effects", script, may_fail);
+  co_return output&& record_counts(*output);
 }
 
 bool Supervisor::record_counts(const std::string& output) {

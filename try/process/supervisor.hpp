@@ -36,6 +36,8 @@ class Supervisor : private TrialContext {
   void trace_output(Run& run);
   [[nodiscard]] std::string last_output() const;
 
+  // Runs the shell command of an option, and returns its output. A failure ends the trial unless `may_fail`.
+  Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false);
   // Updates Job::rows. A failure ends the trial unless `may_fail`: a running consumer can hold a lock.
   Task<bool> count_effects(bool may_fail = false);
 

@@ -24,6 +24,11 @@ class Source {
   // Delivers the job again while `paused` holds its first copy. Returns when the duplicate is done or
   // blocked.
   virtual Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction action) = 0;
+  // Sends one more event or message for the job, and returns when the consumer has processed it. Returns
+  // false if it could not be sent. The constructor declares in Traits::further which extras the source has.
+  virtual Task<bool> send_extra(Job& /*job*/, Extra /*extra*/) { co_return false; }
+  // Sentences that may explain why the consumer failed without a fault.
+  [[nodiscard]] virtual std::string hint() const { return ""; }
   // Starts the jobs that are to overtake this one. A consumer of a queue has them already.
   virtual void deliver_others(Job& /*job*/, const ConsumerPointer& /*consumer*/) {}
   // Ends the redeliveries of a stuck run, so that the consumer can go idle.
