@@ -210,6 +210,9 @@ if(ackboard_has_try)
   file(GLOB_RECURSE try_sources CONFIGURE_DEPENDS try/*.cpp)
   ackboard_library(ackboard_try SOURCES ${try_sources} LINK ackboard_io OpenSSL::Crypto Boost::headers)
   ackboard_embed(ackboard_try own_worker_files "${PROJECT_SOURCE_DIR}/try/model/steps_worker.py")
+  set(provider "${PROJECT_SOURCE_DIR}/try/services/provider")
+  ackboard_embed(ackboard_try provider_files "${provider}/stripe_objects.json" "${provider}/redirect/stripe_to_mock.cjs"
+                 "${provider}/redirect/sitecustomize.py")
   # It waits for processes and networks: an optimiser would take most of the time to build it, and save none.
   target_compile_options(ackboard_try PRIVATE -O0)
   # The frame of a coroutine holds its lambdas, of which g++ says that they have no linkage where a file is included.

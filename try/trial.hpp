@@ -18,7 +18,7 @@
 
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
-#include "try/services/provider/provider_book.hpp"
+#include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
 

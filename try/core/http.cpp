@@ -10,6 +10,7 @@ namespace http = boost::beast::http;
 
 constexpr unsigned kVersion = 11;
 constexpr std::uint64_t kLargestBody = 16U << 20U;
+constexpr std::uint32_t kLargestHeader = 1U << 20U;
 
 }  // namespace
 
@@ -23,6 +24,7 @@ std::string HttpRequest::field(std::string_view name) const {
 Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest) {
   http::request_parser<http::string_body> parser;
   parser.body_limit(kLargestBody);
+  parser.header_limit(kLargestHeader);
   auto buffer = asio::dynamic_buffer(rest);
   boost::system::error_code fault;
   co_await http::async_read_header(socket, buffer, parser, asio::redirect_error(kAwait, fault));
@@ -48,6 +50,7 @@ Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& res
 Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep_alive) {
   http::response<http::string_body> message(static_cast<http::status>(answer.status), kVersion, answer.body);
   message.set(http::field::content_type, "application/json");
+  for (const auto& [name, value] : answer.fields) message.set(name, value);
   message.keep_alive(keep_alive);
   message.prepare_payload();
   boost::system::error_code fault;
@@ -66,17 +69,22 @@ Task<bool> write_request(tcp::socket& socket, const HttpRequest& request) {
   co_return !fault;
 }
 
-Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket) {
-  http::response_parser<http::string_body> parser;
-  parser.body_limit(kLargestBody);
+Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket, bool is_for_head) {
   boost::beast::flat_buffer buffer;
-  boost::system::error_code fault;
-  co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
-  if (fault) co_return std::nullopt;
-  HttpAnswer answer;
-  answer.status = static_cast<int>(parser.get().result_int());
-  answer.body = parser.get().body();
-  co_return answer;
+  for (;;) {
+    http::response_parser<http::string_body> parser;
+    parser.body_limit(kLargestBody);
+    parser.header_limit(kLargestHeader);
+    parser.skip(is_for_head);
+    boost::system::error_code fault;
+    co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
+    if (fault) co_return std::nullopt;
+    HttpAnswer answer{static_cast<int>(parser.get().result_int()), parser.get().body()};
+    if (answer.status / 100 == 1 && answer.status != 101) continue;
+    for (const auto& field : parser.get())
+      answer.fields.emplace_back(std::string(field.name_string()), std::string(field.value()));
+    co_return answer;
+  }
 }
 
 }  // namespace ackboard::trial

@@ -23,6 +23,7 @@ struct HttpRequest {
 struct HttpAnswer {
   int status = 200;
   std::string body;
+  std::vector<std::pair<std::string, std::string>> fields{};
 };
 
 // What came with a request and belongs to the next.
@@ -34,6 +35,7 @@ Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep
 
 // An event to the guest, and its answer.
 Task<bool> write_request(tcp::socket& socket, const HttpRequest& request);
-Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket);
+// Skips interim responses, such as 103 Early Hints. A response to HEAD has no body.
+Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket, bool is_for_head = false);
 
 }  // namespace ackboard::trial

@@ -217,8 +217,9 @@ bool is_matter_of_memory(const TrialRow& row, const TrialAnswer& answer) {
 ProviderRules provider_rules_of(const Board& board) {
   for (const Part& part : board.parts) {
     const auto* const rules = std::any_cast<ConsumerParams>(&part.params);
-    if (rules != nullptr && rules->is_provider)
-      return {rules->idempotency_keys, rules->requires_key, rules->compares_amount, rules->remembers_errors};
+    if (rules == nullptr || !rules->is_provider) continue;
+    return {rules->idempotency_keys, rules->requires_key, rules->compares_amount, rules->remembers_errors,
+            static_cast<Product>(rules->product.value_or(-1) + 1)};
   }
   return {};
 }

@@ -1,6 +1,10 @@
 #include "try/services/provider/provider.hpp"
 
 #include "try/core/http.hpp"
+#include "try/services/provider/events.hpp"
+#include "try/services/provider/live_keys.hpp"
+#include "try/services/provider/provider_book.hpp"
+#include "try/services/provider/sdk_redirect.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -21,19 +25,73 @@ constexpr std::array kProviderPoints{
                    "A gateway replaces the provider's response with an error (504).",
                    "after the provider charged {}"}};
 
+// A request for an OAuth token moves no money, so it is neither an effect nor an injection point.
+constexpr const char* kAccessToken =
+    R"({"access_token":"ackboard","token_type":"Bearer","expires_in":32400})";
+
 std::string charge_detail(const Sight& request) {
   return (request.operation.ends_with("/charges") ? "" : ", at " + request.operation) +
          (request.key.empty() ? ", without an idempotency key" : ", with the idempotency key " + request.key);
 }
 
+// Clients of these APIs show what they expect, so the option --provider is not needed for them.
+Product product_expected_by(const HttpRequest& request) {
+  if (request.field("User-Agent").starts_with("Stripe/") || !request.field("Stripe-Version").empty() ||
+      request.field("Authorization").starts_with("Bearer sk_test_"))
+    return request.target.starts_with("/v1/") ? Product::stripe : Product::any;
+  return request.target.starts_with("/v2/checkout/orders") ? Product::paypal : Product::any;
+}
+
+std::string key_in(const HttpRequest& request, Product product) {
+  if (product != Product::any) return request.field(kKeyHeaders.at(static_cast<std::size_t>(product)));
+  for (const std::string_view header : kKeyHeaders) {
+    if (std::string key = request.field(header); !key.empty()) return key;
+  }
+  return "";
+}
+
+// Why --objects is of no use, or an empty string.
+std::string objects_error(const TrialOptions& options) {
+  const Fields changes = object_changes(options, 0);
+  if (!changes.is_object() || !std::ranges::all_of(changes, &Fields::is_object))
+    return R"(--objects must be a JSON object of objects, such as {"customer": {"name": "Ada"}})";
+  for (const auto& change : changes.items()) {
+    const std::string& name = change.key();
+    const bool is_id = stripe_type_of_id(name) != nullptr || operation_of("/" + name) == "/*";
+    if (name != "event" && stripe_type_named(name) == nullptr && !is_id)
+      return "--objects has \"" + name +
+             "\", which is neither a type such as checkout.session nor an object's ID";
+  }
+  return "";
+}
+
 class MockProvider : public Service, private ServiceContext {
  public:
-  explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {}
+  explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {
+    const std::string name = options.setting("provider");
+    const auto* const named = std::ranges::find(kProductNames, name);
+    if (named == kProductNames.end()) {
+      loop.refuse("there is no provider \"" + name + "\": use stripe, paypal or checkout_com");
+    } else if (!name.empty()) {
+      product_ = static_cast<Product>(named - kProductNames.begin());
+    }
+    for (const std::string& error : {live_key_error(options), objects_error(options)}) {
+      if (!error.empty()) loop.refuse(error);
+    }
+    if (product_ == Product::stripe && loop.is_ok()) redirect_.emplace(options, loop);
+  }
 
   void attach(const ConsumerPointer& consumer) override {
     const std::uint16_t port = listen_for(consumer, loop, [this](const auto& each) { return serve(each); });
     consumer->variables["PAYMENTS_URL"] = consumer->placeholders["{provider}"] =
         "http://127.0.0.1:" + std::to_string(port);
+    if (redirect_) redirect_->add_variables(consumer->variables);
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    if (!last_error_.empty()) return last_error_;
+    if (has_requests_ || redirect_ || source_of(options).has_queue) return "";
+    return " If your consumer uses Stripe's Node or Python SDK, add --provider stripe.";
   }
 
  private:
@@ -42,9 +100,11 @@ class MockProvider : public Service, private ServiceContext {
     for (;;) {
       const std::optional<HttpRequest> request = co_await read_request(connection->socket, rest);
       if (!request || connection->consumer->is_dead) break;
+      has_requests_ = true;
       const std::optional<ProviderAnswer> answer = co_await respond(*request, connection);
       if (!answer) break;
-      const HttpAnswer response{answer->status, answer->body};
+      HttpAnswer response{answer->status, answer->body};
+      if (answer->is_replay) response.fields.emplace_back("Idempotent-Replayed", "true");
       const bool is_written = co_await write_answer(connection->socket, response, request->keep_alive);
       if (!is_written || !request->keep_alive) break;
     }
@@ -66,37 +126,54 @@ class MockProvider : public Service, private ServiceContext {
     return run.current();
   }
 
-  void record(Job& job, const std::string& operation, const ProviderAnswer& answer) {
-    Run& run = recorder.run_of(job);
+  // The provider has the objects that the job's event or message names.
+  void introduce(const Job& job, ProviderBook& book) {
+    if (!introduced_.insert(job.id).second) return;
+    book.objects.add_given([this, id = job.id] {
+      const auto parse = [id](const std::string& text) {
+        return Fields::parse(fill_template(text, id), nullptr, false);
+      };
+      if (source_of(options).has_queue)
+        return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
+      if (!events_) events_ = events_of(options);
+      std::vector<GivenObject> objects =
+          objects_behind(parse(events_->usual), object_changes(options, id), id);
+      for (const Fields& extra : {parse(events_->second), parse(events_->older)}) {
+        if (text_at(extra, "object") == "event") objects.push_back({extra});
+      }
+      return objects;
+    });
+  }
+
+  void record(Run& run, Job* job, const ProviderRequest& request, const ProviderAnswer& answer) {
     const Party provider = party_at(MomentKind::charged);
     const Crossing here{provider, provider, ""};
-    if (answer.is_new) {
-      owners_[run.index][answer.id] = &job;
-      if (++job.charges[operation] > 1)
-        recorder.trace(run, "Payment " + std::to_string(job.number) + " is charged again.",
-                       StoryLine::Kind::trouble, here);
-      return;
-    }
-    run.reused_key = run.reused_key || answer.status == 422;
-    recorder.trace(run,
-                   answer.status == 200
-                       ? "The provider recognizes the idempotency key and does not charge again."
-                   : answer.status == 503
-                       ? "The provider recognizes the idempotency key and replays its error."
-                       : "The provider rejects the request: its idempotency key is missing or was used for a "
-                         "different request.",
-                   StoryLine::Kind::note, here);
+    if (!answer.note.empty()) recorder.trace(run, answer.note, StoryLine::Kind::note, here);
+    if (answer.status != 200 && run.is_baseline())
+      last_error_ = " Its request " + request.method + " " + request.path + " failed. " + answer.note +
+                    (answer.status == 404 ? " Add it with --objects." : "");
+    run.reused_key = run.reused_key || answer.is_key_reused;
+    if (job == nullptr || !answer.is_new) return;
+    if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = job;
+    const std::string operation = operation_of(request.path);
+    if (++job->charges[operation] > 1)
+      recorder.trace(run, "Payment " + std::to_string(job->number) + " is charged again.",
+                     StoryLine::Kind::trouble, here);
   }
 
   // Returns nothing if a fault has ended the connection.
   Task<std::optional<ProviderAnswer>> respond(const HttpRequest& http, ConnectionPointer connection) {
-    ProviderRequest request{http.method, http.target.substr(0, http.target.find('?')), http.body,
-                            http.field("Idempotency-Key")};
-    if (const Job* const named = recorder.job_named_in(http.target)) {
-      request.about = std::to_string(named->id);
-      if (!source_of(options).has_queue) request.event = payload_of(options, named->id);
-    }
-    const bool writes = http.method != "GET" && http.method != "HEAD";
+    const std::string path = http.target.substr(0, http.target.find('?'));
+    if (path.ends_with("/oauth2/token") || path == "/connect/token")
+      co_return ProviderAnswer{200, kAccessToken};
+    const Product product = product_ == Product::any ? product_expected_by(http) : product_;
+    const ProviderRequest request{http.method,
+                                  path,
+                                  http.body,
+                                  key_in(http, product),
+                                  http.target.substr(std::min(http.target.size(), path.size() + 1)),
+                                  product};
+    const bool writes = !request.is_lookup();
     Job* const job = job_of(http, writes, *connection->consumer->run);
     const Sight sight{writes ? MomentKind::requested : MomentKind::looked_up, operation_of(request.path),
                       job == nullptr ? "" : with_ids_named(request.key, job->id)};
@@ -104,22 +181,30 @@ class MockProvider : public Service, private ServiceContext {
     const bool may_arrive = co_await injector.at(sight.kind, job, connection, &sight, detail);
     if (!may_arrive) co_return std::nullopt;
     // A relay may send a payment of an earlier run, whose book knows its key.
-    const std::size_t run = job != nullptr ? job->run : connection->consumer->run->index;
-    ProviderBook& book = books_.try_emplace(run, empty_book_).first->second;
+    Run& run = job != nullptr ? recorder.run_of(*job) : *connection->consumer->run;
+    ProviderBook& book = books_.try_emplace(run.index, empty_book_).first->second;
     if (const auto error = std::exchange(connection->error, {}))
       co_return error == FaultAction::busy ? ProviderBook::busy() : book.fail(request);
+    // A consumer may fetch a price before it has any job.
+    introduce(job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front(), book);
     const ProviderAnswer answer = book.answer(request);
+    record(run, job, request, answer);
     if (job == nullptr || !writes) co_return answer;
-    record(*job, sight.operation, answer);
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
     co_return std::exchange(connection->error, {}) ? ProviderBook::gateway_error() : answer;
   }
 
+  Product product_ = options.provider.product;
+  std::optional<SdkRedirect> redirect_;
   // Object IDs start at random, and have one digit fewer than job IDs.
   ProviderBook empty_book_{options.provider, 10'000'000 + JobIds().take() % 80'000'000};
   std::map<std::size_t, ProviderBook> books_;  // by run, so that no run sees the keys of another
   std::map<std::size_t, std::map<std::string, Job*>> owners_;  // by run and object ID
+  std::set<JobId> introduced_;
+  std::optional<Events> events_;
+  std::string last_error_;  // in the fault-free run
+  bool has_requests_ = false;
 };
 
 std::unique_ptr<Service> make_provider(const ServiceContext& context) {

@@ -6,7 +6,14 @@
 namespace ackboard::trial {
 
 struct Provider {
-  static constexpr std::array<OptionSpec, 0> kOptions{};
+  static constexpr std::array kOptions{
+      OptionSpec{"provider", "NAME",
+                 "Mock stripe, paypal or checkout_com; stripe also redirects the Node and Python SDKs",
+                 "The API that the mock provider imitates: stripe, paypal or checkout_com. With stripe, "
+                 "Ackboard also redirects Stripe's Node and Python SDKs to the mock."},
+      OptionSpec{
+          "objects", "JSON", "Change the provider's objects by type, or add objects by ID",
+          "Fields for the objects of each payment, by type, and further objects of the provider, by ID."}};
   static const ServiceKind kKind;
 };
 

@@ -6,6 +6,7 @@
 
 #include "try/core/address.hpp"
 #include "try/core/http.hpp"
+#include "try/services/provider/events.hpp"
 #include "try/sources/source.hpp"
 #include "try/sources/webhook/signature.hpp"
 
@@ -21,7 +22,7 @@ constexpr std::array kWebhookPoints{
     InjectionPoint{MomentKind::settled, PointFaults::kill, "after the answer",
                    "right after it responded to {}"}};
 
-constexpr std::uint32_t kQuickAttempts = 6;
+constexpr std::uint32_t kQuickAttempts = 6, kExtraAttempts = 3;
 constexpr std::array kRetryLaterStatuses{409, 423, 425, 429, 503};
 
 std::string webhook_error(const Url& url) {
@@ -50,6 +51,11 @@ class WebhookSender : public Source, private SourceContext {
       loop.refuse(error);
       return;
     }
+    for (const std::string& error : {events_.error, headers_.error()}) {
+      if (!error.empty()) loop.refuse(error);
+    }
+    traits.further.sends_second_event = !events_.second.empty();
+    traits.further.sends_older_event = !events_.older.empty();
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
@@ -112,6 +118,38 @@ class WebhookSender : public Source, private SourceContext {
     }
   }
 
+  // An extra event has no injection points. If the endpoint keeps rejecting it, it has no effect either.
+  Task<bool> send_extra(Job& job, Extra extra) override {
+    Run& run = recorder.run_of(job);
+    run.last_delivered = job.number;
+    const Millis window = std::max(Timeouts::kAfterJob, 2 * traits.work_after_ack);
+    bool is_answered = false;
+    for (std::uint32_t attempt = 0; attempt < kExtraAttempts; ++attempt) {
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      ConnectionPointer connection;
+      if (consumer) connection = co_await connect(consumer);
+      if (!connection) continue;
+      consumer->last_job = &job;
+      const std::optional<HttpAnswer> response = co_await post(job, connection, extra);
+      connection->close();
+      is_answered = is_answered || response;
+      recorder.trace(run, response
+                              ? "Your consumer responds with status " + std::to_string(response->status) + "."
+                              : "Your consumer does not respond.");
+      co_await waiter.until_idle(consumer, window, Timeouts::kIdleLimit + window);
+      if (response && response->status / 100 == 2) break;
+    }
+    co_return is_answered;
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    if (last_status_ == 404 || last_status_ == 405) return " Check the path in --webhook.";
+    if (last_status_ != 400 && last_status_ != 401 && last_status_ != 403) return "";
+    return " This status often means a wrong signature: set --secret to the one that your code expects, or "
+           "add "
+           "your sender's signature with --headers. For another kind of event, use --event or --payload.";
+  }
+
  private:
   Task<ConnectionPointer> connect(ConsumerPointer consumer) {
     // An endpoint that listens on "localhost" may use either address.
@@ -156,18 +194,19 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   // Each attempt is signed again, because endpoints reject old signatures.
-  [[nodiscard]] HttpRequest event_of(const Job& job) const {
-    HttpRequest request{"POST", path_, payload_of(options, job.id), {}, false};
-    request.fields = {
-        {"Host", "127.0.0.1"},
-        {"User-Agent", "Ackboard"},
-        {"Content-Type", "application/json; charset=utf-8"},
-        {"Stripe-Signature", stripe_signature(options.setting("secret"), std::time(nullptr), request.body)}};
-    return request;
+  [[nodiscard]] HttpRequest event_of(const Job& job, std::optional<Extra> extra) const {
+    const bool is_older = extra == Extra::older_event;
+    const std::string body = fill_template(!extra     ? events_.usual
+                                           : is_older ? events_.older
+                                                      : events_.second,
+                                           job.id);
+    const std::string message_id = (!extra ? "msg_" : is_older ? "msg_0_" : "msg_2_") + id_text(job.id);
+    return {"POST", path_, body, headers_.of({job.id, message_id, body, std::time(nullptr)}), false};
   }
 
-  Task<std::optional<HttpAnswer>> post(const Job& job, ConnectionPointer connection) {
-    const HttpRequest request = event_of(job);
+  Task<std::optional<HttpAnswer>> post(const Job& job, ConnectionPointer connection,
+                                       std::optional<Extra> extra = {}) {
+    const HttpRequest request = event_of(job, extra);
     asio::steady_timer timeout(loop.io(), Timeouts::kResponse);
     timeout.async_wait([connection](const ErrorCode& cancelled) {
       if (!cancelled) connection->close();
@@ -178,7 +217,9 @@ class WebhookSender : public Source, private SourceContext {
     co_return response;
   }
 
-  void record_rejection(Run& run, Job& job, int status) {
+  void record_rejection(Run& run, Job& job, const HttpAnswer& response) {
+    const int status = last_status_ = response.status;
+    run.response = response.body;
     run.trouble = "the endpoint responded to " + job.name() + " with status " + std::to_string(status);
     recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
                             (job.is_settled ? "." : ", so the sender will redeliver the event."));
@@ -197,7 +238,7 @@ class WebhookSender : public Source, private SourceContext {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
     } else if (response->status / 100 != 2) {
-      record_rejection(run, job, response->status);
+      record_rejection(run, job, *response);
     } else {
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
       job.is_settled = job.is_settled || is_received;
@@ -270,6 +311,9 @@ class WebhookSender : public Source, private SourceContext {
     }
   }
 
+  Events events_ = events_of(options);
+  EventHeaders headers_{options};
+  int last_status_ = 0;  // of a rejection
   std::string path_;
   std::uint16_t fixed_port_ = 0;
   ConsumerPointer replica_;  // a second process, if this run needs one
@@ -288,10 +332,7 @@ const SourceKind Webhook::kKind{
     .advice_on_loss =
         "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
         "transaction as its effect, never earlier.",
-    .payload =
-        R"({"id": "evt_{id}", "object": "event", "type": "payment_intent.succeeded", "livemode": false, )"
-        R"("data": {"object": {"id": "pi_{id}", "object": "payment_intent", "amount": 999, )"
-        R"("currency": "usd", "status": "succeeded", "metadata": {"order_id": "{id}"}}}})",
+    .payload = "",  // see events_of()
     .make = make_source<WebhookSender>};
 
 }  // namespace ackboard::trial

@@ -8,7 +8,17 @@ namespace ackboard::trial {
 struct Webhook {
   static constexpr std::array kOptions{
       OptionSpec{"webhook", "URL", "Send payment events to this path or local URL",
-                 "The path (/webhook) or local URL where your endpoint receives events."}};
+                 "The path (/webhook) or local URL where your endpoint receives events."},
+      OptionSpec{"event", "TYPE", "Send this Stripe event (default: payment_intent.succeeded)",
+                 "The type of the built-in Stripe event to send, such as checkout.session.completed."},
+      OptionSpec{"older", "JSON", "An earlier event for the same payment, to be sent late",
+                 "The body of an earlier event for the same payment, which Ackboard sends out of order."},
+      OptionSpec{
+          "headers", "JSON", "More headers for each event; a value may have {secret} or {sha256_hex}",
+          "More headers for each event. A value may contain {id}, {secret}, {time}, or an HMAC such as "
+          "{sha256_hex} or {sha256_base64}."},
+      OptionSpec{"signed", "TEXT", "The text that an HMAC in --headers signs (default: {body})",
+                 "The text that an HMAC in headers signs, such as {time}.{body}. The default is {body}."}};
   static const SourceKind kKind;
 };
 

@@ -1,0 +1,82 @@
+#include "try/services/provider/events.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/join.hpp>
+#include <boost/algorithm/string/replace.hpp>
+
+#include "try/services/provider/stripe_objects.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A template is no JSON where {number} has no quotes, so events are built for this job and turned back.
+constexpr JobId kSampleJob = 987'654'321;
+
+std::string as_template(const Fields& event) {
+  return event.is_null() ? ""
+                         : boost::replace_all_copy(json_text(event), std::to_string(kSampleJob), "{number}");
+}
+
+bool names_sample_job(const Fields& value) {
+  return json_text(value).find(std::to_string(kSampleJob)) != std::string::npos;
+}
+
+// The member with the event's own ID. In a body that is the order itself, "id" is the order's ID instead.
+std::string event_id_member(const Fields& event) {
+  const bool is_envelope =
+      (event.contains("type") || event.contains("event_type")) &&
+      (names_sample_job(field_at(event, "data")) || names_sample_job(field_at(event, "resource")));
+  for (const char* const name : {"event_id", "eventId", "id"}) {
+    if (!field_at(event, name).is_string()) continue;
+    Fields rest = event;
+    rest.erase(name);
+    if (name == std::string_view("id") ? is_envelope : names_sample_job(rest)) return name;
+  }
+  return "";
+}
+
+// "evt_2_try-7" for "evt_try-7". A UUID stays a UUID, and the job's digits stay where they are.
+Fields with_other_id(Fields event, char mark) {
+  const std::string member = event_id_member(event);
+  if (member.empty()) return {};
+  std::string id = text_at(event, member);
+  if (id == fill_template("{uuid}", kSampleJob)) {
+    id.front() = mark;
+  } else {
+    id.insert(id.find('_') + 1, {mark, '_'});
+  }
+  event[member] = id;
+  return event;
+}
+
+}  // namespace
+
+Fields object_changes(const TrialOptions& options, JobId id) {
+  const std::string text = options.setting("objects");
+  return text.empty() ? Fields::object() : Fields::parse(fill_template(text, id), nullptr, false);
+}
+
+Events events_of(const TrialOptions& options) {
+  Events events;
+  const std::string type = options.setting("event"), older = options.setting("older");
+  const std::vector<std::string> types = stripe_event_types();
+  events.usual = options.setting("payload");
+  if (!type.empty() && !events.usual.empty()) {
+    events.error = "--event and --payload both choose the event: give one of them";
+  } else if (!type.empty() && std::ranges::count(types, type) == 0) {
+    events.error = "there is no built-in event \"" + type + "\". Send it with --payload, or use one of " +
+                   boost::join(types, ", ");
+  } else if (!older.empty() && fill_template(older, 0) == older) {
+    events.error = "--older has no payment ID: put {id}, {number} or {uuid} where the ID belongs";
+  }
+  if (!events.error.empty()) return events;
+  if (events.usual.empty())
+    events.usual = as_template(stripe_event(type.empty() ? "payment_intent.succeeded" : type,
+                                            object_changes(options, kSampleJob), kSampleJob));
+  const Fields event = Fields::parse(fill_template(events.usual, kSampleJob), nullptr, false);
+  events.second = as_template(with_other_id(event, '2'));
+  events.older = older.empty() ? as_template(with_other_id(older_stripe_event(event), '0')) : older;
+  return events;
+}
+
+}  // namespace ackboard::trial

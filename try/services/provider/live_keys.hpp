@@ -1,0 +1,14 @@
+// The guard that keeps a consumer with a live API key from starting: its retries would move real money.
+#pragma once
+
+#include <string>
+
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Searches the consumer's environment, its command, and the .env files in the working directory. Returns an
+// error that says where a live key is without showing it, or an empty string.
+std::string live_key_error(const TrialOptions& options);
+
+}  // namespace ackboard::trial

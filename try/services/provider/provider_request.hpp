@@ -1,0 +1,39 @@
+// A request to the mock provider and its response, apart from HTTP.
+#pragma once
+
+#include "try/services/provider/fields.hpp"
+#include "try/services/provider/provider_rules.hpp"
+
+namespace ackboard::trial {
+
+struct ProviderRequest {
+  std::string method;
+  std::string path;  // without the query
+  std::string body;
+  std::string key;  // the idempotency key; empty if there is none
+  std::string query{};
+  Product product = Product::any;  // the API that the client expects
+
+  [[nodiscard]] bool is_lookup() const { return method == "GET" || method == "HEAD"; }
+};
+
+struct ProviderAnswer {
+  int status = 200;
+  std::string body;
+  bool is_new = false;  // the request had an effect
+  std::string id{};     // of the object that it created or changed
+  bool is_replay = false, is_key_reused = false;
+  std::string note{};  // a sentence for the trace
+};
+
+// An error in Stripe's format. `details` has further members, such as "code" and "param".
+inline ProviderAnswer provider_error(int status, const std::string& message,
+                                     Fields details = Fields::object()) {
+  details.emplace("type", status >= 500 ? "api_error" : "invalid_request_error");
+  details["message"] = message;
+  ProviderAnswer answer{status, json_text({{"error", std::move(details)}})};
+  answer.note = "The provider responds with status " + std::to_string(status) + ": " + message;
+  return answer;
+}
+
+}  // namespace ackboard::trial

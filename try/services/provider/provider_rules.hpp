@@ -1,0 +1,34 @@
+// What the planner and the checker know about the mock provider.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ackboard::trial {
+
+enum class Product : std::uint8_t { any, stripe, paypal, checkout_com };
+
+// Both are indexed by Product. The names are also those of a board's `product`.
+inline constexpr std::array<std::string_view, 4> kProductNames{"", "stripe", "paypal", "checkout_com"};
+inline constexpr std::array<std::string_view, 4> kKeyHeaders{"Idempotency-Key", "Idempotency-Key",
+                                                             "PayPal-Request-Id", "Cko-Idempotency-Key"};
+
+// How the provider treats idempotency keys, as on a board.
+struct ProviderRules {
+  bool knows_keys = true;         // otherwise each request is a new one
+  bool requires_key = false;      // a request without a key gets 400
+  bool compares_requests = true;  // otherwise a known key gets the first response, whatever the parameters
+  bool replays_errors = false;    // otherwise a failed request runs again
+  Product product = Product::any;
+};
+
+// A request's path without its IDs: "/v1/charges/*/capture" for "/v1/charges/ch_12/capture".
+std::string operation_of(std::string_view path);
+
+// Whether the operation only creates a payment intent that another one confirms. An extra one moves no money.
+bool is_preparation(const std::string& operation, const std::vector<std::string>& operations);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,19 @@
+// Stripe's SDKs read no base address from the environment. This points those for Node and Python at the mock,
+// through a script that each runtime loads before the consumer's code.
+#pragma once
+
+#include "try/core/loop.hpp"
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+
+class SdkRedirect {
+ public:
+  SdkRedirect(const TrialOptions& options, Loop& loop);
+  void add_variables(std::map<std::string, std::string>& variables) const;
+
+ private:
+  ProcessGuard guard_;  // removes the scripts, even if Ackboard is killed
+};
+
+}  // namespace ackboard::trial
