@@ -208,7 +208,7 @@ list(FILTER cli_sources EXCLUDE REGEX "/cli/main[.]cpp$")
 set(try_libraries)
 if(ackboard_has_try)
   file(GLOB_RECURSE try_sources CONFIGURE_DEPENDS try/*.cpp)
-  ackboard_library(ackboard_try SOURCES ${try_sources} LINK ackboard_io OpenSSL::Crypto Boost::headers)
+  ackboard_library(ackboard_try SOURCES ${try_sources} LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers)
   ackboard_embed(ackboard_try own_worker_files "${PROJECT_SOURCE_DIR}/try/model/steps_worker.py")
   set(provider "${PROJECT_SOURCE_DIR}/try/services/provider")
   ackboard_embed(ackboard_try provider_files "${provider}/stripe_objects.json" "${provider}/redirect/stripe_to_mock.cjs"

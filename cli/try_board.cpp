@@ -78,13 +78,16 @@ std::string comparison_with_file(const trial::TrialAnswer& answer, const TrialBo
   if (difference.differ == 0)
     return "The board and your consumer agree on the " + counted(difference.compared, "fault") +
            " that the board models.";
+  const std::string inferred =
+      !board.design ? ""
+                    : " Inferred handler: " + trial::design_text(*board.design) + ". " +
+                          (written.empty() ? "Put it into the scenario with --write-board FILE."
+                                           : "Ackboard wrote it to " + written + ".");
   const std::string fault = difference.first->name.substr(0, difference.first->name.rfind(" of job "));
   return "The board and your consumer differ on " + std::to_string(difference.differ) + " of " +
          counted(difference.compared, "fault") + ". Under \"" + fault + "\", the board " +
-         does(*difference.first->simulated) + ", but your consumer " + does(difference.first->outcome) +
-         ". Inferred handler: " + trial::design_text(*board.design) + ". " +
-         (written.empty() ? "Put it into the scenario with --write-board FILE."
-                          : "Ackboard wrote it to " + written + ".");
+         does(*difference.first->simulated) + ", but your consumer " + does(difference.first->outcome) + "." +
+         inferred;
 }
 
 // Describes the board that was inferred because there is no scenario.
@@ -105,7 +108,8 @@ std::string inferred_board_text(const trial::TrialAnswer& answer, const TrialBoa
 
 std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& board,
                            const std::string& written) {
-  if (!board.design) return "";
+  if (!board.design)
+    return board.file && answer.rows.size() > 1 ? comparison_with_file(answer, board, "") : "";
   const std::string comparison =
       (board.file ? comparison_with_file : inferred_board_text)(answer, board, written);
   if (board.design->unshown.empty()) return comparison;
@@ -115,7 +119,8 @@ std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& b
 
 std::string write_board(const std::string& path, const trial::TrialAnswer& answer, const TrialBoard& board,
                         const trial::TrialOptions& options) {
-  if (!board.design) return "too few faults were tested to infer your consumer's handler";
+  if (answer.rows.size() < 2) return "too few faults were tested to infer your consumer's handler";
+  if (!board.design) return "no handler of a board has the steps that Ackboard observed";
   std::string text;
   if (board.file) {
     const auto changed = trial::with_design(board.file->text, board.part, *board.design);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <ostream>
+#include <set>
 
 #include "cli/command.hpp"
 #include "cli/file_conflicts.hpp"
@@ -20,6 +21,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/effects.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
@@ -57,7 +59,7 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
   ExitStatus status =
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
   if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
-  if (answer.shares_transactions || trial::decisive_run(answer) != nullptr)
+  if (answer.shares_transactions || !answer.unseen_effects.empty() || trial::decisive_run(answer) != nullptr)
     status = worse(status, ExitStatus::inconclusive);
   return status;
 }
@@ -65,7 +67,7 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
 struct TryArguments {
   trial::TrialOptions options;
   std::string scenario;  // or the first word of the command
-  std::optional<std::uint32_t> jobs, replicas;
+  std::optional<std::uint32_t> jobs, replicas, most_faults;
   bool writes_diagram = false;  // of the one fault that is tried
   std::vector<ReportTarget> reports;
   std::string board_file;        // --write-board
@@ -151,12 +153,16 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
 }
 
 // "{providr}" in a variable would reach the guest as it is.
-std::string fault_of_address(const std::string& name, const std::string& value) {
-  constexpr std::array<std::string_view, 3> kKnown{"provider", "port", "queue_port"};
+std::string fault_of_address(const std::string& name, const std::string& value,
+                             const trial::TrialOptions& options) {
+  std::vector<std::string> words{"provider", "port", "queue_port", "database", "database_port", "smtp_port"};
+  for (const auto& proxy : options.pairs("proxy"))
+    words.insert(words.end(), {proxy.first, proxy.first + "_port"});
+  const std::vector<std::string_view> known(words.begin(), words.end());
   for (std::size_t start = 0; (start = value.find('{', start)) != std::string::npos; ++start) {
     const std::string word = value.substr(start + 1, value.find('}', start) - start - 1);
-    if (std::find(kKnown.begin(), kKnown.end(), word) != kKnown.end()) continue;
-    const std::string nearest = nearest_name(word, kKnown);
+    if (std::find(known.begin(), known.end(), word) != known.end()) continue;
+    const std::string nearest = nearest_name(word, known);
     if (!nearest.empty()) return name + " contains {" + word + "}; did you mean {" + nearest + "}?";
   }
   return "";
@@ -175,12 +181,18 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
                         source_choices() + " or a scenario before --");
   if (!options.setting("payload").empty() && trial::payload_of(options, 0) == options.setting("payload"))
     faults.emplace_back("the payload has no payment ID: put {id}, {number} or {uuid} where the ID belongs");
-  if (options.setting("effects").find("{id}") != std::string::npos)
-    faults.emplace_back(
-        "the --effects command runs once for all payments, so it cannot use {id}: make it print each payment "
-        "ID and its count");
+  std::set<std::string> effects;
+  for (const trial::EffectCommand& command : trial::effect_commands(options)) {
+    if (command.script.find("{id}") != std::string::npos)
+      faults.push_back(
+          "the " + command.title() +
+          " command runs once for all payments, so it cannot use {id}: make it print each payment "
+          "ID and its " +
+          (command.is_state() ? "value" : "count"));
+    if (!effects.insert(command.name).second) faults.push_back("two effects have the name " + command.name);
+  }
   for (const auto& [name, value] : options.environment) {
-    const std::string fault = fault_of_address(name, value);
+    const std::string fault = fault_of_address(name, value, options);
     if (!fault.empty()) faults.push_back(fault);
   }
   if (!arguments.board_file.empty()) {
@@ -222,6 +234,7 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   const std::string record = is_json ? arguments.reports.front().file : "";
   trial::TrialOptions options = arguments.options;
   options.jobs = arguments.jobs.value_or(options.jobs);
+  options.most_faults = arguments.most_faults.value_or(options.most_faults);
   return try_boards(arguments.all, options, record, console);
 }
 
@@ -244,6 +257,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   TrialBoard board;
   if (const auto status = read_try_file(options, board, console)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
+  options.most_faults = arguments.most_faults.value_or(options.most_faults);
   options.replicas = arguments.replicas.value_or(options.replicas);
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
@@ -303,9 +317,6 @@ CommandAction declare_try(CLI::App& app) {
                           std::string_view help) {
     return app.add_option(name, value, std::string(help))->type_name(std::string(type));
   };
-  const auto add_text = [&](const trial::OptionSpec& spec) {
-    add("--" + std::string(spec.name), options->settings[std::string(spec.name)], spec.value_name, spec.help);
-  };
   const auto add_repeatable = [&app](const char* name, const char* type, const std::string& help, auto read) {
     const auto read_all = [read](const std::vector<std::string>& all) {
       std::for_each(all.begin(), all.end(), read);
@@ -314,37 +325,51 @@ CommandAction declare_try(CLI::App& app) {
         ->allow_extra_args(false)
         ->type_name(type);
   };
+  const auto add_text = [&](const trial::OptionSpec& spec) {
+    const std::string name(spec.name), flag = "--" + name, type(spec.value_name), help(spec.help);
+    const auto add_pair = [options, name, flag, type](const std::string& text) {
+      const std::size_t equals = text.find('=');
+      if (equals == std::string::npos || !trial::is_pair_name(text.substr(0, equals)))
+        throw CLI::ValidationError(flag, in_quotes(without_passwords(text)) + " is not " + type);
+      options->add_pair(name, text);
+    };
+    if (spec.form == trial::OptionSpec::Form::text) add(flag, options->settings[name], type, help);
+    if (spec.form == trial::OptionSpec::Form::pairs)
+      add_repeatable(flag.c_str(), type.c_str(), help, add_pair);
+    if (spec.form == trial::OptionSpec::Form::flag)
+      app.add_flag_callback(
+          flag, [options, name] { options->settings[name] = "true"; }, help);
+  };
   // Two of them, for CLI11 goes on after `--` only where another word may come.
   add("SCENARIO", arguments->scenario, "",
       "Optional scenario to compare with; its \"try\" member supplies the options");
   add("COMMAND", options->command, "", "The command that starts your consumer, after --");
   for (const trial::OptionSpec& spec : trial::text_options({})) add_text(spec);
   add("--allow-host", options->allowed_hosts, "NAME",
-      "Allow --broker and --database to be on this remote host (repeatable)")
+      "Allow a broker, database or proxied service on this remote host (repeatable)")
       ->allow_extra_args(false);
   for (const trial::OptionSpec& spec : trial::kCommonOptions) add_text(spec);
   add("--jobs", arguments->jobs, "N", "Payments per run (default: 3)")->check(CLI::Range(1, 100));
   add("--replicas", arguments->replicas, "N",
-      "Endpoint processes to run at once (default: 2 with --database, otherwise 1)")
+      "Endpoint processes to run at once (default: 2 with --database or --proxy, otherwise 1)")
       ->check(CLI::Range(1, 2));
   CLI::Option* const fault =
       add("--fault", options->fault, "NAME", "Inject only this fault and print a trace");
   app.add_flag("--mermaid", arguments->writes_diagram, "Print the trace as a Mermaid sequence diagram")
       ->needs(fault);
-  add_repeatable(
-      "--env", "NAME=VALUE",
-      "Set a variable for your consumer; {provider}, {port} and {queue_port} are substituted (repeatable)",
-      [options](const std::string& text) {
-        const std::size_t equals = text.find('=');
-        if (equals == std::string::npos || equals == 0)
-          throw CLI::ValidationError("--env", "\"" + text + "\" is not NAME=VALUE");
-        options->environment.emplace_back(text.substr(0, equals), text.substr(equals + 1));
-      });
+  add_repeatable("--env", "NAME=VALUE",
+                 "Set a variable for your consumer; placeholders such as {port} are substituted (repeatable)",
+                 [options](const std::string& text) {
+                   const std::size_t equals = text.find('=');
+                   if (equals == std::string::npos || equals == 0)
+                     throw CLI::ValidationError("--env", "\"" + text + "\" is not NAME=VALUE");
+                   options->environment.emplace_back(text.substr(0, equals), text.substr(equals + 1));
+                 });
   add("--all", arguments->all, "FOLDER",
       "Check the simulator instead: run each scenario's handler in a built-in worker on RabbitMQ "
       "(repeatable)")
       ->allow_extra_args(false);
-  add("--faults", options->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
+  add("--faults", arguments->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");

@@ -68,8 +68,11 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   std::string words = "ackboard try";
   std::vector<std::pair<std::string, std::string>> given;
   for (const trial::OptionSpec& option : trial::text_options()) {
-    if (option.scope != trial::OptionSpec::Scope::secret)
-      given.emplace_back("--" + std::string(option.name), options.setting(option.name));
+    const std::string flag = "--" + std::string(option.name);
+    if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
+    if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
+    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
+    for (const auto& [name, value] : options.pairs(option.name)) given.emplace_back(flag, name + "=" + value);
   }
   for (const auto& [name, value] : options.environment) given.emplace_back("--env", name + "=" + value);
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
@@ -106,6 +109,7 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
   };
   if (answer.shares_transactions)
     add("a transaction for each payment", "two handlers shared one transaction");
+  if (!answer.unseen_effects.empty()) add("every write is observed", trial::why_unseen(answer));
   if (!answer.trouble.empty()) {
     add("can be tried", answer.trouble);
   } else if (const std::string why = trial::why_incomplete(answer); !why.empty()) {

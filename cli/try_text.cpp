@@ -165,6 +165,7 @@ std::string safe_faults_text(const TrialAnswer& answer, const std::vector<TableL
     ++counts[action];
     const std::size_t start = term_of(action).word.size() + 1;
     const std::string point = row.name.substr(start, row.name.rfind(" of job ") - start);
+    if (trial::is_extra(action)) continue;
     if (std::find(points.begin(), points.end(), point) == points.end()) points.push_back(point);
   }
   for (const auto& [action, count] : counts)
@@ -294,7 +295,7 @@ std::string trial_text(const TrialAnswer& answer, const Style& style) {
 
 std::string fault_legend(std::size_t columns) {
   std::vector<Term> terms;
-  for (int action = 0; action <= static_cast<int>(trial::FaultAction::replica); ++action)
+  for (int action = 0; action <= static_cast<int>(trial::FaultAction::republish); ++action)
     terms.push_back(term_of(static_cast<trial::FaultAction>(action)));
   terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
   return legend_text(terms, columns);

@@ -96,12 +96,12 @@ elseif(player_missing_names)
   message(STATUS "The player is left out: not found: ${player_missing_names}. `./dev setup play` installs them.")
 endif()
 
-# What `ackboard try` needs besides: Boost's headers, coroutines that they know how to use, and OpenSSL for signatures.
+# What `ackboard try` needs besides: Boost's headers, coroutines that they know how to use, and OpenSSL for signatures and TLS.
 set(ackboard_has_try OFF)
 if(NOT ACKBOARD_TRY STREQUAL "OFF")
   include(CheckCXXSourceCompiles)
   set(OPENSSL_USE_STATIC_LIBS ${ACKBOARD_STATIC})
-  find_package(OpenSSL QUIET COMPONENTS Crypto)
+  find_package(OpenSSL QUIET COMPONENTS Crypto SSL)
   find_package(Boost CONFIG QUIET)
   set(try_unsupported)
   ackboard_check_version(try_unsupported Boost)

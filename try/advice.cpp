@@ -3,6 +3,7 @@
 #include <array>
 #include <string_view>
 
+#include "io/text/quoted_text.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -22,13 +23,20 @@ class Symptoms {
   [[nodiscard]] bool has(Harm harm) const {
     return any_failure([harm](const TrialRow& row) { return row.harms.contains(harm); });
   }
+  [[nodiscard]] bool fails_with(FaultAction action) const {
+    return any_failure(
+        [action](const TrialRow& row) { return !row.faults.empty() && row.faults.front().action == action; });
+  }
   [[nodiscard]] bool reuses_key() const {
     return any_failure([](const TrialRow& row) { return row.was_refused; });
   }
   // Whether a payment was lost although the consumer kept running.
   [[nodiscard]] bool loses_work() const {
     return any_failure([](const TrialRow& row) {
-      return misses_something(row) && !row.lacks_only_messages && !row.harms.contains(Harm::no_recovery);
+      const bool is_extra_only = !row.faults.empty() && is_extra(row.faults.front().action);
+      const bool is_left_behind = row.outcome == Outcome::lost && row.harms.contains(Harm::wrong_state);
+      return (misses_something(row) || is_left_behind) && !is_extra_only && !row.lacks_only_messages &&
+             !row.harms.contains(Harm::no_recovery);
     });
   }
   // Whether the first failure, unless it is the concurrent run, includes this action.
@@ -82,6 +90,25 @@ struct AdviceRule {
 
 // Every rule that applies is printed, in this order.
 constexpr std::array kAdviceRules{
+    AdviceRule{[](const Symptoms& seen) { return seen.fails_with(FaultAction::second_event); },
+               "Deduplicate by the payment's ID and the event type, not by the event ID. A provider can send "
+               "two events for one payment."},
+    AdviceRule{
+        [](const Symptoms& seen) {
+          return seen.fails_with(FaultAction::late_event) || seen.fails_with(FaultAction::replay);
+        },
+        "Do not assume that events arrive in order. Check each event's type, and ignore one that is older "
+        "than the stored state, or fetch the current object from the provider."},
+    AdviceRule{
+        [](const Symptoms& seen) { return seen.fails_with(FaultAction::republish); },
+        "Deduplicate every message, not only one that is marked as redelivered. A publisher that misses "
+        "its confirm sends the message again."},
+    AdviceRule{
+        [](const Symptoms& seen) { return seen.has(Harm::missing_mail); },
+        "Write the mail to an outbox table in the same transaction as the effect, and send it from there "
+        "until the mail server accepts it."},
+    AdviceRule{[](const Symptoms& seen) { return seen.has(Harm::duplicate_mail); },
+               "Record that the mail was sent, and do not send it again on a redelivery."},
     AdviceRule{
         [](const Symptoms& seen) { return seen.reuses_key(); },
         "Derive the idempotency key from the payment ID, never from a delivery tag or a counter, and send an "
@@ -96,7 +123,11 @@ constexpr std::array kAdviceRules{
                },
                "Record the payment before you charge it, and on a redelivery look it up at the provider "
                "first. This provider does not support idempotency keys."},
-    AdviceRule{[](const Symptoms& seen) { return seen.has(Harm::duplicate_effect); },
+    AdviceRule{[](const Symptoms& seen) {
+                 return seen.has(Harm::duplicate_effect) || seen.any_failure([](const TrialRow& row) {
+                   return row.outcome == Outcome::twice && row.harms.contains(Harm::wrong_state);
+                 });
+               },
                "Insert the payment ID into a column with a unique constraint, in the same transaction as the "
                "effect."},
     AdviceRule{[](const Symptoms& seen) { return seen.any_failure(is_lost_at_database_error); },
@@ -139,13 +170,24 @@ constexpr std::array kAdviceRules{
         "lock or lease that never expires, or a lost connection that it does not reopen."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::put_off); },
                "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there "
-               "is no lease, treat this as a failure: your consumer will never accept the payment."},
+               "is no lease, treat this as a failure: your consumer will never accept the payment. Respond "
+               "to a duplicate with 2xx."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits); },
                "Shorten the retry delay to less than 30 s for the trial."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::other_call); },
                "Check whether that request moves money. Your consumer sends it only after a fault, so "
                "Ackboard has nothing to compare it with."},
 };
+
+std::string advice_on_unseen_effects(const TrialAnswer& answer) {
+  const std::string servers =
+      answer.other_servers.empty()
+          ? ""
+          : " Your consumer connected to " + listed(answer.other_servers) + " without a proxy.";
+  return "Let Ackboard see the write, so that it can inject faults around it: add --database for PostgreSQL, "
+         "--smtp for mail, or --proxy NAME=HOST:PORT for any other server." +
+         servers + " Ackboard sees SQLite only on Linux 5.8 or later, and never a plain file.";
+}
 
 }  // namespace
 
@@ -156,6 +198,8 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     if (rule.applies(symptoms))
       advice.emplace_back(rule.text.empty() ? answer.source->advice_on_loss : rule.text);
   }
+  if (!answer.unseen_effects.empty() && first_failure(answer) == nullptr)
+    advice.push_back(advice_on_unseen_effects(answer));
   return advice;
 }
 

@@ -5,6 +5,9 @@
 
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/provider.hpp"
+#include "try/services/proxy/tcp_proxy.hpp"
+#include "try/services/smtp/smtp.hpp"
+#include "try/services/sqlite/sqlite.hpp"
 #include "try/sources/rabbitmq/rabbitmq.hpp"
 #include "try/sources/webhook/webhook.hpp"
 
@@ -19,7 +22,8 @@ struct KindList {
 };
 
 using Sources = KindList<Webhook, RabbitMq>;
-using Services = KindList<Provider, Postgres>;  // append only: the position numbers a diagram's participant
+// Append only: the position numbers a diagram's participant.
+using Services = KindList<Provider, Postgres, TcpProxy, Sqlite, Smtp>;
 
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",
@@ -28,7 +32,20 @@ inline constexpr std::array kCommonOptions{
                "The event or message body, with {id}, {number} or {uuid} for the payment ID."},
     OptionSpec{"effects", "COMMAND",
                "Shell command that prints each payment ID and how often it was processed",
-               "A shell command that prints each payment ID and how often it was processed: `id count`."}};
+               "A shell command that prints each payment ID and how often it was processed: `id count`."},
+    OptionSpec{"effect", "NAME=COMMAND", "Like --effects, for one of several named effects (repeatable)",
+               "Named effects. Each shell command prints lines of the form `id count`.",
+               OptionSpec::Scope::portable, OptionSpec::Form::pairs},
+    OptionSpec{"state", "NAME=COMMAND",
+               "Shell command that prints each payment ID and its status, or one balance (repeatable)",
+               "Named states that must end as they do without faults. Each shell command prints lines of the "
+               "form `id value`, or one number such as a balance.",
+               OptionSpec::Scope::portable, OptionSpec::Form::pairs},
+    OptionSpec{
+        "setup", "COMMAND", "Shell command that creates the rows for payment {id} before it is sent",
+        "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
+    OptionSpec{"skip", "FAULTS", "Leave out faults whose names start with one of these, separated by commas",
+               "The beginnings of fault names to leave out, separated by commas."}};
 
 // The options of all sources and services, followed by `common`.
 inline std::vector<OptionSpec> text_options(std::span<const OptionSpec> common = kCommonOptions) {

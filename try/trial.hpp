@@ -34,6 +34,7 @@ struct TrialOptions {
   std::string fault;               // try this one alone, by its name; empty: all
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
+  bool watches_sqlite = true, adds_second_job = true;
   // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
   // error is watched. 0: neither is tried.
   std::chrono::milliseconds wait{0};
@@ -47,6 +48,23 @@ struct TrialOptions {
     const auto found = settings.find(std::string(name));
     return found == settings.end() ? "" : found->second;
   }
+
+  // The values of an option of the form NAME=VALUE. In `settings`, a zero byte ends each of them.
+  void add_pair(std::string_view option, const std::string& pair) {
+    (settings[std::string(option)] += pair) += '\0';
+  }
+  [[nodiscard]] std::vector<std::pair<std::string, std::string>> pairs(std::string_view option) const {
+    std::vector<std::pair<std::string, std::string>> all;
+    const std::string text = setting(option);
+    for (std::size_t start = 0, end = 0; (end = text.find('\0', start)) != text.npos; start = end + 1) {
+      const std::size_t equals = text.find('=', start);
+      all.emplace_back(text.substr(start, equals - start), text.substr(equals + 1, end - equals - 1));
+    }
+    return all;
+  }
+
+  // Faults hit the first `jobs` payments. A second payment shows what a fault does to later ones.
+  [[nodiscard]] std::uint32_t jobs_per_run() const { return jobs == 1 && adds_second_job ? 2 : jobs; }
 };
 
 const SourceKind& source_of(const TrialOptions& options);
@@ -70,6 +88,9 @@ enum class Harm : std::uint8_t {
   reversed_charge,
   never_accepted,  // the work is done, but the consumer never acknowledges the redelivery
   no_recovery,     // the consumer stopped making progress; always comes with another harm
+  wrong_state,     // as printed by --state
+  duplicate_mail,
+  missing_mail,
 };
 
 // Why it is inconclusive.
@@ -106,9 +127,11 @@ struct TrialRow {
   std::string found;  // "payment 1 charged twice"; empty if it holds
   std::vector<std::uint32_t> broken_jobs;
   std::set<Harm> harms{};            // what `found` describes; read this instead of parsing the text
-  bool lacks_only_messages = false;  // its effects are right, but it did not publish what it should
+  bool lacks_only_messages = false;  // its other effects are right, but a message or a mail is not
   bool was_refused = false;          // the provider met a key that had been used for another request
   bool was_overtaken = false;        // of many jobs at once, the one that was hit
+  bool exhausts_pool = false;        // the run of kPoolFault
+  std::string request{};             // the proxied request that the last fault hit: "SET to redis"
   Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
@@ -151,11 +174,14 @@ struct TrialAnswer : Ending {
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are
+  std::uint32_t jobs = 1;                            // in each run
   bool sees_commits = false;
-  bool shares_transactions = false;  // two handlers were in one; what that breaks was left to chance
-  bool has_keys = true;              // the provider tells a repeat by its key
-  bool auto_ack = false;             // it settles nothing: the broker forgets what it sends
-  bool asks_again = false;           // a call that was cut off is repeated without a new delivery
+  bool shares_transactions = false;         // two handlers were in one; what that breaks was left to chance
+  std::vector<std::string> unseen_effects;  // changed without an observed write: "--effects", "credit"
+  std::vector<std::string> other_servers;   // the consumer connected to them without a proxy
+  bool has_keys = true;                     // the provider tells a repeat by its key
+  bool auto_ack = false;                    // it settles nothing: the broker forgets what it sends
+  bool asks_again = false;                  // a call that was cut off is repeated without a new delivery
 };
 
 struct History;

@@ -30,7 +30,7 @@ bool has_several_operations(const TrialAnswer& answer) {
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
   const bool is_charge = !has_several_operations(answer);
-  const std::array<std::pair<Harm, std::string_view>, 7> phrases{{
+  const std::array<std::pair<Harm, std::string_view>, 10> phrases{{
       {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
       {Harm::duplicate_effect, "a duplicate effect"},
       {Harm::missing_charge, is_charge ? "a missing charge" : "a missing operation at the provider"},
@@ -38,6 +38,9 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
       {Harm::missing_message, "a lost message"},
       {Harm::reversed_charge, "a reversed charge"},
       {Harm::never_accepted, "endless redelivery"},
+      {Harm::wrong_state, "a wrong final state"},
+      {Harm::duplicate_mail, "a duplicate mail"},
+      {Harm::missing_mail, "a lost mail"},
   }};
   std::vector<std::string> words;
   for (const auto& entry : phrases) {
@@ -77,6 +80,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
     const std::string share = std::to_string(alike) + " of " + counted(runs.size(), "fault");
     switch (row->doubt) {
       case Doubt::put_off:
+        if (row->harms.contains(Harm::never_accepted))
+          return "after " + share + ", the payment is done once, but your consumer never accepts the retry";
         return "after " + share + ", your consumer still rejects a payment";
       case Doubt::still_waits:
         return "after " + share + ", a payment is still waiting for its retry";
@@ -87,6 +92,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
     }
   }
   if (answer.shares_transactions) return "no fault caused a failure, but two handlers shared one transaction";
+  if (!answer.unseen_effects.empty() && why_incomplete(answer).empty())
+    return "no fault caused a failure, but " + why_unseen(answer);
   return why_incomplete(answer);
 }
 
@@ -132,19 +139,29 @@ std::string verdict_line(const TrialAnswer& answer) {
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
-  return is_crowd_run(answer, row) ? kCrowdName : row.name;
+  return is_crowd_run(answer, row) && !row.exhausts_pool ? kCrowdName : row.name;
 }
 
 std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
   if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::not_hit)
     return "Ackboard could not inject this fault.";
-  if (!is_crowd_run(answer, row)) return fault_sentence(row.faults, *answer.source) + ".";
+  if (row.exhausts_pool)
+    return "Your consumer was killed while a slow database kept many payments waiting for a connection.";
+  if (!is_crowd_run(answer, row))
+    return fault_sentence(row.faults, *answer.source) +
+           (row.request.empty() ? "" : " (" + row.request + ")") + ".";
   if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
   if (!answer.source->has_queue) return "Your consumer received each event several times at once.";
   if (row.faults.empty()) return "Your consumer received many payments at once.";
   const bool is_kill = row.faults.front().action == FaultAction::kill;
   return std::string(is_kill ? "Your consumer was killed" : "Your consumer lost a connection") +
          " while it processed many payments at once.";
+}
+
+std::string why_unseen(const TrialAnswer& answer) {
+  if (answer.unseen_effects.empty()) return "";
+  return "the output of " + listed(answer.unseen_effects) +
+         " changed without a write that Ackboard could observe";
 }
 
 std::string why_incomplete(const TrialAnswer& answer) {

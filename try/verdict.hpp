@@ -33,6 +33,9 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row);
 // "the time budget ran out after 2 of 12 faults". Empty if the trial ran to its end.
 std::string why_incomplete(const TrialAnswer& answer);
 
+// "the output of --effects changed without a write that Ackboard could observe". Empty if none did.
+std::string why_unseen(const TrialAnswer& answer);
+
 // One short paragraph for each distinct cause of a failure or of an inconclusive result. Empty for a pass.
 std::vector<std::string> advice_for(const TrialAnswer& answer);
 

@@ -11,21 +11,40 @@ Json try_schema() {
     const Json object_or_text = {{"description", option.schema_description}, {"type", {"object", "string"}}};
     members[option.name] =
         option.value_name == "JSON" ? object_or_text : words_schema(option.schema_description);
+    if (option.form == trial::OptionSpec::Form::flag)
+      members[option.name] = {{"description", option.schema_description}, {"type", "boolean"}};
+    if (option.form == trial::OptionSpec::Form::pairs)
+      members[option.name] = {{"description", option.schema_description},
+                              {"type", "object"},
+                              {"additionalProperties", {{"type", "string"}}}};
   }
+  const auto words = [](const char* description) {
+    return Json{{"description", description}, {"type", "array"}, {"items", {{"type", "string"}}}};
+  };
+  members["command"] = words("The command that starts your consumer, one word in each item.");
+  members["allow_hosts"] =
+      words("The remote hosts that a broker, a database or a proxied service may be on.");
+  members["faults"] = {{"description", "The number of faults in one run. With 2, pairs are tested too."},
+                       {"type", "integer"},
+                       {"minimum", 1},
+                       {"maximum", 2}};
+  members["wait"] =
+      words_schema("How long to delay a provider response and to wait for retries, such as \"10 s\".");
+  members["budget"] = words_schema("The time after which the trial stops, such as \"10 min\".");
   members["jobs"] = {{"description", "The number of payments in each run."},
                      {"type", "integer"},
                      {"minimum", 1},
                      {"maximum", 100},
                      {"default", 3}};
-  members["replicas"] = {
-      {"description",
-       "The number of endpoint processes that run at once. The default is 2 with a database, otherwise 1."},
-      {"type", "integer"},
-      {"minimum", 1},
-      {"maximum", 2}};
+  members["replicas"] = {{"description",
+                          "The number of endpoint processes that run at once. The default is 2 with a "
+                          "database or a proxy, otherwise 1."},
+                         {"type", "integer"},
+                         {"minimum", 1},
+                         {"maximum", 2}};
   members["environment"] = {{"description",
                              "Extra environment variables for your consumer. Ackboard substitutes "
-                             "{provider}, {port} and {queue_port}."},
+                             "placeholders such as {provider}, {port} and {queue_port}."},
                             {"type", "object"},
                             {"additionalProperties", {{"type", "string"}}}};
   return {{"description",

@@ -112,7 +112,11 @@ TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][saniti
         "  p1->>p3: charge payment 1, without an idempotency key\n"
         "  Note over p3: Payment 1 is charged again.\n"
         "  p3->>p1: response for payment 1\n"
-        "  p1->>p0: response for payment 1\n");
+        "  p1->>p0: response for payment 1\n"
+        "  p0->>p1: event for payment 2\n"
+        "  p1->>p3: charge payment 2, without an idempotency key\n"
+        "  p3->>p1: response for payment 2\n"
+        "  p1->>p0: response for payment 2\n");
 }
 
 TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real][sanitized]") {
@@ -217,7 +221,6 @@ TEST_CASE("what is wrong with a database or a path is named, and not what follow
   };
   const std::string server = "127.0.0.1:" + closed_port(), database = "--database postgres://" + server;
   CHECK(contains(said_with(database + "/latest -- true"), "does not look like a test database"));
-  CHECK(contains(said_with(database + "/test?sslmode=require -- true"), "cannot proxy TLS"));
   CHECK(contains(
       said_with(database + "/test -- python3 -c \"import os, socket; "
                            "socket.create_connection(('127.0.0.1', os.environ['PGPORT'])).recv(1)\""),

@@ -52,6 +52,9 @@ TEST_CASE("a commit is seen wherever its write hides") {
       CHECK(commits_in({begin, inside, {"COMMIT", ""}}, is_prepared) == "asked ");
       CHECK(commits_in({begin, inside, {"rollback to s", "ROLLBACK", "T"}, {"COMMIT", "COMMIT"}},
                        is_prepared) == "asked done ");
+      const Exchange chain{"commit and chain", "COMMIT", "T"};
+      CHECK(commits_in({begin, inside, chain, inside, chain, {"COMMIT", "COMMIT"}}, is_prepared) ==
+            "asked done asked done ");
     }
   }
   CHECK(commits_in({{"begin; call book('a'); commit;", "COMMIT"}}, false) == "asked done ");

@@ -79,15 +79,21 @@ TEST_CASE("what a consumer does is told by what was seen and by how it took the 
   CHECK(design_text(seen_as(R"([{"step": "call", "requests": 1}, "ack"])", "")) == "call, ack");
   CHECK(design_text(seen_as(R"([{"step": "call", "key": "business_id"}, "ack"])", "charge-{id}")) ==
         "call with key business_id, ack");
-  // Its record is not seen, but it keeps a repeat from being charged once it is written.
+  // A record that was not observed is not invented, although it would explain the results.
   const Design careful = seen_as(R"(["check", {"step": "call", "requests": 1}, "record", "ack"])", "");
-  CHECK(careful.agrees == careful.compared);
-  CHECK(design_text(careful).find("record") != std::string::npos);
+  CHECK(careful.agrees < careful.compared);
+  CHECK(design_text(careful) == "call, ack");
+}
+
+TEST_CASE("an effect without an observed commit has no handler") {
+  TrialAnswer answer = answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}});
+  answer.counts_rows = true;
+  CHECK_FALSE(design_of(answer).has_value());
 }
 
 TEST_CASE("a consumer that many copies at once break is no board that looks safe") {
-  TrialAnswer answer =
-      answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}, {MomentKind::settled}});
+  TrialAnswer answer = answer_with(
+      {{MomentKind::delivered}, {MomentKind::written}, {MomentKind::acknowledged}, {MomentKind::settled}});
   answer.counts_charges = false;
   answer.counts_rows = true;
   CHECK(design_text(design_of(answer).value()) == "begin, record, effect, commit, ack");
@@ -97,8 +103,8 @@ TEST_CASE("a consumer that many copies at once break is no board that looks safe
 }
 
 TEST_CASE("a board that cannot show what broke its consumer says so") {
-  TrialAnswer answer =
-      answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}, {MomentKind::settled}});
+  TrialAnswer answer = answer_with(
+      {{MomentKind::delivered}, {MomentKind::written}, {MomentKind::acknowledged}, {MomentKind::settled}});
   answer.counts_charges = false;
   answer.counts_rows = true;
   CHECK(design_of(answer).value().unshown.empty());

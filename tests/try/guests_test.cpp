@@ -52,8 +52,9 @@ TEST_CASE("the mended endpoint holds under every fault, at the provider and in i
   const TrialAnswer answer = run_trial(options);
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
-  CHECK(answer.rows.size() == 12);
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(answer.rows.size() == 18);
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
+  CHECK(answer.unseen_effects.empty());
 }
 
 TEST_CASE("an endpoint that remembers in memory forgets when it is killed", "[real]") {
@@ -202,15 +203,15 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][r
   options.settings["effects"] = "cat " + folder.file("books");
   SECTION("which the answer says where there was only one") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 15);
     CHECK(answer.not_tested.at(0).find("(add --replicas 2)") != std::string::npos);
   }
   options.replicas = 2;
   SECTION("and two book a payment twice") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 15);
     CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
-    CHECK(design_text(design_of(answer).value()) == "check, call with key business_id, effect, record, ack");
+    CHECK_FALSE(design_of(answer).has_value());  // its books are in a file
   }
   SECTION("and where no second one starts there is no verdict") {
     options.environment.emplace_back("METRICS_PORT", std::to_string(free_port()));
@@ -243,7 +244,7 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   options.environment = {{"BOOKS", books.file("")}};
   options.settings["effects"] = "ls " + books.file("");
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 15);
   REQUIRE(answer.pairs.size() == 1);
   CHECK(answer.pairs.front().name ==
         "kill after the charge of job 1, then busy before the 2nd charge of job 1");
@@ -261,7 +262,7 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
   options.environment = {{"BOOKS", books.file("")}};
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 15);
   REQUIRE(answer.crowd.has_value());
   CHECK(answer.crowd->was_overtaken);
   CHECK(answer.crowd->found == "payments are never charged");

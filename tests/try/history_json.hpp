@@ -23,19 +23,25 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
                                                 is_wanted_later, seen, seen_of_copy, sights, charges,
-                                                messages, rows, missed, put_aside)
+                                                messages, lines, counts, states, mails, uncommitted_messages,
+                                                missed, put_aside)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
                                                 hits, moments_at_hit, is_stuck, trouble, reused_key,
                                                 awaits_retry, had_ack_timeout, has_lost_replica,
-                                                gave_up_early)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, counts_rows, sights)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child)
+                                                gave_up_early, totals)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
+                                                sights)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
+                                                sends_second_event, sends_older_event, republishes,
+                                                redelivers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, shares_transactions, auto_ack,
                                                 rows_come_late, replica_fails, charges_name_jobs, has_relay,
                                                 relay_has_failed, gave_up_waiting, has_dead_letters,
                                                 unattributed_requests, longest_step, work_after_ack,
                                                 longest_lease, longest_retry, shared_queue,
-                                                filled_retry_queue)
+                                                filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
+                                                other_servers)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted)
 
 // Removes the members that are equal to their defaults.
@@ -48,7 +54,7 @@ inline void remove_defaults(nlohmann::json& value) {
       if (key == "job" || key == "count" || key == "number") {
         is_default = *member == 1;
       } else if (member->is_boolean()) {
-        is_default = member->get<bool>() == (key == "charges_name_jobs");
+        is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers");
       } else {
         is_default =
             *member == 0 || member->empty() || (member->is_string() && member->get<std::string>().empty());

@@ -155,7 +155,8 @@ TEST_CASE("history: an endpoint without keys charges twice, and nothing further 
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"twin before the charge", "kill after the charge",
                                                           "cut after the charge", "twin after the charge",
                                                           "kill before the answer", "cut before the answer"});
-  for (const Stage stage : {Stage::late_errors, Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
+  for (const Stage stage :
+       {Stage::late_errors, Stage::extras, Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
     CHECK(trial.planned(stage, 12).empty());
 }
 
@@ -191,24 +192,25 @@ TEST_CASE("history: an error after the charge is planned only for a consumer tha
 
 TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill of that copy") {
   const TrialAnswer answer = SavedTrial("webhook-trusts-first-copy").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 15);
   CHECK(answer.pairs.at(0).name == "twin before the charge of job 1, then kill before the charge of job 1");
   CHECK(answer.pairs.at(0).found == "payment 1 never charged");
 }
 
 TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
   SavedTrial trial("queue-keyed");
-  CHECK(trial.planned(Stage::pairs, 12) ==
+  CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1"});
+  CHECK(trial.planned(Stage::pairs, 13) ==
         Names{"kill after the charge of job 1, then busy before the 2nd charge of job 1"});
-  CHECK(trial.planned(Stage::concurrent_faults, 14) ==
+  CHECK(trial.planned(Stage::concurrent_faults, 15) ==
         Names{"kill before the charge of job 1", "kill after the charge of job 8",
               "cut after the charge of job 8", "kill before the acknowledgment of job 8",
               "cut before the acknowledgment of job 8"});
   CHECK(verdict_line(trial.answer()) ==
-        "PASS: each payment was processed exactly once under all 12 single faults and 1 pair.");
+        "PASS: each payment was processed exactly once under all 13 single faults and 1 pair.");
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
-    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 13 faults could not be injected.");
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 14 faults could not be injected.");
   }
   SECTION("unless a retry is still pending") {
     trial.only_run().awaits_retry = true;
@@ -229,14 +231,14 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
 
 TEST_CASE("history: state that payments share fails only when one is overtaken") {
   const TrialAnswer answer = SavedTrial("webhook-shared-state").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 15);
   CHECK(answer.crowd.value().was_overtaken);
   CHECK(answer.crowd.value().found == "payments are never charged");
 }
 
 TEST_CASE("history: an in-memory lock fails only with a second process") {
   const TrialAnswer answer = SavedTrial("webhook-memory-lock").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 15);
   CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
 }
 

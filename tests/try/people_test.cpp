@@ -86,7 +86,7 @@ TEST_CASE("endpoints that people write get the right verdict", "[people][long][r
                   {"remember_last", Outcome::twice},
                   {"new_key_after_error", Outcome::twice},
                   {"keyed"},
-                  {"keyed_by_event"},
+                  {"keyed_by_event", Outcome::twice},
                   {"shared"}});
 }
 

@@ -5,6 +5,7 @@
 #include "tests/temporary_folder.hpp"
 #include "tests/this_build.hpp"
 #include "tests/try/programs.hpp"
+#include "try/core/history.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"
 
@@ -43,7 +44,7 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     options.command = {python_with_pika(), example("worker_mended.py")};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 13);
   }
   SECTION("charges twice without keys when its acknowledgment is lost") {
     options.command = {python_with_pika(), example("worker_naive.py")};
@@ -62,6 +63,12 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     CHECK(names_of(run_trial(options), Outcome::twice) == Names{"kill after the charge"});
     options.command = {"node", example("worker_mended.js")};
     CHECK(names_of(run_trial(options), Outcome::holds) == Names{"kill after the charge"});
+    // A delivery that the proxy still holds must not follow the close of its channel.
+    options.command = {"node", guest_program("reopens_channel.js")};
+    options.fault = "fail before the charge of job 1";
+    History history;
+    CHECK(names_of(run_trial(options, &history), Outcome::holds) == Names{"fail before the charge"});
+    CHECK(history.runs.back().exits == 0);
   }
   SECTION("may know a repeat by the id of its message, and its board says so") {
     options.command = {python_with_pika(), guest_program("worker.py"), "message_key"};
@@ -78,6 +85,34 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     REQUIRE(story.end() - killed > 1);
     CHECK(killed[1].at - killed->at <
           std::chrono::seconds(3));  // so long a farewell would wait for its answer
+  }
+  const auto trial_with = [this](const char* feature, const char* fault) {
+    options.command = {python_with_pika(), guest_program("amqp_features.py"), feature};
+    options.fault = fault;
+    return run_trial(options);
+  };
+  SECTION("acknowledges its jobs although another consumer on its channel has auto-ack") {
+    CHECK(trial_with("reply_to", "cut before the acknowledgment of job 1").rows.at(0).found ==
+          "payment 1 charged twice");
+  }
+  SECTION("acknowledges and publishes only with the commit of its transaction") {
+    CHECK(trial_with("ack_in_transaction", "kill after the acknowledgment of job 1").rows.at(0).outcome ==
+          Outcome::holds);
+    CHECK(
+        trial_with("never_commits", "").trouble.ends_with("in an AMQP transaction that it never committed"));
+  }
+  SECTION("charges twice for a publisher's duplicate, which may be larger than a frame") {
+    options.settings["payload"] = R"({"order_id": "{id}", "note": ")" + std::string(140'000, 'x') + "\"}";
+    CHECK(
+        trial_with("trusts_first_delivery", "republish after the acknowledgment of job 1").rows.at(0).found ==
+        "payment 1 charged twice");
+  }
+  SECTION("is told that AMQP 1.0 is not supported") {
+    options.command = {python_with_pika(), "-c",
+                       "import os, socket; wire = socket.create_connection(('127.0.0.1', os.environ['TO'])); "
+                       "wire.send(b'AMQP\\3\\1\\0\\0'); wire.recv(1)"};
+    options.environment = {{"TO", "{queue_port}"}};
+    CHECK(run_trial(options).trouble.starts_with("your consumer speaks AMQP 1.0, which is not supported"));
   }
   SECTION("charges twice when it works for longer than its lease") {
     CHECK(row_under("unfenced_lease", "twin before the charge of job 1").found == "payment 1 charged twice");
@@ -183,13 +218,13 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.tries_many_at_once = false;  // it is slow
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 13);
   }
   SECTION("may leave it to others to declare its queue") {
     options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 13);
   }
   SECTION("may read a new queue from two processes") {
     options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
@@ -197,7 +232,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.environment = {{"QUEUE", options.settings["queue"]}};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == 13);
   }
   SECTION("loses the job of a child that is killed alone, unless it gives that back") {
     options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};

@@ -64,4 +64,13 @@ Task<bool> write_bytes(tcp::socket& socket, std::string_view bytes) {
   co_return !error;
 }
 
+Task<bool> read_more(tcp::socket& socket, std::string& buffer) {
+  std::string piece(64U << 10U, '\0');
+  ErrorCode error;
+  const std::size_t size =
+      co_await socket.async_read_some(asio::buffer(piece), asio::redirect_error(kAwait, error));
+  buffer.append(piece, 0, size);
+  co_return !error;
+}
+
 }  // namespace ackboard::trial

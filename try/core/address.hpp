@@ -24,4 +24,7 @@ std::string resolve_allowed(const std::string& server, const std::string& host, 
 Task<ErrorCode> connect_to(tcp::socket& socket, const std::string& host, std::uint16_t port);
 Task<bool> write_bytes(tcp::socket& socket, std::string_view bytes);
 
+// Appends the next bytes that arrive. Returns false at the end of the stream.
+Task<bool> read_more(tcp::socket& socket, std::string& buffer);
+
 }  // namespace ackboard::trial

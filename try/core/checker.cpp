@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/effects.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
@@ -12,7 +13,8 @@ struct Finding {
   Harm harm;
   std::string verb;  // "charged"
   std::uint32_t count = 0;
-  std::vector<std::uint32_t> jobs{};
+  std::vector<std::uint32_t> jobs{};  // empty for a total
+  std::string values{};               // of a state or a total: "3 instead of 2"
 
   [[nodiscard]] bool is_duplicate() const { return count > 1; }
 };
@@ -50,13 +52,57 @@ std::vector<std::string> unexpected_operations(const Baseline& baseline, const J
   return unexpected;
 }
 
-std::vector<Finding> findings_in(const Baseline& baseline, const Run& run) {
+// No consumer can send a mail and record that in one step, so a fault in between repeats the mail. A
+// duplicate is a failure only if the consumer had finished the job before it received the job again.
+bool repeats_finished_job(const History& history, const Run& run) {
+  if (!run.is_serial() || run.faults.size() != 1) return false;
+  const auto [action, moment] = run.faults.front();
+  return action == FaultAction::second_event || action == FaultAction::republish ||
+         (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
+}
+
+std::string state_text(const std::string& name, const Job& job) {
+  return job.states.contains(name) ? '"' + job.states.at(name) + '"' : "nothing";
+}
+
+Finding finding_for(const Effect& effect, std::uint32_t count, const Run& run, const Job& job) {
+  const Harm harm = count > 1 ? Harm::duplicate_effect : Harm::missing_effect;
+  switch (effect.kind) {
+    case Effect::Kind::rows:
+      return {harm, "counted", count};
+    case Effect::Kind::line:
+      return {harm, "counted as " + effect.name.substr(0, effect.name.find_last_not_of(" \t|,;") + 1), count};
+    case Effect::Kind::count:
+      return {harm, "counted as " + effect.name, count};
+    case Effect::Kind::mail:
+      return {count > 1 ? Harm::duplicate_mail : Harm::missing_mail, "mailed", count};
+    case Effect::Kind::state:
+      return {Harm::wrong_state,
+              "left with the wrong " + effect.name,
+              count,
+              {},
+              state_text(effect.name, job) + " instead of \"" + effect.value + '"'};
+    case Effect::Kind::total:
+      break;
+  }
+  const double change = run.totals.contains(effect.name) ? run.totals.at(effect.name) : 0;
+  return {harm,
+          "the " + effect.name + " changed too " + (count > 1 ? "much" : "little"),
+          count,
+          {},
+          "by " + number_text(change) + " instead of " + number_text(expected_total(effect, run))};
+}
+
+std::vector<Finding> findings_in(const History& history, const Run& run) {
+  const Baseline& baseline = history.baseline;
   std::vector<Finding> findings;
   for (const Job& job : run.jobs) {
-    const auto add = [&](Harm harm, const std::string& verb, std::uint32_t count) {
-      auto same = std::ranges::find_if(
-          findings, [&](const Finding& each) { return each.verb == verb && each.count == count; });
-      if (same == findings.end()) same = findings.insert(same, {harm, verb, count});
+    const auto add = [&](Harm harm, const std::string& verb, std::uint32_t count,
+                         const std::string& values = "") {
+      auto same = std::ranges::find_if(findings, [&](const Finding& each) {
+        return each.verb == verb && each.count == count && each.values == values;
+      });
+      if (same == findings.end()) same = findings.insert(same, {harm, verb, count, {}, values});
       same->jobs.push_back(job.number);
     };
     for (const std::string& operation : baseline.operations) {
@@ -72,14 +118,22 @@ std::vector<Finding> findings_in(const Baseline& baseline, const Run& run) {
       if (job.missed.contains(destination) || count_of(job.messages, destination) == 0)
         add(Harm::missing_message, "published to " + destination, 0);
     }
-    const std::uint32_t rows = job.missed.contains(kRow) ? 0 : job.rows;
-    if (baseline.counts_rows && rows != 1)
-      add(rows > 1 ? Harm::duplicate_effect : Harm::missing_effect, "counted", rows);
+    for (const Effect& effect : baseline.effects) {
+      const std::uint32_t count =
+          job.missed.contains(effect.key()) ? 0 : times_of(effect, baseline, run, job);
+      if (count == 1 ||
+          (count > 1 && effect.kind == Effect::Kind::mail && !repeats_finished_job(history, run)))
+        continue;
+      const Finding finding = finding_for(effect, count, run, job);
+      if (effect.kind == Effect::Kind::total) findings.push_back(finding);
+      if (effect.kind != Effect::Kind::total) add(finding.harm, finding.verb, count, finding.values);
+    }
   }
   return findings;
 }
 
 std::string finding_text(const Finding& finding) {
+  if (!finding.values.empty()) return finding.verb + " (" + finding.values + ")";
   if (finding.is_duplicate()) return finding.verb + " " + times_text(finding.count);
   return (finding.harm == Harm::reversed_charge ? "" : "never ") + finding.verb;
 }
@@ -89,18 +143,22 @@ void describe(const std::vector<Finding>& findings, bool is_serial, TrialRow& ro
   std::set<std::uint32_t> jobs;
   for (std::size_t i = 0; i < findings.size(); ++i) {
     const bool has_same_jobs = i > 0 && findings[i - 1].jobs == findings[i].jobs;
-    row.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + payments_text(findings[i].jobs) + " ";
+    const std::string subject = findings[i].jobs.empty() ? "" : payments_text(findings[i].jobs) + " ";
+    row.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + subject;
     row.found += finding_text(findings[i]);
     row.harms.insert(findings[i].harm);
     jobs.insert(findings[i].jobs.begin(), findings[i].jobs.end());
   }
   row.broken_jobs.assign(jobs.begin(), jobs.end());
-  row.lacks_only_messages = row.harms == std::set{Harm::missing_message};
+  row.lacks_only_messages = std::ranges::all_of(row.harms, [](Harm harm) {
+    return harm == Harm::missing_message || harm == Harm::missing_mail || harm == Harm::duplicate_mail;
+  });
   const Finding& worst = *std::ranges::max_element(findings, {}, &Finding::is_duplicate);
   row.outcome = worst.is_duplicate() ? Outcome::twice : Outcome::lost;
   if (is_serial) return;
   // Chance decides which payments a concurrent run hits, and how often. Omitting both keeps it reproducible.
   row.found = "payments are " + (worst.is_duplicate() ? worst.verb + " more than once" : finding_text(worst));
+  if (!worst.values.empty()) row.found = (worst.jobs.empty() ? "" : "payments are ") + worst.verb;
   row.harms = {worst.harm};
 }
 
@@ -126,7 +184,7 @@ void judge_stuck_run(const Run& run, const SourceKind& source, TrialRow& row) {
   if (row.outcome == Outcome::lost && !source.has_queue && std::ranges::all_of(run.jobs, may_finish))
     mark_inconclusive(
         row, Doubt::put_off,
-        row.found + "; either a lease has not expired yet, or your consumer will never accept the payment");
+        row.found + "; either a lease has not expired yet, or your consumer will never accept the retry");
 }
 
 void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
@@ -144,14 +202,46 @@ void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
   }
 }
 
+// The proxied request at which the last fault hit.
+std::string request_at_fault(const Run& run) {
+  if (!run.is_serial() || run.faults.empty()) return "";
+  const Moment& moment = run.faults.back().moment;
+  if (moment.kind != MomentKind::calling && moment.kind != MomentKind::called) return "";
+  std::uint32_t count = 0;
+  for (const Sight& sight : run.jobs[moment.job - 1].sights) {
+    if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;
+  }
+  return "";
+}
+
+std::string effect_error(const Effect& effect, std::uint32_t count, const Job& job) {
+  const std::string payment = job.name() + " (" + id_text(job.id) + ")";
+  if (effect.kind == Effect::Kind::mail) return job.name() + " caused fewer mails than another payment";
+  if (effect.kind == Effect::Kind::state) {
+    const std::string start =
+        "the --state " + effect.name + " command printed " + state_text(effect.name, job) + " for " + payment;
+    return start + (job.states.contains(effect.name)
+                        ? ", but \"" + effect.value +
+                              "\" for another payment. Leave out columns that differ between payments."
+                        : ", and no total that changes." + std::string(kWhatToTry));
+  }
+  const std::string command = effect.kind == Effect::Kind::count ? "--effect " + effect.name : "--effects";
+  return "the " + command + " command counted " + payment + " " + times_text(count) + " (expected once)." +
+         (count > 1 ? " If these are different effects, give each its own --effect NAME=COMMAND."
+                    : kWhatToTry + std::string(" For a balance, use --state. If it declines some payments by "
+                                               "design, turn that off for the trial."));
+}
+
 TrialRow judge(const History& history, const Run& run, const SourceKind& source) {
   TrialRow row;
   row.faults = run.faults;
-  row.name = fault_name(run.faults, source);
+  row.exhausts_pool = run.pace == Pace::saturated;
+  row.name = row.exhausts_pool ? std::string(kPoolFault) : fault_name(run.faults, source);
+  row.request = request_at_fault(run);
   row.story = run.story;
   row.was_refused = run.reused_key;
   row.was_overtaken = run.pace == Pace::overtaken;
-  const std::vector<Finding> findings = findings_in(history.baseline, run);
+  const std::vector<Finding> findings = findings_in(history, run);
   if (!findings.empty()) describe(findings, run.is_serial(), row);
   if (run.is_stuck && run.is_serial()) judge_stuck_run(run, source, row);
   judge_retries(run, history.traits, row);
@@ -176,7 +266,11 @@ bool retries_request(const History& history, const Run& run) {
 }  // namespace
 
 Baseline baseline_of(const TrialOptions& options, const Run& fault_free) {
-  Baseline baseline{{}, {}, !options.setting("effects").empty(), fault_free.jobs.back().sights};
+  Baseline baseline{{},
+                    {},
+                    effects_of(options, fault_free),
+                    !effect_commands(options).empty(),
+                    fault_free.jobs.back().sights};
   for (const Job& job : fault_free.jobs) {
     for (const std::string& operation : unexpected_operations(baseline, job))
       baseline.operations.push_back(operation);
@@ -199,10 +293,15 @@ std::string baseline_error(const History& history) {
       const std::uint32_t count = count_of(job.charges, operation);
       if (count != 1) return error(job.name() + " was " + charge_verb(baseline, operation), count);
     }
-    if (baseline.counts_rows && job.rows != 1)
-      return error("the --effects command counted " + job.name() + " (" + id_text(job.id) + ")", job.rows);
+    for (const Effect& effect : baseline.effects) {
+      const std::uint32_t count = times_of(effect, baseline, history.fault_free(), job);
+      if (count != 1) return "even without a fault, " + effect_error(effect, count, job);
+    }
+    if (job.uncommitted_messages > 0)
+      return "even without a fault, a message for " + job.name() +
+             " is lost: your consumer published it in an AMQP transaction that it never committed";
   }
-  return baseline.operations.empty() && !baseline.counts_rows ? kNothingToCount : "";
+  return baseline.operations.empty() && baseline.effects.empty() ? kNothingToCount : "";
 }
 
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history) {
@@ -235,7 +334,11 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
   for (const std::string& destination : history.baseline.destinations) {
     if (!job.messages.contains(destination)) missing.insert(destination);
   }
-  if (has_late_rows(history) && job.rows == 0) missing.insert(kRow);
+  for (const Effect& effect : history.baseline.effects) {
+    const bool is_known = effect.kind == Effect::Kind::mail || has_late_rows(history);
+    if (is_known && times_of(effect, history.baseline, history.runs[job.run], job) == 0)
+      missing.insert(effect.key());
+  }
   return missing;
 }
 
@@ -259,23 +362,28 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   TrialAnswer answer;
   answer.source = &source_of(options);
   answer.is_one_fault = !options.fault.empty();
+  answer.jobs = options.jobs_per_run();
   answer.has_keys = options.provider.knows_keys;
   answer.sights = history.baseline.sights;
   answer.counts_charges = !history.baseline.operations.empty();
   answer.counts_rows = history.baseline.counts_rows;
   answer.sees_commits = history.traits.sees_commits;
   answer.shares_transactions = history.traits.shares_transactions;
+  answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
+  answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
   answer.auto_ack = history.traits.auto_ack;
   if (!history.is_counted) return answer;
   for (const Run& run : finished_runs(history)) {
     TrialRow row = judge(history, run, *answer.source);
-    if (run.is_serial()) {
+    if (run.is_serial() || answer.is_one_fault) {
       answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
       (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
       continue;
     }
     // A burst of events may end before all were sent, and a consumer that looks stuck may only be slow.
-    const bool is_complete = (answer.source->has_queue || run.pace == Pace::overtaken) && !run.is_stuck;
+    const bool is_complete = (answer.source->has_queue || run.pace != Pace::concurrent) && !run.is_stuck;
+    if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
+      continue;  // no news
     if (!answer.crowd && (row.outcome == Outcome::twice || (row.outcome == Outcome::lost && is_complete)))
       answer.crowd = std::move(row);
   }

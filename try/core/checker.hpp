@@ -12,6 +12,10 @@ inline constexpr const char* kNothingToCount =
     "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
     "shop.db 'select order_id, count(*) from payments group by 1'\".";
 
+inline constexpr const char* kWhatToTry =
+    " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "
+    "pass one with --payload.";
+
 Baseline baseline_of(const TrialOptions& options, const Run& fault_free);
 // Why faults would show nothing. Empty if the fault-free run processed each job exactly once.
 std::string baseline_error(const History& history);

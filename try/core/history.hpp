@@ -15,8 +15,8 @@ std::uint32_t count_of(const std::map<Key, std::uint32_t>& counts, const Key& ke
   return counts.contains(key) ? counts.at(key) : 0;
 }
 
-// Stands for the count of --effects in Job::missed, and for a rejection without requeue in Job::put_aside.
-inline constexpr const char *kRow = " row", *kRejected = " rejected";
+// Stands for a rejection without requeue in Job::put_aside.
+inline constexpr const char* kRejected = " rejected";
 
 struct Job {
   std::size_t run = 0;  // index into History::runs
@@ -30,19 +30,24 @@ struct Job {
   Elapsed settled_at{0}, last_seen_at{0};
   std::optional<Elapsed> first_rejected_at;
   std::map<std::string, std::uint32_t> charges, messages;  // by provider operation, and by destination
-  std::uint32_t rows = 0;                                  // the latest count of --effects
+  // The latest output of --effects, by the form of each line, and of --effect and --state, by name.
+  std::map<std::string, std::uint32_t> lines, counts;
+  std::map<std::string, std::string> states;
+  std::uint32_t mails = 0, uncommitted_messages = 0;
   std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
+  [[nodiscard]] bool is_in_progress() const { return seen.contains(MomentKind::delivered) && !is_settled; }
   [[nodiscard]] Millis work_after_ack() const {
     return std::chrono::duration_cast<Millis>(last_seen_at - settled_at);
   }
 };
 
 // In a concurrent run all jobs are in flight at once, and a fault's `job` counts events across all of them.
-// In an overtaken run the first job also pauses at the fault until the others have finished.
-enum class Pace : std::uint8_t { serial, concurrent, overtaken };
+// In an overtaken run the first job also pauses at the fault until the others have finished. In a saturated
+// run the database is slow, and the fault hits as soon as one job is settled.
+enum class Pace : std::uint8_t { serial, concurrent, overtaken, saturated };
 
 struct FaultSchedule {
   std::vector<TrialFault> faults;
@@ -57,6 +62,7 @@ struct Run : FaultSchedule {
   std::vector<Job> jobs;
   std::vector<Moment> moments;
   std::vector<StoryLine> story;
+  std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run
   std::uint32_t last_delivered = 0, exits = 0;      // a job's number; how often the consumer exited by itself
   std::size_t hits = 0, moments_at_hit = 0;         // the faults injected so far, and the events until then
   bool is_duplicating = false, is_stalled = false;  // such a fault is in progress
@@ -70,7 +76,7 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
   [[nodiscard]] bool has_hit() const { return hits == faults.size() && !has_lost_replica; }
   [[nodiscard]] bool hits_at(const Moment& at) const {
-    return hits < faults.size() && faults[hits].moment == at;
+    return hits < faults.size() && faults[hits].moment == at && !is_extra(faults[hits].action);
   }
   [[nodiscard]] bool needs_replica() const {
     return !faults.empty() && faults[0].action == FaultAction::replica;
@@ -78,25 +84,51 @@ struct Run : FaultSchedule {
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
 
+// An effect other than a provider request or a published message.
+struct Effect {
+  enum class Kind : std::uint8_t {
+    rows,   // the sum of the lines of --effects
+    line,   // one of several forms of line that --effects prints for each job
+    count,  // --effect
+    state,  // a --state with a value for each job
+    total,  // a --state with one number
+    mail,
+  };
+  Kind kind = Kind::rows;
+  std::string name{};
+  std::string value{};  // the right value of a state
+  double step = 1;      // what one job adds to a total, or its number of mails
+
+  // Stands for the effect in Job::missed. No operation or destination starts with a space.
+  [[nodiscard]] std::string key() const { return kind == Kind::mail ? " " : " =" + name; }
+};
+
 // What the fault-free run showed, and therefore what every job must have.
 struct Baseline {
   std::vector<std::string> operations, destinations;  // each operation once; each destination at least once
-  bool counts_rows = false;                           // --effects must count it once
-  std::vector<Sight> sights;                          // of the last job
+  std::vector<Effect> effects;
+  bool counts_rows = false;   // a command prints some of the effects
+  std::vector<Sight> sights;  // of the last job
 };
 
 // What the runs revealed about the consumer. A relay is a background task that finishes work later.
 struct Traits {
   FurtherFaults further;
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
-  bool replica_fails = false;     // a second process cannot run beside the first
-  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
+  bool has_proxy = false, watches_sqlite = false;
+  std::set<std::string> unseen_effects;  // they changed while the consumer made no observed write
+  std::set<std::string> other_servers;   // the consumer connected to these addresses without a proxy
+  bool replica_fails = false;            // a second process cannot run beside the first
+  bool charges_name_jobs = true;         // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool has_dead_letters = false;  // its queue keeps rejected messages
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Elapsed last_query_at{0};
   std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
+
+  // Whether the consumer keeps its state on a server that Ackboard proxies.
+  [[nodiscard]] bool has_store() const { return sees_commits || has_proxy; }
 };
 
 struct History {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "try/core/checker.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {
@@ -26,6 +27,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
   Run& run = recorder.run_of(*job);
   if (point == MomentKind::delivered) consumer.last_job = job;
+  if (run.pace == Pace::saturated) co_return co_await at_in_saturated_run(point, *job, connection);
   if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
@@ -47,6 +49,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   trace(run, moment, detail,
         !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action));
   loop.notify();
+  if (run.is_baseline()) co_await probe_.at(point, *job);
   if (!hits) co_return true;
   run.moments_at_hit = run.moments.size();
   bool may_pass = true;
@@ -80,6 +83,53 @@ Task<bool> Injector::at_in_concurrent_run(MomentKind point, Job& job, Connection
                                 are_done);
   }
   co_return co_await apply_next_fault(job, connection);
+}
+
+// All jobs arrive at once, and the database stalls until they wait for the connections of the consumer's pool.
+// Then it serves them slowly.
+Task<bool> Injector::at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection) {
+  const Run& run = recorder.run_of(job);
+  if (++job.seen[point] == 1 && point == MomentKind::delivered && job.number == 1) {
+    is_database_stalled_ = true;
+    source_->deliver_others(job, connection->consumer);
+    loop.spawn(kill_when_one_is_settled(job, connection));
+  }
+  const bool is_query = point == MomentKind::queried || point == MomentKind::calling;
+  if (run.hits > 0 || (!is_query && point != MomentKind::committing)) co_return true;
+  while (is_database_stalled_) co_await loop.changed();
+  database_free_at_ =
+      std::max(database_free_at_, loop.now()) + (is_query ? Timeouts::kSlowQuery : Timeouts::kSlowCommit);
+  co_await loop.sleep(std::chrono::ceil<Millis>(database_free_at_ - loop.now()));
+  co_return !connection->consumer->is_dead;
+}
+
+Task<> Injector::kill_when_one_is_settled(Job& job, ConnectionPointer connection) {
+  const Run& run = recorder.run_of(job);
+  const Consumer& consumer = *connection->consumer;
+  co_await waiter_.until_idle(connection->consumer, waiter_.blocked_window(), Timeouts::kIdleLimit);
+  is_database_stalled_ = false;
+  loop.notify();
+  while (!consumer.is_dead && std::ranges::none_of(run.jobs, &Job::is_settled))
+    co_await loop.changed(Timeouts::kExitPoll);
+  if (!consumer.is_dead) co_await apply_next_fault(job, connection);
+}
+
+Task<> Injector::send_extra_before(Run& run) {
+  if (run.faults.empty() || run.faults.front().action != FaultAction::replay) co_return;
+  co_await source_->send_extra(run.jobs[run.faults.front().moment.job - 1], Extra::older_event);
+  run.last_delivered = 0;
+}
+
+Task<> Injector::send_extra_after(Run& run) {
+  if (run.faults.empty() || !is_extra(run.faults.front().action) || run.is_stuck) co_return;
+  const auto [action, moment] = run.faults.front();
+  const Extra extra = action == FaultAction::second_event ? Extra::second_event
+                      : action == FaultAction::republish  ? Extra::republished
+                                                          : Extra::older_event;
+  recorder.trace(run, fault_sentence(run.faults, kind_) + ".", StoryLine::Kind::fault);
+  const bool is_sent = co_await source_->send_extra(run.jobs[moment.job - 1], extra);
+  if (is_sent) ++run.hits;
+  if (works_after_ack(history)) co_await loop.sleep(std::min(Timeouts::kHold, 2 * traits.work_after_ack));
 }
 
 Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
@@ -121,6 +171,8 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
                (kind_.has_queue || fault.action == FaultAction::replica ? "to a second process." : "again."));
       co_await duplicate(fault, job, connection->consumer);
       co_return true;
+    default:  // an Extra is not sent at an injection point
+      break;
   }
   co_return !connection->consumer->is_dead;
 }

@@ -2,14 +2,15 @@
 #pragma once
 
 #include "try/core/kind.hpp"
+#include "try/core/probe.hpp"
 #include "try/core/waiter.hpp"
 
 namespace ackboard::trial {
 
 class Injector : private TrialContext {
  public:
-  Injector(const TrialContext& context, Supervisor& supervisor, Waiter& waiter)
-      : TrialContext(context), supervisor_(supervisor), waiter_(waiter) {}
+  Injector(const TrialContext& context, Supervisor& supervisor, Waiter& waiter, EffectProbe& probe)
+      : TrialContext(context), supervisor_(supervisor), waiter_(waiter), probe_(probe) {}
   void set_source(Source& source) { source_ = &source; }
 
   // Returns false if the caller must forward nothing more on this connection. An event without a job passes.
@@ -19,11 +20,17 @@ class Injector : private TrialContext {
   // One event that covers several jobs, such as a cumulative acknowledgment.
   Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
 
+  // Sends the Extra of a run's fault, if it has one: before its jobs are delivered, and after they are done.
+  Task<> send_extra_before(Run& run);
+  Task<> send_extra_after(Run& run);
+
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
  private:
   void trace(Run& run, const Moment& moment, std::string_view detail, bool arrives);
   Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
+  Task<bool> at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection);
+  Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);
   Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
   Task<> stall(Run& run, ConnectionPointer connection);
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
@@ -31,8 +38,11 @@ class Injector : private TrialContext {
   const SourceKind& kind_ = source_of(options);
   Supervisor& supervisor_;
   Waiter& waiter_;
+  EffectProbe& probe_;
   Source* source_ = nullptr;
   std::weak_ptr<Consumer> last_hit_;
+  Elapsed database_free_at_{0};  // in a saturated run
+  bool is_database_stalled_ = false;
 };
 
 }  // namespace ackboard::trial

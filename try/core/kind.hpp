@@ -19,8 +19,11 @@ struct SourceContext;
 struct OptionSpec {
   // Only a portable option is saved in a scenario. A secret is also left out of replay commands.
   enum class Scope : std::uint8_t { portable, local, secret };
+  // `pairs` is a repeatable NAME=VALUE, and an object in a scenario. A flag that is set has the text "true".
+  enum class Form : std::uint8_t { text, pairs, flag };
   std::string_view name, value_name, help, schema_description;
   Scope scope = Scope::portable;
+  Form form = Form::text;
 };
 
 // The faults of an injection point, besides an error. Each level includes the ones before it.
@@ -36,6 +39,7 @@ struct InjectionPoint {
   bool is_inbound = false;            // the arrow points to the consumer
   std::string_view error{};           // the trace line of the fault "fail"; empty if the point cannot fail
   std::string_view when_answered{};   // replaces `when` for an error or a delay
+  bool has_connection = true;         // otherwise there is nothing to cut
 };
 
 struct Participant {

@@ -29,10 +29,11 @@ bool applies(FaultAction action, const InjectionPoint& point, FurtherFaults furt
     case FaultAction::kill:
       return point.faults >= PointFaults::kill;
     case FaultAction::cut:
-      return point.faults >= PointFaults::cut;
+      return point.faults >= PointFaults::cut && point.has_connection;
     case FaultAction::twin:
     case FaultAction::replica:
-      return point.faults >= PointFaults::duplicate && (action == FaultAction::twin || further.has_replica);
+      return point.faults >= PointFaults::duplicate && further.redelivers &&
+             (action == FaultAction::twin || further.has_replica);
     case FaultAction::kill_child:
       return point.faults >= PointFaults::kill_child && further.works_in_child;
     case FaultAction::stall:
@@ -55,7 +56,15 @@ ActionWords action_words(FaultAction action) {
       ActionWords{"stall", "delayed response", " had to wait for the response ", ""},
       ActionWords{"twin", "concurrent duplicate", " was paused ", ", and it received the same payment again"},
       ActionWords{"replica", "concurrent duplicate in a second process", " was paused ",
-                  ", and a second process received the same payment"}};
+                  ", and a second process received the same payment"},
+      ActionWords{"second event", "same payment, another event ID", " received a second event for ",
+                  ", with another event ID"},
+      ActionWords{"late event", "older event arrives last", " received an older event for ",
+                  " after the newer one"},
+      ActionWords{"replay", "older event arrives again", " received an older event for ",
+                  " again after the newer one"},
+      ActionWords{"republish", "publisher's duplicate", " received the message for ",
+                  " again, because the publisher sent it twice"}};
   return kWords.at(static_cast<std::size_t>(action));
 }
 
@@ -85,6 +94,7 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
         (is_error(action) || action == FaultAction::stall) && !point.when_answered.empty();
     std::string when =
         with_payment(is_answered ? point.when_answered : point.when, moment.job) + repetition(moment);
+    if (is_extra(action)) when = with_payment("{}", moment.job);
     if (!text.empty() && moment == faults.front().moment) when = "while the first copy was still paused";
     text.append(text.empty() ? "Your consumer" : ". Then your consumer").append(action_words(action).before);
     if (action == FaultAction::cut) text.append(participant_of(party_at(point.kind), source).peer) += ' ';
@@ -112,6 +122,18 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const 
       if (applies(action, point_of(moment.kind, source), further)) faults.push_back({action, moment});
     }
   }
+  return faults;
+}
+
+std::vector<TrialFault> extra_faults(FurtherFaults further) {
+  std::vector<TrialFault> faults;
+  const auto add = [&faults](bool is_possible, FaultAction action) {
+    if (is_possible) faults.push_back({action, {MomentKind::settled, 1, 1}});
+  };
+  add(further.sends_second_event, FaultAction::second_event);
+  add(further.sends_older_event, FaultAction::late_event);
+  add(further.sends_older_event, FaultAction::replay);
+  add(further.republishes, FaultAction::republish);
   return faults;
 }
 

@@ -62,7 +62,19 @@ enum class FaultAction : std::uint8_t {
   // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
   // a queue a twin always does.
   replica,
+  // The source sends an Extra after the jobs of the run have been processed.
+  second_event,
+  late_event,  // an older event that was never delivered before
+  replay,      // an older event that was also delivered first, in the right order
+  republish,
 };
+
+// The fault that kills the consumer while a slow database has many payments waiting for a connection.
+inline constexpr std::string_view kPoolFault = "kill while the pool is exhausted";
+
+inline bool is_extra(FaultAction action) {
+  return action >= FaultAction::second_event && action <= FaultAction::republish;
+}
 
 inline bool is_error(FaultAction action) {
   return action == FaultAction::fail || action == FaultAction::busy;
@@ -115,10 +127,14 @@ struct FurtherFaults {
   bool works_in_child = false;
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
+  bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.
 std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const SourceKind& source,
                                       FurtherFaults further = {});
+
+// The faults that send an Extra. They concern the payment rather than the process, so one job is enough.
+std::vector<TrialFault> extra_faults(FurtherFaults further);
 
 }  // namespace ackboard::trial

@@ -1,6 +1,7 @@
 // The notes beside a verdict, and the list "Not tested".
 #include <algorithm>
 
+#include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/checker.hpp"
 #include "try/core/kind.hpp"
@@ -19,6 +20,12 @@ bool repeats_message(const History& history, const Run& run) {
   });
 }
 
+bool repeats_mail(const History& history, const Run& run) {
+  const std::uint32_t usual = history.fault_free().jobs.back().mails;
+  return run.is_serial() &&
+         std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
+}
+
 bool stopped_duplicate(const Run& run) {
   return run.is_serial() && makes_copy(run.faults.front().action) &&
          !run.jobs[run.faults.front().moment.job - 1].seen_of_copy.contains(MomentKind::charged);
@@ -26,15 +33,21 @@ bool stopped_duplicate(const Run& run) {
 
 void add_observations(const History& history, std::vector<std::string>& notes) {
   const Traits& traits = history.traits;
-  std::size_t repeats = 0, timeouts = 0;
+  std::size_t repeats = 0, mails = 0, timeouts = 0;
   for (const Run& run : finished_runs(history)) {
     if (repeats_message(history, run)) ++repeats;
+    if (repeats_mail(history, run)) ++mails;
     if (run.had_ack_timeout) ++timeouts;
   }
   if (repeats > 0)
     notes.push_back("Under " + counted(repeats, "fault") +
                     ", your consumer published a message more than once. The consumers of that message must "
                     "deduplicate it.");
+  if (mails > 0)
+    notes.push_back(
+        "Under " + counted(mails, "fault") +
+        ", your consumer sent a mail more than once. That is a failure only if it had finished the "
+        "payment before, because SMTP has no idempotency keys.");
   if (!history.baseline.destinations.empty() && !traits.shared_queue.empty())
     notes.push_back("The messages that your consumer published to " + history.baseline.destinations.front() +
                     " remain on your broker. Ackboard purges only the queue " + traits.shared_queue + ".");
@@ -104,21 +117,35 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       "a handler that outlives its lease (shorten the lease to 5 s)");
   gap(replica_matters && !answer.source->has_queue && !traits.further.has_replica && !traits.replica_fails,
       "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");
-  gap(!traits.sees_commits, "crashes around database commits (for PostgreSQL, add --database)");
-  gap(!traits.sees_commits, "crashes around file writes or calls to other services");
-  gap(traits.sees_commits, "crashes around file writes or calls to other databases and services");
+  const bool sees_writes =
+      traits.has_store() || std::ranges::count(answer.sights, MomentKind::written, &Sight::kind) > 0;
+  gap(!sees_writes, "crashes around database commits (for PostgreSQL, add --database)");
+  gap(!traits.watches_sqlite && !sees_writes,
+      "crashes around SQLite commits, which this system does not let Ackboard observe");
+  gap(!answer.other_servers.empty(),
+      "crashes around requests to " + listed(answer.other_servers) + " (add --proxy)");
+  gap(true, "crashes around file writes or calls to services without --proxy");
+  gap(!options.setting("skip").empty(), "the faults in --skip: " + options.setting("skip"));
   gap(true, answer.is_one_fault       ? "all other faults (remove --fault)"
             : options.most_faults > 1 ? "more than two faults in one run"
             : answer.pairs.empty()    ? "two faults in one run (add --faults 2)"
                                       : "most pairs of faults (add --faults 2)");
   gap(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
   gap(true, "date-based keys, expiring records, retry limits and long outages");
-  gap(true, answer.source->not_tested);
+  gap(!answer.source->not_tested.empty(), answer.source->not_tested);
+  const bool has_extras = std::ranges::any_of(
+      answer.rows, [](const TrialRow& row) { return is_extra(row.faults.front().action); });
+  gap(!has_extras && !answer.is_one_fault && !extra_faults(traits.further).empty() && !passes,
+      answer.source->has_queue ? "a publisher's duplicate (fix the failures first)"
+                               : "second and older events for one payment (fix the failures first)");
+  gap(!answer.source->has_queue && !traits.further.sends_second_event,
+      "a second event for one payment (the payload has no event ID to change)");
+  gap(!answer.source->has_queue && !traits.further.sends_older_event,
+      "an older event that arrives late (Ackboard knows no earlier state for this payload)");
   gap(commits, "refused database connections of a background task or a prefilled pool");
-  gap(options.jobs == 1 && passes && !answer.is_one_fault,
-      "faults on later payments, which expose counter-based keys (use --jobs 2 or more)");
+  gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");
   gap(!traits.charges_name_jobs && passes,
-      "different payments at once (include the payment ID in each provider request)");
+      "different payments at once (include the payment ID in each provider request and mail)");
 }
 
 }  // namespace ackboard::trial

@@ -1,6 +1,7 @@
 #include "try/core/planner.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "io/text/nearest.hpp"
 #include "try/core/checker.hpp"
@@ -11,6 +12,9 @@ namespace {
 
 constexpr std::uint32_t kEventsBeforeFault = 8;  // in a concurrent run
 constexpr std::uint32_t kMostConcurrentJobs = 25, kOvertakenJobs = 3;
+// More than a common pool has connections. A prime, so that the queries of a job do not meet on one by
+// chance.
+constexpr std::uint32_t kSaturatingJobs = 23;
 
 // After a fault at a charge: the job's next request for the same operation, if it has the same key.
 std::optional<Moment> retry_with_same_key(const Run& run) {
@@ -42,7 +46,25 @@ struct Planner {
   const SourceKind& source = source_of(options);
   std::vector<FaultSchedule> planned{};
 
-  void add(std::vector<TrialFault> faults) { planned.push_back({std::move(faults), options.jobs}); }
+  void add(std::vector<TrialFault> faults) {
+    const auto is_left_out = [this](const TrialFault& fault) {
+      return fault.moment.job > options.jobs || is_skipped(options, fault_name({fault}, source));
+    };
+    if (std::ranges::none_of(faults, is_left_out))
+      planned.push_back({std::move(faults), options.jobs_per_run()});
+  }
+
+  void add_extras() {
+    for (const TrialFault& fault : extra_faults(history.traits.further)) add({fault});
+  }
+
+  void add_saturated() {
+    const auto& seen = history.fault_free().jobs.back().seen;
+    const bool uses_server = seen.contains(MomentKind::committing) || seen.contains(MomentKind::calling);
+    if (uses_server && !works_after_ack(history) && !is_skipped(options, std::string(kPoolFault)))
+      planned.push_back(
+          {{{FaultAction::kill, {MomentKind::settled, 1, 1}}}, kSaturatingJobs, Pace::saturated});
+  }
 
   void add_concurrent(std::vector<TrialFault> faults) {
     const auto jobs = Timeouts::kConcurrentRun / std::max(history.traits.longest_step, Millis(1));
@@ -83,6 +105,7 @@ struct Planner {
     for (const Run& run : finished_runs(history)) {
       if (!run.has_hit() || (has_wrong_effects(history, run) && options.fault.empty())) continue;
       const TrialFault& fault = run.faults.front();
+      if (is_extra(fault.action)) continue;
       auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
       if (makes_copy(fault.action)) --later;  // the first copy is still paused there
       for (const TrialFault& second : single_faults({later, run.moments.end()}, source, second_faults)) {
@@ -123,12 +146,14 @@ struct Planner {
     std::vector<std::string> names;
     std::string known;
     for (const FaultSchedule& schedule : planned) {
-      const std::string& name = names.emplace_back(fault_name(schedule.faults, source));
+      const std::string& name = names.emplace_back(
+          schedule.pace == Pace::saturated ? std::string(kPoolFault) : fault_name(schedule.faults, source));
       if (wanted.empty() || name == wanted) plan.schedules.push_back(schedule);
       if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
         known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
     }
     if (!plan.schedules.empty()) return plan;
+    if (wanted.empty()) return {{}, "--skip leaves no fault to inject"};
     plan.nearest = nearest_name(wanted, std::vector<std::string_view>(names.begin(), names.end()));
     plan.error = "there is no fault \"" + wanted + "\".";
     if (!known.empty())
@@ -138,6 +163,14 @@ struct Planner {
 };
 
 }  // namespace
+
+bool is_skipped(const TrialOptions& options, const std::string& fault) {
+  std::istringstream list(options.setting("skip"));
+  for (std::string start; std::getline(list >> std::ws, start, ',');) {
+    if (!start.empty() && fault.starts_with(start)) return true;
+  }
+  return false;
+}
 
 Plan plan_stage(Stage stage, const TrialOptions& options, const History& history) {
   Planner planner{options, history};
@@ -150,9 +183,14 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
       for (const TrialFault& fault :
            single_faults(history.fault_free().moments, planner.source, planner.further()))
         planner.add({fault});
+      if (!options.fault.empty()) planner.add_extras();
+      if (!options.fault.empty() && can_attribute) planner.add_saturated();
       return planner.select(first);
     case Stage::late_errors:
       if (looks_further) planner.add_late_errors();
+      break;
+    case Stage::extras:
+      if (looks_further) planner.add_extras();
       break;
     case Stage::pairs:
       if (first != options.fault || options.most_faults > 1) {
@@ -167,7 +205,9 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
         planner.add_concurrent({});
       break;
     case Stage::concurrent_faults:
-      if (can_attribute && ends_with_concurrent_run(history)) planner.add_concurrent_faults();
+      if (!options.fault.empty() || !can_attribute || !ends_with_concurrent_run(history)) break;
+      planner.add_concurrent_faults();
+      planner.add_saturated();
   }
   return {planner.planned};
 }

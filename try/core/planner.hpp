@@ -8,14 +8,17 @@
 namespace ackboard::trial {
 
 // Each stage is planned from the results of the stages before it.
-enum class Stage : std::uint8_t { singles, late_errors, pairs, concurrent, concurrent_faults };
-inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::pairs, Stage::concurrent,
-                                    Stage::concurrent_faults};
+enum class Stage : std::uint8_t { singles, late_errors, extras, pairs, concurrent, concurrent_faults };
+inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::extras,
+                                    Stage::pairs,   Stage::concurrent,  Stage::concurrent_faults};
 
 struct Plan {
   std::vector<FaultSchedule> schedules;
   std::string error{}, nearest{};  // --fault names no fault that this consumer has
 };
+
+// Whether --skip names this fault.
+bool is_skipped(const TrialOptions& options, const std::string& fault);
 
 Plan plan_stage(Stage stage, const TrialOptions& options, const History& history);
 

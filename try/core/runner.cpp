@@ -65,26 +65,42 @@ class Runner {
     loop_.io().stop();
   }
 
+  // The consumer's response to the delivery that failed, and the options that may help.
+  [[nodiscard]] std::string baseline_hints(const Run& run) const {
+    constexpr std::size_t kMostBytes = 300;
+    std::string response = run.response.substr(0, kMostBytes), hints = source_->hint();
+    std::ranges::replace_if(
+        response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
+    for (const auto& service : services_) hints += service->hint();
+    if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
+    const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
+    return (response.empty()
+                ? ""
+                : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
+           hints +
+           (has_job ? kWhatToTry
+                    : " If it reads its port or an address from another variable, set that with --env.");
+  }
+
   void reject_consumer(const std::string& error) {
     if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
   }
 
   Task<> run_baseline() {
-    const FaultSchedule no_faults{{}, options_.jobs};
+    const FaultSchedule no_faults{{}, options_.jobs_per_run()};
     co_await run_schedule(no_faults);
     const Run& run = history_.fault_free();
     Millis& after_ack = history_.traits.work_after_ack;
     for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
-    if (run.is_stuck || run.exits > 0) {
-      std::string error = "your consumer fails even without a fault: " + run.trouble + ".";
-      for (const auto& service : services_) error += service->hint();
-      reject_consumer(error);
-    }
+    if (run.is_stuck || run.exits > 0)
+      reject_consumer("your consumer fails even without a fault: " + run.trouble + "." + baseline_hints(run));
     for (const auto& service : services_) reject_consumer(service->baseline_error());
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     history_.baseline = baseline_of(options_, run);
     reject_consumer(baseline_error(history_));
+    probe_.finish();
+    if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
   }
 
   Task<> run_stages() {
@@ -117,12 +133,25 @@ class Runner {
     std::erase(finished, 0U);
   }
 
+  Task<> set_up(Run& run) {
+    const std::string script = options_.setting("setup");
+    for (const Job& job : run.jobs) {
+      if (!script.empty() && loop_.is_ok())
+        co_await supervisor_.run_command("setup", fill_template(script, job.id));
+    }
+    if (loop_.is_ok()) co_await supervisor_.start_totals(run);
+  }
+
   Task<> run_schedule(const FaultSchedule& schedule) {
     Run& run = recorder_.start_run(schedule);
     supervisor_.skip_output();
+    co_await set_up(run);
+    if (!loop_.is_ok()) co_return;
+    co_await injector_.send_extra_before(run);
     const bool is_delivered = co_await source_->deliver(run);
     bool is_complete = true;
     if (is_delivered) is_complete = co_await late_work_.wait(run);
+    if (is_delivered && loop_.is_ok()) co_await injector_.send_extra_after(run);
     supervisor_.trace_output(run);
     const bool has_consumer = supervisor_.current() != nullptr;
     if (has_consumer) supervisor_.skip_shim(*supervisor_.current());
@@ -138,6 +167,7 @@ class Runner {
     }
     supervisor_.set_current(nullptr);
     if (!is_complete) co_await late_work_.record_missed(run);
+    co_await supervisor_.end_totals();
     source_->reset();
   }
 
@@ -149,8 +179,9 @@ class Runner {
   TrialContext shared_{options_, loop_, recorder_};
   Supervisor supervisor_{shared_, guard_, [this](const auto& consumer) { attach(consumer); }};
   Waiter waiter_{shared_, supervisor_};
-  Injector injector_{shared_, supervisor_, waiter_};
-  SourceContext context_{{shared_, injector_}, supervisor_, waiter_};
+  EffectProbe probe_{shared_, supervisor_};
+  Injector injector_{shared_, supervisor_, waiter_, probe_};
+  SourceContext context_{{shared_, injector_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
   std::unique_ptr<Source> source_;
   std::vector<std::unique_ptr<Service>> services_;

@@ -23,6 +23,9 @@ struct Timeouts {
   static constexpr Millis kWarmUp{300};           // a relay shows its routine queries before the first job
   static constexpr Millis kClose{3'000};          // for a server to confirm the end of a connection
   static constexpr Millis kConcurrentRun{5'000};  // the work in a concurrent run, if it is done serially
+  static constexpr Millis kProbes{4'000};         // for all counts while the fault-free run is paused
+  // A slow database serves one query or commit at a time.
+  static constexpr Millis kSlowQuery{3}, kSlowCommit{25};
   // Work that comes late.
   static constexpr Millis kLateEffect{10'000};  // after the acknowledgment, without faults
   static constexpr Millis kLease{35'000};       // the longest wait for a lease, a relay or a retry queue

@@ -25,7 +25,8 @@ Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
       co_await loop.changed(due - loop.now());
     }
     const Activity now = activity_of(consumer->group);
-    if (now.is_running || std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
+    if (now.is_running || supervisor_.is_probing ||
+        std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
       since = loop.now();
       before = now;
     }
@@ -55,15 +56,20 @@ bool Waiter::has_usual_events(const Job& job) const {
 Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consumer) {
   Run& run = history.runs.front();
   const Job& first = run.jobs.front();
-  const bool is_first = &job == &first, counts_rows = !options.setting("effects").empty();
+  const bool is_first = &job == &first, counts_rows = !supervisor_.commands().empty();
   const Elapsed end = loop.now() + Timeouts::kLateEffect;
   if (!counts_rows) {
-    if (!is_first && first.charges.empty()) co_return true;
-    while (job.charges.empty() && !consumer->is_dead && loop.now() < end) co_await loop.changed();
-    co_return !is_first || !job.charges.empty() || consumer->is_dead;
+    const auto has_effect = [](const Job& each) { return !each.charges.empty() || each.mails > 0; };
+    if (!is_first && !has_effect(first)) co_return true;
+    while (!has_effect(job) && !consumer->is_dead && loop.now() < end) co_await loop.changed();
+    co_return !is_first || has_effect(job) || consumer->is_dead;
   }
-  if (!is_first && first.rows == 0) co_return true;
-  const auto lacks_row = [](const Job& each) { return each.is_settled && each.rows == 0; };
+  const auto lacks_row = [&](const Job& each) {
+    return each.is_settled && std::ranges::any_of(supervisor_.commands(), [&](const EffectCommand& command) {
+             return reading_of(command, run, each).empty();
+           });
+  };
+  if (!is_first && lacks_row(first)) co_return true;
   while (loop.is_ok() && loop.now() < end) {
     const bool is_counted = co_await supervisor_.count_effects(true);  // the final count reports a failure
     if (!is_counted || std::ranges::none_of(run.jobs, lacks_row)) break;

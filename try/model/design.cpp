@@ -120,7 +120,7 @@ std::string shape_of(const std::vector<Sight>& sights) {
   for (const Sight& sight : sights) {
     if (sight.kind == MomentKind::requested) shape += 'c';
     if (sight.kind == MomentKind::acknowledged) shape += 'a';
-    if (sight.kind == MomentKind::committed) shape += 'k';
+    if (sight.kind == MomentKind::committed || sight.kind == MomentKind::written) shape += 'k';
   }
   return shape;
 }
@@ -157,10 +157,10 @@ bool asks_too_early(const Steps& steps, const std::vector<Sight>& sights) {
   return name_of(steps.front()) != "call" && name_of(steps.front()) != "ack";
 }
 
-// Those that fit what was seen, the exact ones first; else all.
+// The handlers whose calls, commits and acknowledgment were seen in that order, the exact ones first.
 std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
   const std::string shape = shape_of(answer.sights);
-  std::array<std::vector<Steps>, 3> handlers;  // the best first
+  std::array<std::vector<Steps>, 2> handlers;  // the best first
   std::vector<Steps> in_order;
   for (const std::string& key : keys_of(answer)) {
     const Steps seen = seen_steps(answer, key);
@@ -172,9 +172,9 @@ std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
       }
       if (asks_too_early(steps, answer.sights)) continue;
       const bool can_race = !answer.crowd || answer.crowd->outcome != Outcome::twice || is_racy(steps);
-      const bool is_seen = !answer.sees_commits || shape_of(steps) == shape;
-      const bool is_in_order = is_seen || without_repeats(shape_of(steps)) == without_repeats(shape);
-      const std::size_t rank = !is_in_order ? 2 : !can_race ? 1 : 0;
+      const bool is_seen = shape_of(steps) == shape;
+      if (without_repeats(shape_of(steps)) != without_repeats(shape)) continue;
+      const std::size_t rank = can_race ? 0 : 1;
       (rank == 0 && !is_seen ? in_order : handlers[rank]).push_back(std::move(steps));
     }
   }
@@ -255,6 +255,7 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
 }  // namespace
 
 std::optional<Design> design_of(const TrialAnswer& answer) {
+  if (!answer.unseen_effects.empty()) return std::nullopt;
   std::optional<Design> best;
   Misfit least;
   const auto consider = [&](Design design) {

@@ -1,5 +1,6 @@
-// What a guest does with a job, as steps of a handler: what was seen of it, and of what was not seen (its
-// records, its own rows) that which explains best how it took the faults.
+// Infers a handler from the calls, commits and acknowledgments that a trial observed. It adds no write that
+// was not observed. The results of the faults decide whether a commit holds the effect or a deduplication
+// record.
 #pragma once
 
 #include <optional>
@@ -21,7 +22,7 @@ struct Design {
       unshown{};  // the name of a fault that broke the guest, where none that was compared breaks the board
 };
 
-// Nothing: too little was tried.
+// Returns nothing if too little was tried, or if no handler has the observed steps.
 std::optional<Design> design_of(const TrialAnswer& answer);
 
 // "call with the key business_id, ack".

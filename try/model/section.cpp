@@ -1,9 +1,11 @@
 #include "try/model/section.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <string_view>
 
 #include "io/text/nearest.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard::trial {
@@ -42,7 +44,11 @@ class SectionReader {
       known.push_back(text.name);
       if (text.name != member.name) continue;
       std::string& value = options_.settings[member.name];
-      if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
+      if (text.form == OptionSpec::Form::pairs) {
+        read_pairs(member, path);
+      } else if (text.form == OptionSpec::Form::flag) {
+        if (expect(member.value, Node::Kind::boolean, path) && member.value.boolean) value = "true";
+      } else if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
         if (value.empty()) value = document_text(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {
         value = member.value.text;
@@ -57,8 +63,15 @@ class SectionReader {
       read_part(member.value, path);
     } else if (member.name == "environment") {
       read_environment(member.value, path);
+    } else if (member.name == "faults") {
+      read_count(member.value, path, 2, options_.most_faults);
+    } else if (member.name == "wait" || member.name == "budget") {
+      read_time(member.value, path, member.name == "wait" ? options_.wait : options_.budget);
+    } else if (member.name == "command" || member.name == "allow_hosts") {
+      read_words(member.value, path, member.name == "command" ? options_.command : options_.allowed_hosts);
     } else {
-      known.insert(known.end(), {"jobs", "part", "environment"});
+      known.insert(known.end(),
+                   {"jobs", "part", "environment", "faults", "wait", "budget", "command", "allow_hosts"});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }
@@ -69,6 +82,36 @@ class SectionReader {
       add(value.place, path, "expected a number from 1 to " + std::to_string(most));
     } else {
       count = static_cast<std::uint32_t>(value.integer);
+    }
+  }
+
+  void read_time(const Node& value, const std::string& path, std::chrono::milliseconds& time) {
+    if (!expect(value, Node::Kind::string, path)) return;
+    const Parsed<Duration> parsed = parse_duration(value.text);
+    if (!parsed) add(value.place, path, parsed.sentence);
+    if (parsed && time.count() == 0)
+      time = std::chrono::duration_cast<std::chrono::milliseconds>(*parsed.value);
+  }
+
+  void read_words(const Node& value, const std::string& path, std::vector<std::string>& words) {
+    if (!expect(value, Node::Kind::array, path)) return;
+    const bool is_given = !words.empty();
+    for (const Node& word : value.items) {
+      if (expect(word, Node::Kind::string, path) && !is_given) words.push_back(word.text);
+    }
+  }
+
+  // A flag with the same name overrides a pair.
+  void read_pairs(const Member& option, const std::string& path) {
+    if (!expect(option.value, Node::Kind::object, path)) return;
+    const auto given = options_.pairs(option.name);
+    for (const Member& pair : option.value.members) {
+      const bool is_given =
+          std::any_of(given.begin(), given.end(), [&](const auto& each) { return each.first == pair.name; });
+      if (!is_pair_name(pair.name))
+        add(pair.place, path, "a name must consist of letters, digits and underscores");
+      if (expect(pair.value, Node::Kind::string, path + "." + pair.name) && !is_given)
+        options_.add_pair(option.name, pair.name + "=" + pair.value.text);
     }
   }
 
@@ -100,6 +143,12 @@ class SectionReader {
 
 }  // namespace
 
+bool is_pair_name(std::string_view name) {
+  return !name.empty() && std::all_of(name.begin(), name.end(), [](unsigned char each) {
+    return std::isalnum(each) != 0 || each == '_';
+  });
+}
+
 std::vector<Problem> read_section(const Node& file, TrialOptions& options) {
   return SectionReader(file, options).read();
 }
@@ -111,6 +160,10 @@ Json section_of(const TrialOptions& options, const std::string& part) {
     if (value.empty() || member.scope != OptionSpec::Scope::portable) continue;
     Json payload = member.value_name == "JSON" ? Json::parse(value, nullptr, false) : Json();
     section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
+    if (member.form == OptionSpec::Form::flag) section[member.name] = true;
+    if (member.form != OptionSpec::Form::pairs) continue;
+    Json& pairs = section[member.name] = Json::object();
+    for (const auto& [name, text] : options.pairs(member.name)) pairs[name] = text;
   }
   if (options.jobs != TrialOptions{}.jobs) section["jobs"] = options.jobs;
   if (options.replicas != 0) section["replicas"] = options.replicas;

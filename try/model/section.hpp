@@ -11,6 +11,9 @@
 
 namespace ackboard::trial {
 
+// Whether this can be the NAME of an option of the form NAME=VALUE.
+bool is_pair_name(std::string_view name);
+
 // Fills what the options do not say yet. `file` is the whole scenario. Returns all that is wrong, with its
 // place.
 std::vector<Problem> read_section(const Node& file, TrialOptions& options);

@@ -68,7 +68,9 @@ class FaultWriter {
   // The faults that do to the worker what this one did to the guest; none: the board has no such moment.
   // `queries`: of the guest for one job. Which step is which query is known only where they are as many.
   [[nodiscard]] Json faults_for(const TrialFault& fault, std::uint32_t queries) const {
-    const Moment& moment = fault.moment;
+    Moment moment = fault.moment;
+    if (is_extra(fault.action)) return {};
+    if (moment.kind == MomentKind::written) moment.kind = MomentKind::committed;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
     if (fault.action == FaultAction::kill_child) return {};  // a replica of a board dies whole
@@ -245,7 +247,7 @@ bool does_each_job_once(const BoardUnderTrial& under, const TrialAnswer& answer)
 
 std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under, const TrialAnswer& answer) {
   std::vector<std::optional<Outcome>> outcomes(answer.rows.size());
-  std::uint32_t jobs = 1, queries = 0;
+  std::uint32_t jobs = answer.jobs, queries = 0;
   for (const TrialRow& row : answer.rows) {
     const Moment& moment = row.faults.front().moment;
     jobs = std::max(jobs, moment.job);

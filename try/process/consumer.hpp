@@ -23,6 +23,7 @@ struct Consumer {
   bool is_retired = false;                  // it may keep working, but is not restarted or served by a queue
   std::map<std::string, std::string> variables;
   std::map<std::string, std::string> placeholders{{"{queue_port}", "0"}};  // for --env
+  std::function<void()> before_exec;                                       // see Launch
   std::list<tcp::acceptor> acceptors;
   std::vector<std::weak_ptr<Connection>> connections;
 };

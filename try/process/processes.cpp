@@ -190,6 +190,7 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   dup2(what.output < 0 ? nothing : what.output, STDOUT_FILENO);
   dup2(what.errors >= 0 ? what.errors : what.output < 0 ? nothing : what.output, STDERR_FILENO);
   keep_connections_to_ourselves();
+  if (what.before_exec) what.before_exec();
   environ = environment;
   execvp(words[0], words);
   const int fault = errno;

@@ -8,6 +8,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -53,6 +54,7 @@ struct Launch {
   std::vector<std::pair<std::string, std::string>> environment;  // besides our own, and stronger
   int output = -1;                                               // a descriptor for both its streams
   int errors = -1;                                               // another for the second one, if not -1
+  std::function<void()> before_exec{};  // runs in the new process, so it must be async-signal-safe
 };
 
 struct Launched {

@@ -3,6 +3,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <cstring>
 #include <sstream>
 
@@ -29,19 +30,6 @@ std::string read_at(const FilePointer& file, off_t offset, off_t size) {
   return text;
 }
 
-// Reads "try-123456789 2" or "try-123456789|2". An ID alone counts once.
-std::optional<std::uint32_t> count_in(std::string_view line) {
-  line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
-  const std::size_t separator = line.find_last_of(" \t|,;");
-  if (separator == line.npos) return 1;
-  std::uint32_t count = 0;
-  for (const char digit : line.substr(separator + 1)) {
-    if (digit < '0' || digit > '9') return std::nullopt;
-    count = count * 10 + static_cast<std::uint32_t>(digit - '0');
-  }
-  return count;
-}
-
 }  // namespace
 
 Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach)
@@ -62,18 +50,17 @@ ConsumerPointer Supervisor::start(Run& run) {
   attach_(consumer);
   auto& variables = consumer->variables;
   variables["PORT"] = consumer->placeholders["{port}"] = std::to_string(consumer->port);
-  variables["WEBHOOK_SECRET"] = options.setting("secret");
+  variables["WEBHOOK_SECRET"] = variables["STRIPE_WEBHOOK_SECRET"] = options.setting("secret");
   variables["PYTHONUNBUFFERED"] = "1";  // otherwise its output dies with it
   for (const auto& [name, given] : options.environment) {
     std::string& value = variables[name] = given;
-    for (const auto& [placeholder, address] : consumer->placeholders) {
-      if (const auto at = value.find(placeholder); at != value.npos)
-        value.replace(at, placeholder.size(), address);
-    }
+    for (const auto& [placeholder, address] : consumer->placeholders)
+      boost::replace_all(value, placeholder, address);
   }
   Launch command = program_;
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());
+  command.before_exec = std::exchange(consumer->before_exec, {});
   const Launched launched = launch(command, guard_);
   if (launched.fault != 0) {
     loop.refuse("cannot start " + options.command.front() + ": " + std::strerror(launched.fault));
@@ -158,15 +145,15 @@ std::string Supervisor::last_output() const {
 }
 
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
-                                                         bool may_fail) {
+                                                         bool may_fail, Millis limit) {
   const FilePointer output = temporary_file(), errors = temporary_file();
   const Launch command{{"/bin/sh", "-c", script}, {}, fileno(output.get()), fileno(errors.get())};
   const Launched launched = launch(command, guard_);
-  const Elapsed end = loop.now() + Timeouts::kEffectsCommand;
+  const Elapsed end = loop.now() + limit;
   int status = -1;
   while (launched.fault == 0 && waitpid(launched.group, &status, WNOHANG) == 0) {
     if (loop.now() > end) kill_group(launched.group);
-    co_await loop.changed(Timeouts::kFastPoll);
+    co_await loop.changed(Timeouts::kFastPoll);  // SIGCHLD ends the wait sooner
   }
   kill_group(launched.group);
   guard_.forget(launched.group);
@@ -177,29 +164,53 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   co_return read_at(output, 0, size_of(output));
 }
 
-Task<bool> Supervisor::count_effects(bool may_fail) {
-  const std::string script = options.setting("effects");
-  if (script.empty()) co_return true;
-  const std::optional<std::string> output = co_await run_command("effects", script, may_fail);
-  co_return output&& record_counts(*output);
+Task<bool> Supervisor::count_effects(bool may_fail, Millis limit) {
+  for (const EffectCommand& command : effect_commands_) {
+    const std::optional<std::string> output =
+        co_await run_command(command.option, command.script, may_fail, limit);
+    if (!output || !record_output(command, *output)) co_return false;
+  }
+  co_return true;
 }
 
-bool Supervisor::record_counts(const std::string& output) {
+bool Supervisor::has_totals() const {
+  if (history.runs.size() == 1) return std::ranges::any_of(effect_commands_, &EffectCommand::is_state);
+  return std::ranges::count(history.baseline.effects, Effect::Kind::total, &Effect::kind) > 0;
+}
+
+Task<> Supervisor::start_totals(Run& run) {
+  totals_.clear();
+  if (!has_totals()) co_return;
+  co_await count_effects(run.is_baseline());  // the consumer may have to create its tables first
+  totals_at_start_ = totals_;
+  totals_run_ = &run;
+}
+
+Task<> Supervisor::end_totals() {
+  if (totals_run_ != nullptr) co_await count_effects();
+  totals_run_ = nullptr;
+}
+
+bool Supervisor::record_output(const EffectCommand& command, const std::string& output) {
   for (Run& run : history.runs) {
-    for (Job& job : run.jobs) job.rows = 0;
+    for (Job& job : run.jobs) forget_lines(command, job);
   }
+  bool names_job = false;
   std::istringstream lines(output);
   for (std::string line; std::getline(lines, line);) {
     Job* const job = recorder.job_named_in(line);
-    if (job == nullptr) continue;
-    const std::optional<std::uint32_t> count = count_in(line);
-    if (!count) {
-      loop.fail(TrialEnd::guest_failed,
-                "the --effects command must print an ID and a count on each line, but it printed: " + line);
-      return false;
-    }
-    job->rows += *count;
+    names_job = names_job || job != nullptr;
+    if (job == nullptr || record_line(command, line, *job)) continue;
+    loop.fail(TrialEnd::guest_failed,
+              "the " + command.title() +
+                  " command must print an ID and a count on each line, but it printed: " + line +
+                  ". For a status, use --state NAME=COMMAND.");
+    return false;
   }
+  const std::optional<double> total = number_in(output);
+  if (!command.is_state() || names_job || !total) return true;
+  totals_[command.name] = *total;
+  if (totals_run_ != nullptr) totals_run_->totals[command.name] = *total - totals_at_start_[command.name];
   return true;
 }
 

@@ -1,6 +1,7 @@
-// Starts, kills and restarts the consumer, and reads its output. Also runs the --effects command.
+// Starts, kills and restarts the consumer, and reads its output. Also runs the shell commands of options.
 #pragma once
 
+#include "try/core/effects.hpp"
 #include "try/core/recorder.hpp"
 #include "try/process/consumer.hpp"
 #include "try/process/processes.hpp"
@@ -37,12 +38,21 @@ class Supervisor : private TrialContext {
   [[nodiscard]] std::string last_output() const;
 
   // Runs the shell command of an option, and returns its output. A failure ends the trial unless `may_fail`.
-  Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false);
-  // Updates Job::rows. A failure ends the trial unless `may_fail`: a running consumer can hold a lock.
-  Task<bool> count_effects(bool may_fail = false);
+  Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,
+                                               Millis limit = Timeouts::kEffectsCommand);
+  // Updates each job's counts. A failure ends the trial unless `may_fail`: a running consumer can hold a
+  // lock.
+  Task<bool> count_effects(bool may_fail = false, Millis limit = Timeouts::kEffectsCommand);
+  // A total such as a balance names no job, so it is read before and after each run.
+  Task<> start_totals(Run& run);
+  Task<> end_totals();
+  [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
+
+  bool is_probing = false;  // the consumer is paused while its effects are counted, so it is not idle
 
  private:
-  bool record_counts(const std::string& output);
+  [[nodiscard]] bool has_totals() const;
+  bool record_output(const EffectCommand& command, const std::string& output);
 
   const ProcessGuard& guard_;
   Attach attach_;
@@ -52,6 +62,9 @@ class Supervisor : private TrialContext {
   Launch program_{options.command, {}, fileno(output_.get())};
   std::vector<ConsumerPointer> all_;
   ConsumerPointer current_;
+  std::vector<EffectCommand> effect_commands_ = effect_commands(options);
+  std::map<std::string, double> totals_, totals_at_start_;
+  Run* totals_run_ = nullptr;
 };
 
 }  // namespace ackboard::trial

@@ -8,6 +8,7 @@ namespace ackboard::trial {
 
 struct ServiceContext : TrialContext {
   Injector& injector;
+  const std::string& folder;  // for files that end with the trial
 };
 
 class Service {

@@ -134,10 +134,18 @@ bool DatabaseSession::tells_of_commit(char type, std::string_view body) {
     if (std::exchange(is_over_, false)) has_changed_rows_ = false;
     has_changed_rows_ = has_changed_rows_ || (read_query(tag).writes && !tag.ends_with(" 0"));
     is_undone_ = tag == "ROLLBACK";  // to a savepoint too, but then more follows
+    writes_after_commit_ = tag != "COMMIT" && (writes_after_commit_ || read_query(tag).writes);
+    has_committed_ = has_committed_ || (tag == "COMMIT" && (has_changed_rows_ || has_written_unseen_));
   }
   if (type != 'Z') return false;
   is_writing_ = false;
   is_open_ = body != "I";
+  // After COMMIT AND CHAIN or "commit; begin", the next transaction is already open.
+  if (std::exchange(has_committed_, false)) {
+    has_asked_ = false;
+    is_over_ = !is_open_ || !writes_after_commit_;
+    return true;
+  }
   if (is_open_ || std::exchange(is_over_, true)) return false;
   return !is_undone_ && (has_changed_rows_ || has_written_unseen_);
 }

@@ -43,9 +43,10 @@ class DatabaseSession {
   bool is_open_ = false;
   bool is_over_ = true;  // the next query is of another transaction
   bool has_changed_rows_ = false, has_written_unseen_ = false;
-  bool is_writing_ = false;  // a write has not been answered yet
-  bool has_asked_ = false;   // for its commit
-  bool is_undone_ = false;   // the last that the server said was an error or a rollback
+  bool is_writing_ = false;                                   // a write has not been answered yet
+  bool has_asked_ = false;                                    // for its commit
+  bool has_committed_ = false, writes_after_commit_ = false;  // the server has confirmed a COMMIT
+  bool is_undone_ = false;  // the last that the server said was an error or a rollback
 };
 
 }  // namespace ackboard::trial

@@ -5,6 +5,7 @@
 
 #include "try/core/address.hpp"
 #include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/local_tls.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -40,7 +41,8 @@ struct PostgresMessage {
   [[nodiscard]] std::string_view body() const { return std::string_view(bytes).substr(type == 0 ? 4 : 5); }
 };
 
-Task<std::optional<PostgresMessage>> read_message(tcp::socket& socket, bool has_type) {
+template <class Stream>
+Task<std::optional<PostgresMessage>> read_message(Stream& socket, bool has_type) {
   constexpr std::uint32_t kLargest = 64U << 20U;
   const std::size_t head = has_type ? 5 : 4;
   PostgresMessage message;
@@ -125,10 +127,6 @@ std::string database_error(const Url& url) {
              "postgres://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" +
              key + "\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
   }
-  for (const char* const mode : {"sslmode=require", "sslmode=verify", "ssl=true"}) {
-    if (boost::contains(url.rest, mode))
-      return "Ackboard cannot proxy TLS: use sslmode=disable in the database URL for the trial";
-  }
   const std::string name = url.rest.substr(0, url.rest.find('?')).erase(0, 1);
   std::string words = name;
   for (const char* const other : {"latest", "contest", "protest", "attest", "greatest", "fastest", "hottest"})
@@ -140,7 +138,19 @@ std::string database_error(const Url& url) {
 struct PostgresLink {
   PostgresLink(ConnectionPointer accepted, Loop& loop) : client(std::move(accepted)), server(loop.io()) {}
 
+  Task<std::optional<PostgresMessage>> read(bool has_type) {
+    return tls ? read_message(*tls, has_type) : read_message(client->socket, has_type);
+  }
+
+  Task<> write(std::string bytes) {
+    ErrorCode closed;
+    if (tls) co_await asio::async_write(*tls, asio::buffer(bytes), asio::redirect_error(kAwait, closed));
+    if (!tls) co_await write_bytes(client->socket, bytes);
+  }
+
   ConnectionPointer client;
+  std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
+  int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
   Run& run = *client->consumer->run;
   tcp::socket server;
   DatabaseSession session;
@@ -167,16 +177,19 @@ class PostgresProxy : public Service, private ServiceContext {
   void attach(const ConsumerPointer& consumer) override {
     const std::string port =
         std::to_string(listen_for(consumer, loop, [this](const auto& each) { return serve(each); }));
-    consumer->variables["DATABASE_URL"] =
+    auto& variables = consumer->variables;
+    variables["DATABASE_URL"] = variables["POSTGRES_URL"] = consumer->placeholders["{database}"] =
         url_.scheme + "://" + url_.credentials + "127.0.0.1:" + port + url_.rest;
-    consumer->variables["PGHOST"] = "127.0.0.1";
-    consumer->variables["PGPORT"] = port;
+    variables["PGHOST"] = variables["POSTGRES_HOST"] = "127.0.0.1";
+    variables["PGPORT"] = variables["POSTGRES_PORT"] = consumer->placeholders["{database_port}"] = port;
+    variables["PGSSLROOTCERT"] = variables["NODE_EXTRA_CA_CERTS"] = certificate_;
   }
 
   [[nodiscard]] std::string hint() const override {
-    if (!insists_on_tls_) return "";
-    return " It requested TLS from the database, and Ackboard cannot proxy TLS. Turn TLS off for the trial, "
-           "in the URL (sslmode=disable) or in the driver's options.";
+    if (!distrusts_certificate_) return "";
+    return " It rejected the TLS certificate of Ackboard's database proxy. Make it trust the file "
+           "$PGSSLROOTCERT, "
+           "or turn off verification for the trial.";
   }
 
   [[nodiscard]] std::string baseline_error() const override {
@@ -216,27 +229,50 @@ class PostgresProxy : public Service, private ServiceContext {
     if (link.job != nullptr) return link.job;
     Job* const current = link.run.current();
     if (link.session.has_changed_rows()) return current;
-    const bool is_in_progress =
-        current != nullptr && current->seen.contains(MomentKind::delivered) && !current->is_settled;
+    const bool is_in_progress = current != nullptr && current->is_in_progress();
     if (!is_in_progress && link.run.is_baseline()) routine_queries_.insert(link.session.last_write());
     return is_in_progress && !routine_queries_.contains(link.session.last_write()) ? current : nullptr;
   }
 
-  // Declines encryption, then forwards the startup message. Returns false if the client hangs up or is
-  // refused.
+  static Task<bool> refuse_connection(PostgresLinkPointer link) {
+    const std::string refusal =
+        message_with('E', {"SFATAL", "VFATAL", "C53300", "Msorry, too many clients already", ""}).bytes;
+    co_await link->write(refusal);
+    co_return false;
+  }
+
+  Task<bool> start_tls(PostgresLinkPointer link) {
+    co_await link->write("S");
+    ErrorCode error;
+    link->tls.emplace(link->client->socket, tls_);
+    co_await link->tls->async_handshake(asio::ssl::stream_base::server, asio::redirect_error(kAwait, error));
+    distrusts_certificate_ = distrusts_certificate_ || error.failed();
+    co_return !error;
+  }
+
+  // Agrees to TLS, then forwards the startup message. Returns false if the client hangs up or is refused.
   Task<bool> start_session(PostgresLinkPointer link) {
-    for (bool was_declined = false;; was_declined = true) {
-      const std::optional<PostgresMessage> start = co_await read_message(link->client->socket, false);
-      insists_on_tls_ = insists_on_tls_ || (was_declined && !start);
+    for (;;) {
+      const std::optional<PostgresMessage> start = co_await link->read(false);
+      distrusts_certificate_ = distrusts_certificate_ || (link->tls && !start);
       if (!start) co_return false;
       is_used_ = true;
-      if (const std::uint32_t code = read_int32(start->body());
-          code == kWantsTls || code == kWantsEncryption) {
-        co_await write_bytes(link->client->socket, "N");
+      const std::uint32_t code = read_int32(start->body());
+      if (code == kWantsTls && !link->tls) {
+        const bool is_started = co_await start_tls(link);
+        if (!is_started) co_return false;
+        continue;
+      }
+      if (code == kWantsTls || code == kWantsEncryption) {
+        co_await link->write("N");
         continue;
       }
       // Pools and relays connect at any time, so a connection becomes an event only with its first query for
       // the job. A fault at that event, however, must hit now.
+      // After a refusal over TLS, libpq tries again at once without it. A full server refuses both.
+      const bool is_fallback =
+          !link->tls && std::exchange(refused_over_tls_, {}).lock() == link->client->consumer;
+      if (is_fallback) co_return co_await refuse_connection(link);
       Job* const job = link->opened_for;
       if (job == nullptr || recorder.run_of(*job).is_duplicating ||
           !recorder.run_of(*job).hits_at(
@@ -245,17 +281,15 @@ class PostgresProxy : public Service, private ServiceContext {
         co_return true;
       }
       co_await injector.at(MomentKind::connecting, job, link->client);
-      const std::string refusal =
-          message_with('E', {"SFATAL", "VFATAL", "C53300", "Msorry, too many clients already", ""}).bytes;
-      co_await write_bytes(link->client->socket, refusal);
-      co_return false;
+      if (link->tls) refused_over_tls_ = link->client->consumer;
+      co_return co_await refuse_connection(link);
     }
   }
 
   Task<> read_client(PostgresLinkPointer link) {
     bool is_open = co_await start_session(link);
     while (is_open) {
-      std::optional<PostgresMessage> message = co_await read_message(link->client->socket, true);
+      std::optional<PostgresMessage> message = co_await link->read(true);
       if (!message || link->client->consumer->is_dead) co_return;
       const std::string sql = link->session.sql_of(message->type, message->body());
       Job* const named = recorder.job_named_in(message->bytes + sql);
@@ -279,6 +313,7 @@ class PostgresProxy : public Service, private ServiceContext {
         if (std::exchange(link->client->error, {}))
           message->bytes = link->errors.failing_commit(*message, was_idle);
       }
+      if (message->type == 'Q' || message->type == 'S') ++link->awaited_readiness;
       is_open = co_await write_bytes(link->server, message->bytes);
     }
   }
@@ -291,7 +326,8 @@ class PostgresProxy : public Service, private ServiceContext {
       traits.shares_transactions = true;
   }
 
-  // Holds back each completion until the injector has seen the commit that it may confirm.
+  // Holds back each completion until the injector has seen the commit that it may confirm. After a Flush
+  // without a Sync, as cursors and pipelines send it, nothing follows the completion, so it passes at once.
   Task<> read_server(PostgresLinkPointer link) {
     std::string held;
     for (bool checks_isolation = link->run.is_baseline();;) {
@@ -311,9 +347,10 @@ class PostgresProxy : public Service, private ServiceContext {
         const bool may_pass = co_await injector.at(MomentKind::committed, job_of_commit(*link), link->client);
         if (!may_pass) held.clear();
       }
-      if (message->type == 'C') continue;
+      if (message->type == 'C' && link->awaited_readiness > 0) continue;
+      if (message->type == 'Z' && link->awaited_readiness > 0) --link->awaited_readiness;
       if (message->type == 'Z' && link->session.is_idle()) link->job = nullptr;
-      if (!link->client->consumer->is_dead && !held.empty()) co_await write_bytes(link->client->socket, held);
+      if (!link->client->consumer->is_dead && !held.empty()) co_await link->write(held);
       held.clear();
     }
     link->has_ended = true;
@@ -322,9 +359,12 @@ class PostgresProxy : public Service, private ServiceContext {
   }
 
   Url url_;
+  std::string certificate_ = folder + "/database.pem";
+  asio::ssl::context tls_ = make_local_tls(certificate_);
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
+  std::weak_ptr<Consumer> refused_over_tls_;
   int ending_sessions_ = 0;
-  bool is_used_ = false, insists_on_tls_ = false, always_begins_twice_ = false;
+  bool is_used_ = false, distrusts_certificate_ = false, always_begins_twice_ = false;
 };
 
 std::unique_ptr<Service> make_postgres(const ServiceContext& context) {

@@ -8,7 +8,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::uint16_t kMostChannels = 2047;
+constexpr std::size_t kFrameOverhead = 8;
 constexpr std::uint8_t kOnlyAsks = 1, kDurable = 2, kExclusive = 4;  // of a queue that is declared
 
 Frame method_frame(std::uint16_t channel, FieldWriter& fields) {
@@ -113,8 +113,13 @@ Task<bool> AmqpClient::connect(const BrokerAddress& broker) {
   co_await send(start_ok);
   const auto tune = co_await answer(methods::kTune);
   if (!tune) co_return false;
+  trouble_ = "the broker refused to open the virtual host " + broker.virtual_host;
+  FieldReader limits = fields_of(*tune);
+  const std::uint64_t channels = limits.number(2), frame_size = limits.number(4);  // 0 is no limit
+  if (channels > 1 && channels < most_channels_) most_channels_ = static_cast<std::uint16_t>(channels);
+  if (frame_size > kFrameOverhead && frame_size < largest_frame_) largest_frame_ = frame_size;
   FieldWriter tuned(methods::kTuneOk);
-  tuned.number(kMostChannels, 2).number(131072, 4).number(0, 2);  // no heartbeats
+  tuned.number(most_channels_, 2).number(largest_frame_, 4).number(0, 2);  // no heartbeats
   const Frame tune_ok = method_frame(0, tuned);
   co_await send(tune_ok);
   FieldWriter opened(methods::kOpen);
@@ -143,7 +148,7 @@ Frame purging_frame(std::uint16_t channel, const std::string& queue) {
 }  // namespace
 
 Task<bool> AmqpClient::open_channel() {
-  channel_ = static_cast<std::uint16_t>(channel_ % (kMostChannels - 1) + 1);  // the last is for last words
+  channel_ = static_cast<std::uint16_t>(channel_ % (most_channels_ - 1) + 1);  // the last is for last words
   const Frame frame = opening_frame(channel_);
   co_await send(frame);
   const auto opened = co_await answer(methods::kChannelOpenOk);
@@ -219,10 +224,13 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages)
     properties.number(message.body.size(), 8).number(0x9080, 2);
     properties.short_text("application/json").number(2, 1).short_text(message.id);
     const Frame header{Frame::header, channel_, properties.take()};
-    const Frame content{Frame::body, channel_, message.body};
     co_await send(publish);
     co_await send(header);
-    co_await send(content);
+    const std::size_t size = largest_frame_ - kFrameOverhead;
+    for (std::size_t start = 0; start < message.body.size(); start += size) {
+      const Frame content{Frame::body, channel_, message.body.substr(start, size)};
+      co_await send(content);
+    }
   }
   while (!unconfirmed.empty()) {
     const auto confirmed = co_await answer(methods::kAck);
@@ -247,8 +255,8 @@ Task<> AmqpClient::purge(std::string queue) {
 }
 
 void AmqpClient::purge_if_killed(const std::string& queue) {
-  last_words_.emplace(socket_.native_handle(),
-                      bytes_of(opening_frame(kMostChannels)) + bytes_of(purging_frame(kMostChannels, queue)));
+  last_words_.emplace(socket_.native_handle(), bytes_of(opening_frame(most_channels_)) +
+                                                   bytes_of(purging_frame(most_channels_, queue)));
 }
 
 }  // namespace ackboard::trial

@@ -60,6 +60,8 @@ class AmqpClient {
   tcp::socket socket_;
   std::optional<LastWords> last_words_;
   std::string trouble_;
+  std::uint16_t most_channels_ = 2047;  // the broker may lower both limits
+  std::size_t largest_frame_ = 131'072;
   std::uint16_t channel_ = 0;  // a new one for each act, for the broker closes it when it dislikes one
 };
 

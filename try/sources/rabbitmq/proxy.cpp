@@ -33,7 +33,7 @@ struct AmqpMessage {
   std::uint64_t tag = 0;
   std::optional<std::uint64_t> missing_bytes;
   std::uint16_t channel = 0;
-  bool is_redelivered = false;
+  bool is_redelivered = false, is_auto_ack = false;
 
   // Returns true if the message is complete.
   bool add(const Frame& frame) {
@@ -46,6 +46,19 @@ struct AmqpMessage {
   }
 };
 
+// What takes effect at once: one acknowledgment or rejection, or all of a transaction.
+struct AmqpWork {
+  std::vector<Frame> settlements;
+  std::vector<AmqpMessage> messages{};
+};
+
+struct AmqpChannel {
+  std::map<std::string, bool> is_auto_ack;  // by consumer tag
+  std::deque<bool> unnamed_consumers;       // their auto-ack, until the broker gives them a tag
+  bool gets_with_auto_ack = false, is_closed = false;
+  std::optional<AmqpWork> transaction;
+};
+
 struct AmqpLink {
   AmqpLink(ConnectionPointer accepted, Loop& loop) : connection(std::move(accepted)), broker(loop.io()) {}
 
@@ -54,7 +67,7 @@ struct AmqpLink {
   tcp::socket broker;
   OrderedWriter to_consumer{connection->socket}, to_broker{broker};
   std::map<std::pair<std::uint16_t, std::uint64_t>, Job*> unacknowledged;  // by channel and delivery tag
-  std::set<std::uint16_t> auto_ack_channels;
+  std::map<std::uint16_t, AmqpChannel> channels;
   std::map<std::uint16_t, AmqpMessage> arriving, publishing;  // by channel
   std::deque<AmqpMessage> held;                               // until it is their turn
   bool is_open = false, is_subscribed = false;
@@ -81,6 +94,30 @@ std::string destination_of(const std::string& exchange, const std::string& key) 
   if (!exchange.empty()) return key.empty() ? exchange : exchange + ", " + without_numbers(key);
   if (key.starts_with("amq.")) return "a reply queue";
   return without_numbers(key) == "*" ? "a queue with a number in its name" : without_numbers(key);
+}
+
+struct Settlement {
+  std::pair<std::uint16_t, std::uint64_t> key;  // in AmqpLink::unacknowledged
+  Job* job;
+  bool is_ack, requeues;
+};
+
+std::vector<Settlement> settlements_in(const AmqpWork& work, const AmqpLink& link) {
+  std::vector<Settlement> settlements;
+  for (const Frame& frame : work.settlements) {
+    const Method method = method_of(frame);
+    FieldReader fields = fields_of(frame);
+    const std::uint64_t tag = fields.number(8), bits = fields.number(1);
+    const bool is_multiple = method != methods::kReject && (bits & 1U) != 0;
+    const bool requeues = method != methods::kAck && (bits & (method == methods::kReject ? 1U : 2U)) != 0;
+    for (const auto& [key, job] : link.unacknowledged) {
+      const bool is_covered = key.second == tag || (is_multiple && (key.second < tag || tag == 0));
+      if (key.first == frame.channel && is_covered &&
+          std::ranges::count(settlements, key, &Settlement::key) == 0)
+        settlements.push_back({key, job, method == methods::kAck, requeues});
+    }
+  }
+  return settlements;
 }
 
 }  // namespace
@@ -147,7 +184,7 @@ void AmqpProxy::close(const AmqpLinkPointer& link) {
   if (std::exchange(link->is_closing, true)) return;
   for (const auto& [tag, job] : std::exchange(link->unacknowledged, {}))
     job->is_out = job->is_out && job->is_settled;
-  for (const AmqpMessage& message : std::exchange(link->held, {})) drop(*link, message);
+  for (const AmqpMessage& message : std::exchange(link->held, {})) drop(message);
   ++closing_;
   loop.notify();
   loop.spawn(close_politely(link));
@@ -180,14 +217,28 @@ Task<> AmqpProxy::purge() {
 }
 
 // The broker redelivers a message that never reaches the consumer, except with auto-ack.
-void AmqpProxy::drop(const AmqpLink& link, const AmqpMessage& message) {
+void AmqpProxy::drop(const AmqpMessage& message) {
   Job* const job = recorder.job_named_in(message.content);
-  if (job == nullptr || !link.auto_ack_channels.contains(message.channel)) return;
+  if (job == nullptr || !message.is_auto_ack) return;
   job->is_settled = true;
   job->settled_at = loop.now();
   recorder.trace(recorder.run_of(*job),
                  "Payment " + std::to_string(job->number) +
                      " is lost with this connection: with auto-ack, the broker deleted it on delivery.");
+}
+
+// The broker requeues the channel's jobs. A delivery that is still held must not follow the close.
+void AmqpProxy::close_channel(AmqpLink& link, std::uint16_t channel) {
+  link.channels[channel].is_closed = true;
+  for (const auto& [key, job] : link.unacknowledged) {
+    if (key.first == channel) job->is_out = job->is_out && job->is_settled;
+  }
+  std::erase_if(link.unacknowledged, [&](const auto& each) { return each.first.first == channel; });
+  for (const AmqpMessage& message : link.held) {
+    if (message.channel == channel) drop(message);
+  }
+  std::erase_if(link.held, [&](const AmqpMessage& message) { return message.channel == channel; });
+  loop.notify();
 }
 
 Task<> AmqpProxy::read_broker(AmqpLinkPointer link) {
@@ -203,24 +254,41 @@ Task<> AmqpProxy::read_broker(AmqpLinkPointer link) {
 
 void AmqpProxy::take_frame(const AmqpLinkPointer& link, const Frame& frame) {
   const Method method = method_of(frame);
+  AmqpChannel& channel = link->channels[frame.channel];
+  if (method == methods::kChannelClose) close_channel(*link, frame.channel);
+  if (method == methods::kConsumeOk && !channel.unnamed_consumers.empty() &&
+      channel.is_auto_ack.try_emplace(fields_of(frame).short_text(), channel.unnamed_consumers.front())
+          .second)
+    channel.unnamed_consumers.pop_front();
   if ((frame.type == Frame::header || frame.type == Frame::body) && link->arriving.contains(frame.channel)) {
     AmqpMessage& message = link->arriving.at(frame.channel);
     if (!message.add(frame)) return;
-    if (link->is_closing) drop(*link, message);
-    if (!link->is_closing) link->held.push_back(message);
+    if (link->is_closing || channel.is_closed) drop(message);
+    if (!link->is_closing && !channel.is_closed) link->held.push_back(message);
     link->arriving.erase(frame.channel);
     loop.notify();
   } else if (method == methods::kDeliver || method == methods::kGetOk) {
     FieldReader fields = fields_of(frame);
-    if (method == methods::kDeliver) fields.short_text();
     AmqpMessage& message = link->arriving[frame.channel] = AmqpMessage();
+    message.is_auto_ack =
+        method == methods::kGetOk ? channel.gets_with_auto_ack : channel.is_auto_ack[fields.short_text()];
     message.channel = frame.channel;
     message.tag = fields.number(8);
     message.is_redelivered = (fields.number(1) & 1U) != 0;
     message.add(frame);
+  } else if ((method == methods::kCancelOk || method == methods::kCancel) &&
+             std::ranges::count(link->held, frame.channel, &AmqpMessage::channel) > 0) {
+    AmqpMessage& end = link->held.emplace_back();  // it must follow the consumer's last delivery
+    end.channel = frame.channel;
+    end.add(frame);
   } else if (!link->is_closing) {
     link->to_consumer.write(bytes_of(frame), link);
   }
+}
+
+bool AmqpProxy::holds_duplicate(const AmqpLink& link, const Run& run) {
+  const Job* const duplicated = &run.jobs[run.faults[run.hits - 1].moment.job - 1];
+  return std::ranges::any_of(link.held, [&](const AmqpMessage& message) { return recorder.job_named_in(message.content) == duplicated; });
 }
 
 Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
@@ -230,11 +298,18 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
       continue;
     }
     Job* const job = recorder.job_named_in(link->held.front().content);
-    if (job != nullptr && recorder.run_of(*job).is_serial())
+    // Other jobs wait during a duplicate, unless the broker has put the duplicate behind them after a requeue.
+    const bool is_duplicating = job != nullptr && recorder.run_of(*job).is_duplicating;
+    if (is_duplicating && !holds_duplicate(*link, recorder.run_of(*job))) {
+      co_await loop.changed(Timeouts::kSlowPoll);
+      continue;
+    }
+    if (job != nullptr && recorder.run_of(*job).is_serial() && !is_duplicating)
       co_await waiter.until_turn_of(*job, link->connection->consumer);
     if (job != nullptr && job->attempts > kQuickRequeues && waiter.may_wait_for_lease(*job))
       co_await loop.sleep(Timeouts::kSlowRequeue);
-    if (link->is_closing || link->held.empty()) co_return;
+    if (link->is_closing || link->held.empty() || recorder.job_named_in(link->held.front().content) != job)
+      continue;
     const AmqpMessage message = std::move(link->held.front());
     link->held.pop_front();
     if (job != nullptr) {
@@ -246,7 +321,7 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
         job->is_settled = false;
         job->is_retry = true;
       }
-      if (link->auto_ack_channels.contains(message.channel)) {
+      if (message.is_auto_ack) {
         job->is_settled = true;
         job->settled_at = loop.now();
       } else {
@@ -260,22 +335,42 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
   }
 }
 
-Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
+Task<bool> AmqpProxy::read_header(AmqpLinkPointer link) {
   std::string header(kProtocolHeader.size(), '\0');
   ErrorCode error;
   co_await asio::async_read(link->connection->socket, asio::buffer(header),
                             asio::redirect_error(kAwait, error));
-  if (!error) link->to_broker.write(header, link);
-  for (bool may_pass = !error; may_pass;) {
+  if (error) co_return false;
+  // Some clients of 0-9-1 announce it as 0-9 or 0-8. AMQP 1.0 puts its version into the last three bytes.
+  const bool is_amqp_1 = header.starts_with("AMQP") && header.ends_with(std::string_view("\1\0\0", 3));
+  if (is_amqp_1)
+    loop.refuse("your consumer speaks AMQP 1.0, which is not supported: Ackboard proxies only AMQP 0-9-1");
+  if (header.starts_with('\x16'))
+    loop.refuse("your consumer uses TLS for the broker, which is not supported: turn it off for the trial");
+  if (!loop.is_ok()) co_return false;
+  link->to_broker.write(header, link);
+  co_return true;
+}
+
+Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
+  bool may_pass = co_await read_header(link);
+  while (may_pass) {
     const std::optional<Frame> frame = co_await read_frame(link->connection->socket);
     if (!frame || link->consumer.is_dead) co_return;
     if (link->is_closing) continue;
     const Method method = method_of(*frame);
     link->is_open = link->is_open || method == methods::kOpen;
+    if (method == methods::kChannelOpen) link->channels.erase(frame->channel);
+    if (method == methods::kChannelClose) close_channel(*link, frame->channel);
+    std::optional<AmqpWork>& transaction = link->channels[frame->channel].transaction;
     if (method == methods::kConsume || method == methods::kGet) {
       may_pass = co_await subscribe(link, *frame);
     } else if (method == methods::kAck || method == methods::kNack || method == methods::kReject) {
-      may_pass = co_await settle(link, *frame);
+      const AmqpWork work{std::vector<Frame>(1, *frame)};
+      if (transaction) transaction->settlements.push_back(*frame);
+      if (!transaction) may_pass = co_await settle(link, work, *frame);
+    } else if (method.group == methods::kTxCommit.group) {
+      may_pass = co_await control_transaction(link, *frame);
     } else if (method == methods::kPublish || link->publishing.contains(frame->channel)) {
       may_pass = co_await publish(link, *frame);
       continue;
@@ -303,24 +398,56 @@ Task<bool> AmqpProxy::publish(AmqpLinkPointer link, const Frame& frame) {
   const AmqpMessage message = std::move(partial);
   link->publishing.erase(frame.channel);
   Job* const job = recorder.job_named_in(message.content);
+  if (std::optional<AmqpWork>& transaction = link->channels[frame.channel].transaction) {
+    transaction->messages.push_back(message);
+    if (job != nullptr) ++job->uncommitted_messages;
+    link->to_broker.write(message.bytes, link);
+    co_return true;
+  }
   const bool may_pass = co_await injector.at(MomentKind::published, job, link->connection);
   if (!may_pass || link->is_closing) co_return may_pass;
   link->to_broker.write(message.bytes, link);
-  if (job == nullptr) co_return true;
+  count_message(message);
+  co_return true;
+}
+
+void AmqpProxy::count_message(const AmqpMessage& message) {
+  Job* const job = recorder.job_named_in(message.content);
+  if (job == nullptr) return;
   ++job->messages[message.destination];
   const auto is_usual = [&](const Job& usual) { return usual.messages.contains(message.destination); };
   if (std::ranges::none_of(history.fault_free().jobs, is_usual))
     job->put_aside.push_back(message.destination);
-  co_return true;
+}
+
+// In a transaction, the commit is the injection point of each publish and acknowledgment before it.
+Task<bool> AmqpProxy::control_transaction(AmqpLinkPointer link, const Frame& frame) {
+  const Method method = method_of(frame);
+  std::optional<AmqpWork>& transaction = link->channels[frame.channel].transaction;
+  if (method == methods::kTxSelect && !transaction) transaction.emplace();
+  if (method == methods::kTxSelect || !transaction) co_return true;
+  const AmqpWork work = std::exchange(*transaction, {});
+  for (const AmqpMessage& message : work.messages) {
+    Job* const job = recorder.job_named_in(message.content);
+    if (job != nullptr) --job->uncommitted_messages;
+    if (method == methods::kTxRollback) continue;
+    const bool may_pass = co_await injector.at(MomentKind::published, job, link->connection);
+    if (!may_pass || link->is_closing) co_return may_pass;
+  }
+  if (method == methods::kTxRollback) co_return true;
+  co_return co_await settle(link, work, frame);
 }
 
 Task<bool> AmqpProxy::subscribe(AmqpLinkPointer link, const Frame& frame) {
   FieldReader fields = fields_of(frame, 2);
   const std::string queue = fields.short_text();
   const bool is_consume = method_of(frame) == methods::kConsume;
-  if (is_consume) fields.short_text();
+  const std::string tag = is_consume ? fields.short_text() : "";
   const bool auto_ack = (fields.number(1) & (is_consume ? 2U : 1U)) != 0;
-  if (auto_ack) link->auto_ack_channels.insert(frame.channel);
+  AmqpChannel& channel = link->channels[frame.channel];
+  if (!is_consume) channel.gets_with_auto_ack = auto_ack;
+  if (is_consume && tag.empty()) channel.unnamed_consumers.push_back(auto_ack);
+  if (is_consume && !tag.empty()) channel.is_auto_ack[tag] = auto_ack;
   if (!queue.empty() && queue != queue_.name) {
     other_queue_ = queue;
     co_return true;
@@ -333,39 +460,33 @@ Task<bool> AmqpProxy::subscribe(AmqpLinkPointer link, const Frame& frame) {
   co_return true;
 }
 
-Task<bool> AmqpProxy::settle(AmqpLinkPointer link, const Frame& frame) {
-  const Method method = method_of(frame);
-  FieldReader fields = fields_of(frame);
-  const std::uint64_t tag = fields.number(8), bits = fields.number(1);
-  const bool is_multiple = method != methods::kReject && (bits & 1U) != 0;
-  const bool requeues = method != methods::kAck && (bits & (method == methods::kReject ? 1U : 2U)) != 0;
-  auto settled = link->unacknowledged;
-  std::erase_if(settled, [&](const auto& entry) {
-    const auto [channel, each] = entry.first;
-    return channel != frame.channel || !(each == tag || (is_multiple && (each < tag || tag == 0)));
-  });
+// `frame` is the one that makes the work take effect. The caller forwards it if this returns true.
+Task<bool> AmqpProxy::settle(AmqpLinkPointer link, const AmqpWork& work, const Frame& frame) {
+  const std::vector<Settlement> settlements = settlements_in(work, *link);
   std::vector<Job*> acknowledged;
-  for (const auto& [key, job] : settled) {
-    if (method == methods::kAck) {
-      acknowledged.push_back(job);
+  for (const Settlement& each : settlements) {
+    Job& job = *each.job;
+    if (each.is_ack) {
+      acknowledged.push_back(&job);
       continue;
     }
-    recorder.run_of(*job).trouble = "the worker rejected " + job->name();
-    recorder.trace(recorder.run_of(*job), "Your consumer rejects " + job->name() +
-                                              (requeues                  ? ", and the broker requeues it."
-                                               : traits.has_dead_letters ? ", and the broker dead-letters it."
-                                                                         : " without requeuing it."));
-    if (!requeues) job->put_aside.emplace_back(kRejected);
-    if (requeues && !job->first_rejected_at) job->first_rejected_at = loop.now();
+    recorder.run_of(job).trouble = "the worker rejected " + job.name();
+    recorder.trace(recorder.run_of(job), "Your consumer rejects " + job.name() +
+                                             (each.requeues             ? ", and the broker requeues it."
+                                              : traits.has_dead_letters ? ", and the broker dead-letters it."
+                                                                        : " without requeuing it."));
+    if (!each.requeues) job.put_aside.emplace_back(kRejected);
+    if (each.requeues && !job.first_rejected_at) job.first_rejected_at = loop.now();
   }
   const bool may_pass = co_await injector.at_each(MomentKind::acknowledged, acknowledged, link->connection);
   if (!may_pass) co_return false;
-  for (const auto& entry : settled) {
-    if (link->unacknowledged.erase(entry.first) == 0) continue;
-    Job& job = *entry.second;  // a copy that the consumer published to its own queue may be out already
+  for (const AmqpMessage& message : work.messages) count_message(message);
+  for (const Settlement& settlement : settlements) {
+    if (link->unacknowledged.erase(settlement.key) == 0) continue;
+    Job& job = *settlement.job;  // a copy that the consumer published to its own queue may be out already
     job.is_out =
         std::ranges::any_of(link->unacknowledged, [&](const auto& each) { return each.second == &job; });
-    job.is_settled = !requeues && !job.is_out;
+    job.is_settled = !settlement.requeues && !job.is_out;
     job.settled_at = loop.now();
   }
   loop.notify();

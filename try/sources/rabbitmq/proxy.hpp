@@ -7,6 +7,7 @@ namespace ackboard::trial {
 
 struct AmqpLink;
 struct AmqpMessage;
+struct AmqpWork;
 using AmqpLinkPointer = std::shared_ptr<AmqpLink>;
 
 class AmqpProxy : private SourceContext {
@@ -32,14 +33,19 @@ class AmqpProxy : private SourceContext {
   void close(const AmqpLinkPointer& link);
   Task<> close_politely(AmqpLinkPointer link);
   Task<> purge();
-  void drop(const AmqpLink& link, const AmqpMessage& message);
+  void drop(const AmqpMessage& message);
+  void close_channel(AmqpLink& link, std::uint16_t channel);
   Task<> read_broker(AmqpLinkPointer link);
   void take_frame(const AmqpLinkPointer& link, const Frame& frame);
+  bool holds_duplicate(const AmqpLink& link, const Run& run);
   Task<> deliver(AmqpLinkPointer link);
+  Task<bool> read_header(AmqpLinkPointer link);
   Task<> read_consumer(AmqpLinkPointer link);
   Task<bool> publish(AmqpLinkPointer link, const Frame& frame);
   Task<bool> subscribe(AmqpLinkPointer link, const Frame& frame);
-  Task<bool> settle(AmqpLinkPointer link, const Frame& frame);
+  void count_message(const AmqpMessage& message);
+  Task<bool> control_transaction(AmqpLinkPointer link, const Frame& frame);
+  Task<bool> settle(AmqpLinkPointer link, const AmqpWork& work, const Frame& frame);
 
   TestQueue& queue_;
   std::vector<std::weak_ptr<AmqpLink>> links_;

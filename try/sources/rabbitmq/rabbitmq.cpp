@@ -46,7 +46,9 @@ void give_up(Run& run) {
 class RabbitMqSource : public Source, private SourceContext {
  public:
   explicit RabbitMqSource(const SourceContext& context)
-      : SourceContext(context), queue_(context), proxy_(context, queue_) {}
+      : SourceContext(context), queue_(context), proxy_(context, queue_) {
+    traits.further.republishes = true;
+  }
 
   Task<> start() override { return queue_.open(); }
   Task<> finish() override { return proxy_.until_quiet(); }
@@ -62,21 +64,24 @@ class RabbitMqSource : public Source, private SourceContext {
   Task<bool> deliver(Run& run) override {
     co_await until_subscribed(run);
     if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (traits.sees_commits && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
+    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
     std::vector<Message> messages;
     messages.reserve(run.jobs.size());
-    for (const Job& job : run.jobs)
-      messages.push_back({fill_template(kMessageId, job.id), payload_of(options, job.id)});
-    const bool is_published = co_await queue_.client.publish(queue_.name, messages);
-    if (!is_published) {
-      loop.fail(TrialEnd::harness_fault,
-                "cannot publish to the queue " + queue_.name + ": " + queue_.client.trouble());
-      co_return false;
-    }
+    for (const Job& job : run.jobs) messages.push_back(message_of(job));
+    const bool is_published = co_await publish(messages);
+    if (!is_published) co_return false;
     proxy_.release(run);
     loop.notify();
     co_await until_no_retry_is_left(run);
     co_return true;
+  }
+
+  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
+    job.is_settled = job.is_out = false;
+    const std::vector<Message> copy(1, message_of(job));
+    const bool is_published = co_await publish(copy);
+    if (is_published) co_await until_no_retry_is_left(recorder.run_of(job));
+    co_return is_published;
   }
 
   // The first process loses its broker connection and keeps working, as in a network partition.
@@ -116,6 +121,18 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
  private:
+  [[nodiscard]] Message message_of(const Job& job) const {
+    return {fill_template(kMessageId, job.id), payload_of(options, job.id)};
+  }
+
+  Task<bool> publish(std::vector<Message> messages) {
+    const bool is_published = co_await queue_.client.publish(queue_.name, messages);
+    if (!is_published)
+      loop.fail(TrialEnd::harness_fault,
+                "cannot publish to the queue " + queue_.name + ": " + queue_.client.trouble());
+    co_return is_published;
+  }
+
   Task<> until_subscribed(Run& run) {
     const Elapsed end = loop.now() + Timeouts::kSubscribe;
     ConsumerPointer consumer = co_await supervisor.running(run);
@@ -245,7 +262,7 @@ const SourceKind RabbitMq::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "acknowledged",
-    .not_tested = "a producer that publishes a payment twice, and messages that arrive out of order",
+    .not_tested = "messages that arrive out of order",
     .advice_on_loss =
         "Acknowledge only after all the work has succeeded, and requeue a message that fails. Mark a "
         "payment as done in the same transaction as its effect, never earlier. Do not skip a "

@@ -59,7 +59,7 @@ class WebhookSender : public Source, private SourceContext {
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
-    const bool may_run_twice = !options.setting("database").empty() && !url.port;
+    const bool may_run_twice = !(options.setting("database") + options.setting("proxy")).empty() && !url.port;
     traits.further.has_replica = options.replicas == 0 ? may_run_twice : options.replicas > 1;
     if (url.port && traits.further.has_replica)
       loop.refuse("two replicas cannot share a port: use --webhook " + path_ +
@@ -79,7 +79,7 @@ class WebhookSender : public Source, private SourceContext {
       co_await send_bursts(run);
       co_return false;
     }
-    if (traits.sees_commits && run.is_baseline()) {
+    if (traits.has_store() && run.is_baseline()) {
       const bool is_up = co_await start_first(run);
       if (is_up) co_await loop.sleep(Timeouts::kWarmUp);
     }
@@ -328,7 +328,7 @@ const SourceKind Webhook::kKind{
     .board_part = "events",
     .board_protocol = "http1",
     .accepted = "accepted",
-    .not_tested = "two different events for one payment, and events that arrive out of order",
+    .not_tested = "",
     .advice_on_loss =
         "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
         "transaction as its effect, never earlier.",

@@ -1,0 +1,204 @@
+"""Webhook endpoints that keep their state in different stores: stores.py DESIGN. Most take the payment's ID as the body."""
+import json
+import os
+import smtplib
+import socket
+import sqlite3
+import sys
+import threading
+from collections import deque
+from contextlib import closing
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from queue import Queue
+
+
+def lite():
+    return closing(sqlite3.connect(os.environ["SHOP_DB"], isolation_level=None, timeout=10))
+
+
+def marks(store, order):
+    return store.execute("insert or ignore into seen values (?)", (order,)).rowcount
+
+
+def sqlite_two_commits(order):
+    with lite() as store:
+        if marks(store, order):
+            store.execute("insert into credits values (?)", (order,))
+
+
+def sqlite_one_commit(order):
+    with lite() as store:
+        store.execute("begin immediate")
+        if marks(store, order):
+            store.execute("insert into credits values (?)", (order,))
+        store.execute("commit")
+
+
+def file_inside_transaction(order):
+    with lite() as store:
+        if not os.path.exists(os.path.join(os.environ["BOOKS"], order)):
+            open(os.path.join(os.environ["BOOKS"], order), "w").close()
+        marks(store, order)
+
+
+def adds_to_balance(order):
+    with lite() as store:
+        store.execute("update account set cents = cents + 999")
+
+
+def pays_existing_order(order):
+    with lite() as store:
+        if not store.execute("select 1 from orders where id = ?", (order,)).fetchone():
+            raise LookupError("no such order")
+        if store.execute("update orders set status = 'paying' where id = ? and status = 'new'", (order,)).rowcount:
+            store.execute("update orders set status = 'paid' where id = ?", (order,))
+
+
+def trusts_events(body):
+    event = json.loads(body)
+    payment = event["data"]["object"]
+    with lite() as store:
+        store.execute("begin immediate")
+        if marks(store, event["id"]):
+            store.execute("delete from orders where id = ?", (payment["id"],))
+            store.execute("insert into orders values (?, ?)", (payment["id"], payment["status"]))
+            if event["type"] == "payment_intent.succeeded":
+                store.execute("insert into credits values (?)", (payment["id"],))
+        store.execute("commit")
+
+
+def mail(order):
+    with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"]), "shop") as server:
+        server.login("shop", "secret")
+        server.sendmail("shop@example.test", "buyer@example.test", "Thank you for " + order)
+
+
+def mail_after_record(order):
+    with lite() as store:
+        if marks(store, order):
+            mail(order)
+
+
+def mail_before_record(order):
+    with lite() as store:
+        if not store.execute("select 1 from seen where id = ?", (order,)).fetchone():
+            mail(order)
+            marks(store, order)
+
+
+def redis(*words):
+    address = os.environ["REDIS_URL"].removeprefix("redis://").split(":")
+    with socket.create_connection((address[0], int(address[1]))) as wire:
+        wire.sendall(("*%d\r\n" % len(words) + "".join("$%d\r\n%s\r\n" % (len(word), word) for word in words)).encode())
+        reply = wire.makefile().readline().strip()
+    if not reply:
+        raise OSError("no reply")
+    return reply
+
+
+def redis_two_commands(order):
+    if redis("SET", "seen:" + order, "1", "NX") == "+OK":
+        redis("RPUSH", "credits", order)
+
+
+def redis_script(order):
+    script = "if redis.call('SET', KEYS[1], 1, 'NX') then redis.call('RPUSH', 'credits', ARGV[1]) end return 1"
+    redis("EVAL", script, "1", "seen:" + order, order)
+
+
+def postgres(**options):
+    import psycopg2
+
+    connection = psycopg2.connect(os.environ["POSTGRES_URL"], **options)
+    connection.autocommit = True
+    return connection
+
+
+def transaction(run, order, middle=""):
+    run("begin")
+    if run("insert into seen values ('%s') on conflict do nothing" % order):
+        if middle:
+            run(middle)
+        run("insert into credits values ('%s')" % order)
+    run("commit")
+
+
+def run_on(connection, sql):
+    cursor = connection.cursor()
+    cursor.execute(sql)
+    return cursor.rowcount
+
+
+def postgres_transaction(order, middle="", **options):
+    with closing(postgres(**options)) as connection:
+        transaction(lambda sql: run_on(connection, sql), order, middle)
+
+
+def postgres_chain(order):
+    postgres_transaction(order, "commit and chain")
+
+
+def postgres_tls(order):
+    postgres_transaction(order, sslmode="verify-full")
+
+
+def postgres_pipeline(order):
+    import psycopg
+
+    with psycopg.connect(os.environ["POSTGRES_URL"]) as connection, connection.pipeline():
+        if connection.execute("insert into seen values (%s) on conflict do nothing returning id", (order,)).fetchone():
+            connection.execute("insert into credits values (%s)", (order,))
+
+
+class Pool:
+    """Serves its waiters in order, as the pools of most drivers do."""
+
+    def __init__(self):
+        self.lock, self.free, self.waiters = threading.Lock(), [postgres() for _ in range(5)], deque()
+
+    def __enter__(self):
+        turn = Queue()
+        with self.lock:
+            turn.put(self.free.pop()) if self.free else self.waiters.append(turn)
+        local.connection = turn.get()
+        return local.connection
+
+    def __exit__(self, *_):
+        with self.lock:
+            self.waiters.popleft().put(local.connection) if self.waiters else self.free.append(local.connection)
+
+
+def pool_for_each_query(order):
+    def run(sql):
+        with pool as connection:
+            return run_on(connection, sql)
+
+    transaction(run, order)
+
+
+def pool_for_each_payment(order):
+    with pool as connection:
+        transaction(lambda sql: run_on(connection, sql), order)
+
+
+class Endpoint(BaseHTTPRequestHandler):
+    def do_POST(self):
+        status, text = 200, b""
+        try:
+            globals()[design](self.rfile.read(int(self.headers["Content-Length"])).decode())
+        except Exception as error:
+            print("cannot process the payment:", error)
+            status, text = 500, str(error).encode()
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text)
+
+    def log_message(self, *_):
+        pass
+
+
+design, local = sys.argv[1], threading.local()
+pool = Pool() if design.startswith("pool") else None
+ThreadingHTTPServer.request_queue_size = 64
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Endpoint).serve_forever()

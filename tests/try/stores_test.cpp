@@ -1,0 +1,256 @@
+// Real endpoints with SQLite, Redis, PostgreSQL, files and mail, and the options that describe their effects.
+#include <sys/wait.h>
+
+#include <fstream>
+
+#include "tests/temporary_folder.hpp"
+#include "tests/this_build.hpp"
+#include "tests/try/postgres.hpp"
+#include "tests/try/programs.hpp"
+#include "try/model/design.hpp"
+#include "try/process/processes.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::stores_test {
+
+#define NEEDS_PYTHON() NEEDS(python_with_pika() + " --version")
+
+bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+
+// The endpoints of tests/try/guests/stores.py, with an SQLite database.
+struct Shop {
+  Shop() {
+    options.settings = {{"webhook", "/webhook"}, {"payload", "{id}"}};
+    options.environment = {{"SHOP_DB", folder.file("shop.db")}};
+    options.jobs = 1;
+    options.tries_many_at_once = false;
+    works(
+        sqlite("create table seen(id unique); create table credits(id); create table orders(id, status); "
+               "create table account(cents); insert into account values (50)"));
+  }
+
+  [[nodiscard]] std::string sqlite(const std::string& sql) const {
+    return "sqlite3 -cmd '.timeout 5000' " + folder.file("shop.db") + " \"" + sql + "\"";
+  }
+
+  TrialAnswer trial(const std::string& design, const std::string& fault = "") {
+    options.command = {python_with_pika(), guest_program("stores.py"), design};
+    options.fault = fault;
+    return run_trial(options);
+  }
+
+  // What the fault causes. Empty if the endpoint passes.
+  std::string found(const std::string& design, const std::string& fault) {
+    const TrialAnswer answer = trial(design, fault);
+    INFO(design << ", " << fault << ": " << answer.trouble << answer.output);
+    REQUIRE(answer.rows.size() == 1);
+    return answer.rows.front().found;
+  }
+
+  TemporaryFolder folder;
+  TrialOptions options;
+};
+
+class OwnRedis {
+ public:
+  OwnRedis() {
+    const Launch server{
+        {"redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--dir", guard_.folder()}, {}};
+    group_ = launch(server, guard_).group;
+    works("for each in $(seq 200); do redis-cli -p " + port + " ping && break; sleep 0.05; done");
+  }
+  ~OwnRedis() {
+    kill_group(group_);
+    waitpid(group_, nullptr, 0);
+  }
+  OwnRedis(const OwnRedis&) = delete;
+  OwnRedis& operator=(const OwnRedis&) = delete;
+
+  const std::string port = std::to_string(free_port());
+
+ private:
+  ProcessGuard guard_;
+  pid_t group_;
+};
+
+TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in either journal mode",
+                 "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.settings["effects"] = sqlite("select id from credits");
+  for (const std::string mode : {"delete", "wal"}) {
+    INFO(mode);
+    REQUIRE(works(sqlite("pragma journal_mode = " + mode)));
+    CHECK(found("sqlite_two_commits", "kill after the SQLite commit of job 1") == "payment 1 never counted");
+    CHECK(found("sqlite_one_commit", "kill after the SQLite commit of job 1").empty());
+  }
+}
+
+TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another write is observed", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  const TemporaryFolder books;
+  options.environment.emplace_back("BOOKS", books.file(""));
+  options.add_pair("effect", "receipt=ls " + books.file(""));
+  options.add_pair("effect", "record=" + sqlite("select id from seen"));
+  options.settings["skip"] = "kill at, kill before, kill after the answer, cut, twin";
+  const TrialAnswer answer = trial("file_inside_transaction");
+  CHECK(names_of(answer, Outcome::holds) == Names{"kill after the SQLite commit"});
+  CHECK(verdict_line(answer) ==
+        "INCONCLUSIVE: no fault caused a failure, but the output of --effect receipt changed without a write "
+        "that "
+        "Ackboard could observe.");
+  CHECK_FALSE(design_of(answer).has_value());
+}
+
+TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  SECTION("a balance names no payment") {
+    options.add_pair("state", "balance=" + sqlite("select cents from account"));
+    CHECK(found("adds_to_balance", "cut before the answer of job 1") ==
+          "the balance changed too much (by 2997 instead of 1998)");
+    CHECK(found("adds_to_balance", "kill before the SQLite write of job 1").empty());
+  }
+  SECTION("a status belongs to a row that --setup creates, and all settings fit in a scenario") {
+    const Json section = {
+        {"webhook", "/webhook"},
+        {"payload", "{id}"},
+        {"command", {python_with_pika(), guest_program("stores.py"), "pays_existing_order"}},
+        {"environment", {{"SHOP_DB", folder.file("shop.db")}}},
+        {"setup", sqlite("insert into orders values ('{id}', 'new')")},
+        {"state", {{"status", sqlite("select id, status from orders")}}},
+        {"budget", "2 min"}};
+    Json scenario = Json::parse(std::ifstream(ACKBOARD_SOURCE_DIR "/tests/try/boards/orders-of-a-row.json"),
+                                nullptr, true, true);
+    scenario["try"] = section;
+    std::ofstream(folder.file("shop.json")) << scenario;
+    const int status = std::system((std::string(kCommandPath) + " try " + folder.file("shop.json") +
+                                    " --fault 'kill after the SQLite commit of job 1' --report json=" +
+                                    folder.file("report") + " >/dev/null")
+                                       .c_str());
+    REQUIRE(WEXITSTATUS(status) == 1);
+    CHECK(Json::parse(std::ifstream(folder.file("report")))["faults"][0]["found"] ==
+          R"(payment 1 left with the wrong status ("paying" instead of "paid"))");
+  }
+  SECTION("without that row, the error says what to try") {
+    const TrialAnswer answer = trial("pays_existing_order");
+    CHECK(answer.end == TrialEnd::guest_failed);
+    CHECK(has(answer.trouble, "create them with --setup"));
+    CHECK(has(answer.trouble, "Its response was: no such order."));
+    CHECK(has(answer.output, "cannot process the payment: no such order"));
+  }
+}
+
+TEST_CASE_METHOD(Shop, "an endpoint must expect a second event and an older one", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.settings.erase("payload");
+  options.add_pair("state", "status=" + sqlite("select id, status from orders"));
+  options.settings["effects"] = sqlite("select id from credits");
+  CHECK(found("trusts_events", "second event after the answer of job 1") == "payment 1 counted twice");
+  CHECK(found("trusts_events", "late event after the answer of job 1") ==
+        R"(payment 1 left with the wrong status ("processing" instead of "succeeded"))");
+  CHECK(found("trusts_events", "replay after the answer of job 1").empty());  // it knows that event's ID
+}
+
+TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is done", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.settings["smtp"] = "true";
+  CHECK(found("mail_after_record", "fail before the mail of job 1") == "payment 1 never mailed");
+  CHECK(found("mail", "cut before the answer of job 1") == "payment 1 mailed twice");
+  const TrialAnswer unavoidable = trial("mail_before_record", "kill after the mail of job 1");
+  CHECK(unavoidable.rows.at(0).outcome == Outcome::holds);
+  CHECK(has(unavoidable.notes.at(0), "sent a mail more than once"));
+}
+
+TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("redis-server --version");
+  const OwnRedis redis;
+  options.settings["effects"] = "redis-cli -p " + redis.port + " lrange credits 0 -1";
+  SECTION("with the proxy") {
+    options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+    const TrialAnswer answer = trial("redis_two_commands", "kill before the 2nd request of job 1");
+    CHECK(answer.rows.at(0).found == "payment 1 never counted");
+    CHECK(cause_of(answer, answer.rows.at(0)).ends_with("(RPUSH to redis)."));
+    CHECK(found("redis_script", "cut after the request of job 1").empty());
+  }
+  SECTION("without it, the result names the server") {
+    options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
+    options.settings["skip"] = "kill, cut at";
+    const TrialAnswer answer = trial("redis_two_commands");
+    CHECK(verdict_line(answer).starts_with("INCONCLUSIVE"));
+    CHECK(has(advice_for(answer).at(0), "--proxy NAME=HOST:PORT"));
+    CHECK(answer.other_servers == Names{"127.0.0.1:" + redis.port});
+  }
+}
+
+struct ShopWithPostgres : Shop {
+  ShopWithPostgres() {
+    works("psql " + postgres.url() +
+          " -c 'create table seen(id text unique); create table credits(id text)'");
+    options.settings["database"] = postgres.url();
+    options.settings["effects"] = "psql -At " + postgres.url() + " -c 'select id from credits'";
+  }
+
+  OwnPostgres postgres;
+};
+
+TEST_CASE_METHOD(ShopWithPostgres, "PostgreSQL works with TLS, chains, pipelines, pools and --proxy",
+                 "[real]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2, psycopg'");
+  NEEDS(postgres.is_there() ? "true" : "false");
+  CHECK(found("postgres_tls", "kill after the commit of job 1").empty());
+  CHECK(found("postgres_pipeline", "kill after the commit of job 1").empty());
+  CHECK(found("postgres_chain", "kill after the commit of job 1") == "payment 1 never counted");
+  CHECK(found("pool_for_each_payment", std::string(kPoolFault)).empty());
+  // Chance decides which payments it hits, and rarely none. The shared transaction is always seen.
+  const TrialAnswer shared = trial("pool_for_each_query", std::string(kPoolFault));
+  CHECK(shared.shares_transactions);
+
+  // To --proxy this is an unknown protocol, whose requests are the login, BEGIN, the insert and COMMIT.
+  options.settings.erase("database");
+  options.add_pair("proxy", "POSTGRES_URL=" + postgres.url() + "?sslmode=disable");
+  CHECK(found("postgres_chain", "kill after the 4th request of job 1") == "payment 1 never counted");
+}
+
+TEST_CASE_METHOD(ShopWithPostgres, "correct endpoints pass all faults with each store", "[long][real]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2, psycopg'");
+  NEEDS(postgres.is_there() ? "redis-server --version && sqlite3 --version" : "false");
+  options.tries_many_at_once = true;
+  const auto check_passes = [this](const std::string& design) {
+    const TrialAnswer answer = trial(design);
+    INFO(design << ": " << answer.trouble << answer.output << verdict_line(answer));
+    CHECK(verdict_line(answer).starts_with("PASS"));
+  };
+  check_passes("postgres_pipeline");
+  check_passes("postgres_tls");
+  options.settings.erase("database");
+  options.add_pair("proxy", "POSTGRES_URL=" + postgres.url() + "?sslmode=disable");
+  check_passes("postgres_transaction");
+  const OwnRedis redis;
+  options.settings.erase("proxy");
+  options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+  options.settings["effects"] = "redis-cli -p " + redis.port + " lrange credits 0 -1";
+  check_passes("redis_script");
+  options.settings.erase("proxy");
+  options.settings["effects"] = sqlite("select id from credits");
+  check_passes("sqlite_one_commit");
+  options.settings["effects"] = sqlite("select id from seen");
+  options.settings["smtp"] = "true";
+  REQUIRE(works(sqlite("pragma journal_mode = wal")));
+  check_passes("mail_before_record");
+}
+
+TEST_CASE_METHOD(Shop, "a proxy needs a port, and permission for a host that is not loopback") {
+  options.command = {"true"};
+  options.add_pair("proxy", "cache=127.0.0.1");
+  CHECK(run_trial(options).trouble.starts_with("--proxy cache needs HOST:PORT"));
+  options.settings.erase("proxy");
+  options.add_pair("proxy", "cache=127.1:" + std::to_string(free_port()));  // Ackboard takes it for a name
+  CHECK(run_trial(options).trouble.ends_with("add --allow-host 127.1"));
+}
+
+}  // namespace ackboard::trial::stores_test

@@ -1,0 +1,34 @@
+// Finds effects that the consumer writes where Ackboard cannot inject a fault. In the fault-free run it
+// counts the last job's effects before and after each observed write. An effect that changes at another time
+// is unseen.
+#pragma once
+
+#include "try/process/supervisor.hpp"
+
+namespace ackboard::trial {
+
+class EffectProbe : private TrialContext {
+ public:
+  EffectProbe(const TrialContext& context, Supervisor& supervisor)
+      : TrialContext(context), supervisor_(supervisor) {}
+
+  // The consumer stays paused at the point until this returns.
+  Task<> at(MomentKind point, Job& job);
+  // Call this when the effects of the fault-free run have been counted.
+  void finish();
+
+ private:
+  using Readings = std::map<std::string, std::map<std::string, std::string>>;  // by the command's title
+
+  [[nodiscard]] Readings readings_of(const Job& job) const;
+  void compare(const Job& job, bool is_explained);
+
+  Supervisor& supervisor_;
+  Readings last_;
+  Elapsed spent_{0};
+  bool has_started_ = false, has_seen_write_ = false;
+  bool is_writing_ = false;  // an observed write may have taken effect since the last count
+  bool has_ended_ = false;   // all effects have appeared, or counting fails or is too slow
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,185 @@
+#include "try/process/system_calls.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#if defined(__linux__) && (defined(__x86_64__) || defined(__aarch64__))
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <poll.h>
+#include <sys/ioctl.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/utsname.h>
+#endif
+
+namespace ackboard::trial {
+
+std::string SystemCall::handle() const {
+  return "/proc/" + std::to_string(thread) + "/fd/" + std::to_string(descriptor);
+}
+
+std::string SystemCall::path() const {
+  std::error_code gone;
+  return std::filesystem::read_symlink(handle(), gone).string();
+}
+
+pid_t SystemCall::process() const {
+  std::ifstream status("/proc/" + std::to_string(thread) + "/status");
+  pid_t found = thread;
+  for (std::string word; status >> word && word != "Tgid:";) {
+  }
+  status >> found;
+  return found;
+}
+
+SystemCallWatch::~SystemCallWatch() {
+  for (const int end : channel_) close(end);
+}
+
+#ifdef SECCOMP_USER_NOTIF_FLAG_CONTINUE
+
+namespace {
+
+#ifdef __x86_64__
+constexpr std::uint32_t kArchitecture = AUDIT_ARCH_X86_64;
+#else
+constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
+#endif
+
+// From 5.8, a listener can resume a call and learns of the end of its processes.
+bool has_recent_kernel() {
+  utsname system{};
+  if (uname(&system) != 0) return false;
+  char* rest = nullptr;
+  const long major = std::strtol(system.release, &rest, 10);
+  return major > 5 || (major == 5 && std::strtol(rest + 1, nullptr, 10) >= 8);
+}
+
+// One descriptor in a message of a Unix socket.
+struct DescriptorMessage {
+  DescriptorMessage() {
+    message.msg_iov = &content;
+    message.msg_iovlen = 1;
+    message.msg_control = control.data();
+    message.msg_controllen = control.size();
+  }
+
+  char byte = 0;
+  iovec content{&byte, 1};
+  alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(int))> control{};
+  msghdr message{};
+};
+
+// Runs between fork and exec.
+void install_filter(int channel, bool watches_connects) {
+  constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
+                          kReturn = BPF_RET | BPF_K;
+  // A jump gives the instructions to skip if the values are equal, and if they are not.
+  std::array<sock_filter, 10> filter{{{kLoad, 0, 0, offsetof(seccomp_data, arch)},
+                                      {kIfEqual, 0, 6, kArchitecture},
+                                      {kLoad, 0, 0, offsetof(seccomp_data, nr)},
+                                      {kIfEqual, 5, 0, watches_connects ? std::uint32_t{SYS_connect} : ~0U},
+                                      {kIfEqual, 0, 3, SYS_fcntl},
+                                      {kLoad, 0, 0, offsetof(seccomp_data, args) + sizeof(std::uint64_t)},
+                                      {kIfEqual, 2, 0, F_SETLK},
+                                      {kIfEqual, 1, 0, F_OFD_SETLK},
+                                      {kReturn, 0, 0, SECCOMP_RET_ALLOW},
+                                      {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}}};
+  const sock_fprog program{filter.size(), filter.data()};
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return;
+  const auto listener =
+      static_cast<int>(syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
+                               SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program));
+  if (listener < 0) return;
+  DescriptorMessage sent;
+  cmsghdr* const header = CMSG_FIRSTHDR(&sent.message);
+  header->cmsg_level = SOL_SOCKET;
+  header->cmsg_type = SCM_RIGHTS;
+  header->cmsg_len = CMSG_LEN(sizeof listener);
+  std::memcpy(CMSG_DATA(header), &listener, sizeof listener);
+  sendmsg(channel, &sent.message, 0);
+}
+
+bool read_memory(pid_t thread, std::uint64_t address, void* into, std::size_t size) {
+  const int memory = open(("/proc/" + std::to_string(thread) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
+  const bool is_read = pread(memory, into, size, static_cast<off_t>(address)) == static_cast<ssize_t>(size);
+  close(memory);
+  return is_read;
+}
+
+SystemCall call_of(const seccomp_notif& notice) {
+  using Kind = SystemCall::Kind;
+  const auto& arguments = notice.data.args;
+  SystemCall call{notice.id, Kind::other, static_cast<pid_t>(notice.pid), static_cast<int>(arguments[0])};
+  if (notice.data.nr == SYS_connect) {
+    const std::size_t size =
+        std::min<std::size_t>(static_cast<socklen_t>(arguments[2]), call.server.capacity());
+    const bool is_read = read_memory(call.thread, arguments[1], call.server.data(), size);
+    const int family = call.server.data()->sa_family;
+    if (is_read && (family == AF_INET || family == AF_INET6)) call.kind = Kind::connect;
+  } else if (struct flock lock{}; read_memory(call.thread, arguments[2], &lock, sizeof lock)) {
+    call.kind = lock.l_type == F_WRLCK   ? Kind::write_lock
+                : lock.l_type == F_RDLCK ? Kind::read_lock
+                                         : Kind::unlock;
+    call.start = lock.l_start;
+  }
+  return call;
+}
+
+}  // namespace
+
+std::function<void()> SystemCallWatch::prepare(bool watches_connects) {
+  if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
+    return {};
+  return [channel = channel_[1], watches_connects] { install_filter(channel, watches_connects); };
+}
+
+bool SystemCallWatch::start() {
+  DescriptorMessage received;
+  if (recvmsg(channel_[0], &received.message, MSG_DONTWAIT | MSG_CMSG_CLOEXEC) != 1) return false;
+  const cmsghdr* const header = CMSG_FIRSTHDR(&received.message);
+  if (header == nullptr) return false;
+  int listener = -1;
+  std::memcpy(&listener, CMSG_DATA(header), sizeof listener);
+  listener_.assign(listener);
+  return true;
+}
+
+Task<std::optional<SystemCall>> SystemCallWatch::next() {
+  for (;;) {
+    pollfd state{listener_.native_handle(), POLLIN, 0};
+    poll(&state, 1, 0);
+    if ((state.revents & POLLIN) != 0) {
+      seccomp_notif notice{};
+      if (ioctl(state.fd, SECCOMP_IOCTL_NOTIF_RECV, &notice) == 0) co_return call_of(notice);
+    } else if ((state.revents & POLLHUP) != 0) {
+      co_return std::nullopt;
+    } else {
+      ErrorCode error;
+      co_await listener_.async_wait(asio::posix::stream_descriptor::wait_read,
+                                    asio::redirect_error(kAwait, error));
+      if (error) co_return std::nullopt;
+    }
+  }
+}
+
+void SystemCallWatch::resume(const SystemCall& call) {
+  seccomp_notif_resp response{call.id, 0, 0, SECCOMP_USER_NOTIF_FLAG_CONTINUE};
+  ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_SEND, &response);
+}
+
+#else
+
+std::function<void()> SystemCallWatch::prepare(bool /*watches_connects*/) { return {}; }
+bool SystemCallWatch::start() { return false; }
+Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
+void SystemCallWatch::resume(const SystemCall& /*call*/) {}
+
+#endif
+
+}  // namespace ackboard::trial

@@ -1,0 +1,48 @@
+// Pauses a consumer at chosen system calls, with Linux's seccomp notifications. This works for any language
+// and for static programs, and needs no privilege. The consumer cannot gain privileges either, as sudo would.
+#pragma once
+
+#include <sys/types.h>
+
+#include "try/core/loop.hpp"
+
+namespace ackboard::trial {
+
+// A call that has not been executed yet: a change of a file lock, or a connect().
+struct SystemCall {
+  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect };
+  std::uint64_t id = 0;
+  Kind kind = Kind::other;
+  pid_t thread = 0;
+  int descriptor = -1;
+  std::int64_t start = 0;  // of the locked bytes
+  tcp::endpoint server{};
+
+  // A path that opens the locked file, and the file's own path.
+  [[nodiscard]] std::string handle() const;
+  [[nodiscard]] std::string path() const;
+  [[nodiscard]] pid_t process() const;
+};
+
+class SystemCallWatch {
+ public:
+  explicit SystemCallWatch(asio::io_context& io) : listener_(io) {}
+  ~SystemCallWatch();
+  SystemCallWatch(const SystemCallWatch&) = delete;
+  SystemCallWatch& operator=(const SystemCallWatch&) = delete;
+
+  // Returns the function that a new process must call before exec. It is empty if the system lacks the
+  // feature.
+  std::function<void()> prepare(bool watches_connects);
+  // Call this after the launch. Returns false if the process is not watched.
+  bool start();
+  // Returns nothing when the last watched process has ended. The caller waits until resume().
+  Task<std::optional<SystemCall>> next();
+  void resume(const SystemCall& call);
+
+ private:
+  std::array<int, 2> channel_{-1, -1};  // carries the listener from the new process
+  asio::posix::stream_descriptor listener_;
+};
+
+}  // namespace ackboard::trial

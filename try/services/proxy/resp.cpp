@@ -1,0 +1,45 @@
+#include "try/services/proxy/resp.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
+#include <charconv>
+
+namespace ackboard::trial {
+
+bool is_resp_command(std::string_view bytes) {
+  const std::size_t end = bytes.find_first_not_of("0123456789", 1);
+  return bytes.starts_with('*') && end != bytes.npos && end > 1 && bytes.substr(end).starts_with("\r\n$");
+}
+
+std::size_t resp_size(std::string_view bytes) {
+  std::size_t size = 0;
+  for (std::uint64_t values = 1; values > 0; --values) {
+    const std::size_t end = bytes.find('\n', size);
+    if (end == bytes.npos) return 0;
+    const char type = bytes[size];
+    std::uint32_t count = 0;  // a null has the count -1, and no content
+    const bool has_count =
+        end > size && std::from_chars(&bytes[size + 1], &bytes[end], count).ec == std::errc();
+    size = end + 1;
+    if (!has_count) continue;
+    if (type == '$' || type == '=' || type == '!') size += std::size_t{count} + 2;
+    if (type == '*' || type == '~' || type == '>') values += count;
+    if (type == '%' || type == '|') values += 2ULL * count + (type == '|' ? 1 : 0);
+  }
+  return size <= bytes.size() ? size : 0;
+}
+
+std::string resp_command(std::string_view command) {
+  constexpr std::size_t kLongestName = 32;
+  for (int lines = command.starts_with('*') ? 2 : 0; lines > 0; --lines)
+    command.remove_prefix(command.find('\n') + 1);
+  return boost::to_upper_copy(
+      std::string(command.substr(0, std::min(kLongestName, command.find_first_of(" \r\n")))));
+}
+
+bool is_resp_housekeeping(const std::string& name) {
+  constexpr std::string_view kNames = " AUTH CLIENT COMMAND CONFIG HELLO INFO MULTI PING QUIT SCRIPT SELECT ";
+  return kNames.find(" " + name + " ") != kNames.npos;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,230 @@
+// In an unknown protocol, a request is what the consumer sends until the server responds.
+#include "try/services/proxy/tcp_proxy.hpp"
+
+#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/address.hpp"
+#include "try/services/proxy/resp.hpp"
+#include "try/services/service.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kProxyPoints{
+    InjectionPoint{MomentKind::calling, PointFaults::kill_child, "before the request",
+                   "while its request for {} was in flight", "Your consumer sends a request for {}",
+                   "request for {}"},
+    InjectionPoint{MomentKind::called, PointFaults::kill_child, "after the request",
+                   "after the server executed its request for {} but before the response arrived",
+                   "The server sends its response for {}", "response for {}", true}};
+
+// "REDIS" for "redis" and for "REDIS_URL".
+std::string variable_stem(const std::string& name) {
+  std::string stem = boost::to_upper_copy(name);
+  for (const std::string_view suffix : {"_URL", "_URI", "_ADDR", "_ADDRESS", "_HOST", "_PORT"}) {
+    if (stem.ends_with(suffix)) return stem.substr(0, stem.size() - suffix.size());
+  }
+  return stem;
+}
+
+// The words of a request without its numbers and binary fields, which is the same for each poll.
+std::string request_form(std::string_view bytes) {
+  constexpr std::size_t kShortestWord = 4, kMostBytes = 200;
+  std::string form, word;
+  for (const char each : std::string(bytes.substr(0, kMostBytes)) + " ") {
+    if (std::isalnum(static_cast<unsigned char>(each)) != 0) {
+      word += each;
+      continue;
+    }
+    if (word.size() >= kShortestWord && word.find_first_of("0123456789") == word.npos) form += word + " ";
+    word.clear();
+  }
+  return form.empty() ? std::to_string(bytes.size()) : form;
+}
+
+struct ProxiedServer {
+  std::string name;
+  Url url;  // its scheme is empty if the user gave HOST:PORT
+  bool is_redis = false, is_used = false;
+  std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
+};
+
+struct ProxyLink {
+  struct Request {
+    Job* job = nullptr;  // nullptr if the request is no injection point
+    Sight sight{MomentKind::called};
+  };
+
+  ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
+      : client(std::move(accepted)), target(to), server(loop.io()) {}
+
+  void close() {
+    ErrorCode ignored;
+    server.close(ignored);
+    client->close();
+  }
+
+  ConnectionPointer client;
+  ProxiedServer& target;
+  tcp::socket server;
+  bool is_redis = target.is_redis;
+  std::deque<Request> unanswered;
+  Job* uncommitted = nullptr;  // named on this connection since its last commit
+};
+using ProxyLinkPointer = std::shared_ptr<ProxyLink>;
+
+class AnyProxy : public Service, private ServiceContext {
+ public:
+  explicit AnyProxy(const ServiceContext& context) : ServiceContext(context) {
+    traits.has_proxy = true;
+    for (const auto& [name, address] : options.pairs("proxy")) add_server(name, address);
+  }
+
+  void attach(const ConsumerPointer& consumer) override {
+    for (ProxiedServer& server : servers_) {
+      const std::string port = std::to_string(
+          listen_for(consumer, loop, [this, &server](const auto& each) { return serve(each, &server); }));
+      const Url& given = server.url;
+      const std::string stem = variable_stem(server.name), address = "127.0.0.1:" + port;
+      const std::string scheme = !given.scheme.empty() ? given.scheme : server.is_redis ? "redis" : "http";
+      const std::string url = scheme + "://" + given.credentials + address + given.rest;
+      auto& variables = consumer->variables;
+      variables[server.name] = consumer->placeholders["{" + server.name + "}"] =
+          given.scheme.empty() ? address : url;
+      variables[stem + "_HOST"] = "127.0.0.1";
+      variables[stem + "_PORT"] = consumer->placeholders["{" + server.name + "_port}"] = port;
+      if (!given.scheme.empty() || server.is_redis || boost::iends_with(server.name, "_URL"))
+        variables[stem + "_URL"] = url;
+    }
+  }
+
+  [[nodiscard]] std::string baseline_error() const override {
+    const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
+    if (unused == servers_.end()) return "";
+    const std::string stem = variable_stem(unused->name);
+    return "your consumer did not connect to " + unused->name + " through Ackboard's proxy. Make it read " +
+           stem + "_HOST and " + stem + "_PORT, or pass the address in another variable: --env VARIABLE={" +
+           unused->name + "}.";
+  }
+
+ private:
+  void add_server(const std::string& name, const std::string& address) {
+    const bool is_url = address.find("://") != address.npos;
+    Url url(is_url ? address : "://" + address);
+    const bool is_redis =
+        url.scheme == "redis" || (!is_url && variable_stem(name).find("REDIS") != std::string::npos);
+    if (url.scheme == "redis" && !url.port) url.port = 6379;
+    if (url.host.empty() || !url.port || url.has_bad_port())
+      return loop.refuse("--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379");
+    url.host = resolve_allowed("the server " + name, url.host, options, loop);
+    servers_.push_back({name, url, is_redis});
+  }
+
+  Task<> serve(ConnectionPointer client, ProxiedServer* target) {
+    const auto link = std::make_shared<ProxyLink>(client, *target, loop);
+    target->is_used = true;
+    const auto port = static_cast<std::uint16_t>(*target->url.port);
+    ErrorCode error = co_await connect_to(link->server, target->url.host, port);
+    if (error && client->consumer->run->is_baseline())
+      loop.refuse("cannot connect to " + target->name + " at " + target->url.host + ":" +
+                  std::to_string(port) + ": " + error.message());
+    if (error) co_return link->close();
+    loop.spawn(forward_responses(link));
+    co_await forward_requests(link);
+    // The server executes what it has received. A client that only stopped sending still gets its responses.
+    link->server.shutdown(tcp::socket::shutdown_send, error);
+    co_await loop.sleep(Timeouts::kClose);
+    link->close();
+  }
+
+  // A request that names no job belongs to the job in progress. A poll belongs to none, because it would
+  // create injection points that never recur.
+  Job* job_of(ProxyLink& link, std::string_view request, const std::string& command) {
+    constexpr std::size_t kLongestSignal = 9;  // a ping or a goodbye, which can overtake the acknowledgment
+    if (link.is_redis ? is_resp_housekeeping(command) : request.size() <= kLongestSignal) return nullptr;
+    traits.last_query_at = loop.now();
+    const bool commits = link.is_redis ? command == "EXEC" : boost::icontains(request, "commit");
+    if (Job* const named = recorder.job_named_in(request)) return link.uncommitted = named;
+    if (commits && link.uncommitted != nullptr) return std::exchange(link.uncommitted, nullptr);
+    Run& run = *link.client->consumer->run;
+    const bool is_in_progress =
+        run.is_serial() && run.current() != nullptr && run.current()->is_in_progress();
+    const std::string form = command + request_form(request);
+    if (!is_in_progress && run.is_baseline()) link.target.routine.insert(form);
+    return is_in_progress && !link.target.routine.contains(form) ? run.current() : nullptr;
+  }
+
+  Task<bool> pass(MomentKind point, ProxyLink::Request request, ConnectionPointer client) {
+    request.sight.kind = point;
+    const std::string detail = ": " + request.sight.operation;
+    co_return co_await injector.at(point, request.job, client, &request.sight, detail);
+  }
+
+  Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
+    // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
+    const bool continues = !link->is_redis && !link->unanswered.empty();
+    const std::string command = link->is_redis ? resp_command(bytes) : "";
+    ProxyLink::Request request;
+    request.sight.operation = (link->is_redis ? command : "request") + " to " + link->target.name;
+    if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
+    const bool may_pass = co_await pass(MomentKind::calling, request, link->client);
+    if (!may_pass) co_return false;
+    if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
+    if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
+    co_return co_await write_bytes(link->server, bytes);
+  }
+
+  Task<> forward_requests(ProxyLinkPointer link) {
+    std::string buffer;
+    for (bool is_first = true;; is_first = false) {
+      const bool has_more = co_await read_more(link->client->socket, buffer);
+      if (!has_more) co_return;
+      link->is_redis = link->is_redis || (is_first && is_resp_command(buffer));
+      while (const std::size_t size = link->is_redis ? resp_size(buffer) : buffer.size()) {
+        const std::string bytes = buffer.substr(0, size);
+        buffer.erase(0, size);
+        const bool is_forwarded = co_await forward_request(link, bytes);
+        if (!is_forwarded) co_return;
+      }
+    }
+  }
+
+  // A reply of Redis can hand a job to the consumer, as a pop from a list does.
+  ProxyLink::Request request_for(ProxyLink& link, std::string_view response) {
+    if (link.unanswered.empty() || (link.is_redis && response.starts_with('>'))) return {};
+    ProxyLink::Request request = std::move(link.unanswered.front());
+    link.unanswered.pop_front();
+    Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
+    if (named != nullptr && named->run == link.client->consumer->run->index) request.job = named;
+    return request;
+  }
+
+  Task<> forward_responses(ProxyLinkPointer link) {
+    std::string buffer;
+    for (bool is_open = true; is_open;) {
+      is_open = co_await read_more(link->server, buffer);
+      while (const std::size_t size = link->is_redis ? resp_size(buffer) : buffer.size()) {
+        const std::string bytes = buffer.substr(0, size);
+        buffer.erase(0, size);
+        const ProxyLink::Request request = request_for(*link, bytes);
+        const bool may_pass = co_await pass(MomentKind::called, request, link->client);
+        if (!may_pass) co_return link->close();
+        co_await write_bytes(link->client->socket, bytes);
+      }
+    }
+    link->close();
+  }
+
+  std::deque<ProxiedServer> servers_;
+};
+
+std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {
+  return context.options.setting("proxy").empty() ? nullptr : std::make_unique<AnyProxy>(context);
+}
+
+}  // namespace
+
+const ServiceKind TcpProxy::kKind{{"proxied server", "the server", kProxyPoints}, make_tcp_proxy};
+
+}  // namespace ackboard::trial

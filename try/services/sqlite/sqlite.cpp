@@ -1,0 +1,142 @@
+// Sources: "File Locking And Concurrency In SQLite Version 3" and "WAL-mode File Format" at sqlite.org.
+#include "try/services/sqlite/sqlite.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "try/process/system_calls.hpp"
+#include "try/services/service.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kSqlitePoints{
+    InjectionPoint{MomentKind::writing, PointFaults::duplicate, "before the SQLite write",
+                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
+                   "write {}", false, "", "", false},
+    InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
+                   "right after SQLite committed {}", "SQLite commits {}", "committed {}", true}};
+
+// With a rollback journal, a writer locks the reserved byte first, and the shared bytes to commit. With a
+// write-ahead log, it locks one byte of the log's index.
+constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120;
+
+// The index of a write-ahead log counts the commits.
+std::string commit_counter(const SystemCall& call) {
+  std::string header(12, '\0');
+  std::ifstream(call.handle(), std::ios::binary)
+      .read(header.data(), static_cast<std::streamsize>(header.size()));
+  return header.substr(8);
+}
+
+// SQLite also takes the writer's lock to rebuild an empty index when it opens the database.
+bool has_log_index(const SystemCall& call) {
+  return std::ifstream(call.handle(), std::ios::binary).get() > 0;
+}
+
+struct SqliteWrite {
+  std::string counter;  // before the write, with a write-ahead log
+  bool is_committing = false;
+};
+
+class SqliteWatcher : public Service, private ServiceContext {
+ public:
+  explicit SqliteWatcher(const ServiceContext& context) : ServiceContext(context) {}
+
+  void attach(const ConsumerPointer& consumer) override {
+    const auto watch = std::make_shared<SystemCallWatch>(loop.io());
+    consumer->before_exec = watch->prepare(consumer->run->is_baseline());
+    if (consumer->before_exec) loop.spawn(serve(watch, consumer));
+  }
+
+ private:
+  using WatchPointer = std::shared_ptr<SystemCallWatch>;
+  using Writes = std::map<std::pair<pid_t, std::string>, SqliteWrite>;  // by process and file
+
+  Task<> serve(WatchPointer watch, ConsumerPointer consumer) {
+    co_await loop.sleep(Millis(0));  // the process starts after attach()
+    if (!watch->start()) co_return;
+    Writes writes;
+    for (;;) {
+      const std::optional<SystemCall> call = co_await watch->next();
+      if (!call) co_return;
+      traits.watches_sqlite = true;
+      if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
+      const std::optional<MomentKind> point = point_at(*call, writes);
+      Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
+      if (job == nullptr) watch->resume(*call);
+      if (job != nullptr) loop.spawn(pause(watch, *call, *point, job, consumer));
+    }
+  }
+
+  Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
+    const auto owner = std::make_shared<Connection>(loop, consumer);
+    const bool may_pass = co_await injector.at(point, job, owner);
+    if (may_pass) watch->resume(call);
+  }
+
+  static std::optional<MomentKind> point_at(const SystemCall& call, Writes& writes) {
+    const bool locks = call.kind == SystemCall::Kind::write_lock;
+    const bool is_log = call.start == kLogWriterByte, is_whole_file = call.start == 0 && !locks;
+    if (call.kind == SystemCall::Kind::other || call.kind == SystemCall::Kind::connect) return std::nullopt;
+    if (!is_log && !is_whole_file && call.start != kReservedByte && call.start != kSharedBytes)
+      return std::nullopt;
+    if (!locks && writes.empty()) return std::nullopt;
+    const Writes::key_type key{call.process(), call.path()};
+    if (is_log != key.second.ends_with("-shm")) return std::nullopt;
+    if (locks && call.start != kSharedBytes) {
+      if (is_log && !has_log_index(call)) return std::nullopt;
+      // A lock that is busy is requested again.
+      const bool is_new =
+          writes.insert_or_assign(key, SqliteWrite{is_log ? commit_counter(call) : ""}).second;
+      return is_new ? std::optional(MomentKind::writing) : std::nullopt;
+    }
+    const auto write = writes.find(key);
+    if (write == writes.end()) return std::nullopt;
+    write->second.is_committing = write->second.is_committing || locks;
+    if (locks) return std::nullopt;
+    const bool has_committed =
+        is_log ? commit_counter(call) != write->second.counter : write->second.is_committing;
+    writes.erase(write);
+    return has_committed ? std::optional(MomentKind::written) : std::nullopt;
+  }
+
+  // A lock names no job. A relay that polls with a write would create injection points that never recur, so
+  // outside a delivery only a commit that changed something counts.
+  Job* job_of(MomentKind point, Run& run) {
+    Job* const job = run.current();
+    if (!run.is_serial() || job == nullptr || !job->seen.contains(MomentKind::delivered)) return nullptr;
+    if (point == MomentKind::written) return job;
+    traits.last_query_at = loop.now();
+    return job->is_in_progress() ? job : nullptr;
+  }
+
+  // The same watch shows which servers need --proxy.
+  void record_server(const tcp::endpoint& server, const Consumer& consumer) {
+    constexpr std::array<std::uint16_t, 3> kResolverPorts{0, 9, 53};  // name lookups connect to these
+    const auto is_ours = [&](const tcp::acceptor& acceptor) {
+      ErrorCode closed;
+      return acceptor.local_endpoint(closed).port() == server.port();
+    };
+    if (std::ranges::count(kResolverPorts, server.port()) > 0) return;
+    if (consumer.is_dead || server.port() == consumer.port ||
+        std::ranges::any_of(consumer.acceptors, is_ours))
+      return;
+    const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
+    traits.other_servers.insert(host + ":" + std::to_string(server.port()));
+  }
+};
+
+std::unique_ptr<Service> make_sqlite(const ServiceContext& context) {
+  const std::vector<std::string>& command = context.options.command;
+  const bool needs_privileges =
+      !command.empty() && std::filesystem::path(command.front()).filename() == "sudo";
+  return context.options.watches_sqlite && !needs_privileges ? std::make_unique<SqliteWatcher>(context)
+                                                             : nullptr;
+}
+
+}  // namespace
+
+const ServiceKind Sqlite::kKind{{"SQLite", "SQLite", kSqlitePoints}, make_sqlite};
+
+}  // namespace ackboard::trial
