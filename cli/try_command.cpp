@@ -25,6 +25,7 @@
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
+#include "try/sources/unsupported.hpp"
 #include "try/trial.hpp"
 #include "try/verdict.hpp"
 
@@ -176,6 +177,8 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
     faults.push_back(std::move(conflict));
   if (options.command.empty())
     faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
+  if (std::string error = trial::unsupported_address_error(options); !error.empty())
+    return {std::move(error)};
   if (selected_sources(options).size() != 1)
     faults.emplace_back("specify how your consumer receives payments: give exactly one of " +
                         source_choices() + " or a scenario before --");

@@ -8,7 +8,9 @@
 #include "try/services/proxy/tcp_proxy.hpp"
 #include "try/services/smtp/smtp.hpp"
 #include "try/services/sqlite/sqlite.hpp"
+#include "try/sources/enqueue/enqueue.hpp"
 #include "try/sources/rabbitmq/rabbitmq.hpp"
+#include "try/sources/sqs/sqs.hpp"
 #include "try/sources/webhook/webhook.hpp"
 
 namespace ackboard::trial {
@@ -21,7 +23,7 @@ struct KindList {
   }
 };
 
-using Sources = KindList<Webhook, RabbitMq>;
+using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue>;
 // Append only: the position numbers a diagram's participant.
 using Services = KindList<Provider, Postgres, TcpProxy, Sqlite, Smtp>;
 

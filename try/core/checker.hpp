@@ -10,11 +10,12 @@ namespace ackboard::trial {
 inline constexpr const char* kNothingToCount =
     "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, and there is no --effects "
     "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
-    "shop.db 'select order_id, count(*) from payments group by 1'\".";
+    "shop.db 'select order_id, count(*) from payments group by 1'\". If your consumer ignores this kind of "
+    "event, choose another with --event or --payload.";
 
 inline constexpr const char* kWhatToTry =
     " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "
-    "pass one with --payload.";
+    "choose another Stripe event with --event, or pass your own with --payload.";
 
 Baseline baseline_of(const TrialOptions& options, const Run& fault_free);
 // Why faults would show nothing. Empty if the fault-free run processed each job exactly once.

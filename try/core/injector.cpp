@@ -85,8 +85,8 @@ Task<bool> Injector::at_in_concurrent_run(MomentKind point, Job& job, Connection
   co_return co_await apply_next_fault(job, connection);
 }
 
-// All jobs arrive at once, and the database stalls until they wait for the connections of the consumer's pool.
-// Then it serves them slowly.
+// All jobs arrive at once, and the database stalls until they wait for the connections of the consumer's
+// pool. Then it serves them slowly.
 Task<bool> Injector::at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection) {
   const Run& run = recorder.run_of(job);
   if (++job.seen[point] == 1 && point == MomentKind::delivered && job.number == 1) {
@@ -166,8 +166,8 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
       break;
     case FaultAction::twin:
     case FaultAction::replica:
-      announce(std::string("Ackboard pauses the first copy here") +
-               (kind_.has_queue ? ", resets the broker connection" : "") + " and delivers the same payment " +
+      announce("Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
+               " and delivers the same payment " +
                (kind_.has_queue || fault.action == FaultAction::replica ? "to a second process." : "again."));
       co_await duplicate(fault, job, connection->consumer);
       co_return true;

@@ -57,6 +57,7 @@ struct SourceKind {
   std::string_view not_tested, advice_on_loss;
   std::string_view payload;  // the default of --payload
   std::unique_ptr<Source> (*make)(const SourceContext&);
+  std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
 };
 
 struct ServiceKind : Participant {

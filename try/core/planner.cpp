@@ -61,7 +61,8 @@ struct Planner {
   void add_saturated() {
     const auto& seen = history.fault_free().jobs.back().seen;
     const bool uses_server = seen.contains(MomentKind::committing) || seen.contains(MomentKind::calling);
-    if (uses_server && !works_after_ack(history) && !is_skipped(options, std::string(kPoolFault)))
+    if (uses_server && seen.contains(MomentKind::delivered) && !works_after_ack(history) &&
+        !is_skipped(options, std::string(kPoolFault)))
       planned.push_back(
           {{{FaultAction::kill, {MomentKind::settled, 1, 1}}}, kSaturatingJobs, Pace::saturated});
   }
@@ -134,7 +135,8 @@ struct Planner {
     if (seen.contains(slow) && !works_after_ack(history))
       planned.push_back({{{FaultAction::kill, {slow, 1, 1}}}, kOvertakenJobs, Pace::overtaken});
     for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
-      if (!source.has_queue || !seen.contains(kind)) continue;
+      if (!source.has_queue || !seen.contains(kind) || point_of(kind, source).faults == PointFaults::none)
+        continue;
       for (const FaultAction action : {FaultAction::kill, FaultAction::cut})
         add_concurrent({{action, {kind, kEventsBeforeFault, 1}}});
     }

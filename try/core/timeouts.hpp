@@ -43,7 +43,8 @@ struct Timeouts {
   static constexpr Millis kProgress{15'000}, kBaselineProgress{30'000};
   // The broker's acknowledgment timeout outlasts most retry delays. Celery notices a dead child after 10 s.
   static constexpr Millis kAcknowledgment{6'000}, kAcknowledgmentOfChild{14'000};
-  static constexpr Millis kQueueHop{1'000};  // from one queue to another, on a busy machine
+  static constexpr Millis kQueueWarmUp{5'000};  // a queue in a database shows its maintenance twice
+  static constexpr Millis kQueueHop{1'000};     // from one queue to another, on a busy machine
 };
 
 }  // namespace ackboard::trial

@@ -228,7 +228,11 @@ class PostgresProxy : public Service, private ServiceContext {
   Job* job_of_commit(const PostgresLink& link) {
     if (link.job != nullptr) return link.job;
     Job* const current = link.run.current();
-    if (link.session.has_changed_rows()) return current;
+    if (link.session.has_changed_rows()) {
+      // A write that recurs before the first job is a heartbeat, or the maintenance of a job queue.
+      if (current == nullptr && link.run.is_baseline()) early_writes_.insert(link.session.last_write());
+      return early_writes_.count(link.session.last_write()) > 1 ? nullptr : current;
+    }
     const bool is_in_progress = current != nullptr && current->is_in_progress();
     if (!is_in_progress && link.run.is_baseline()) routine_queries_.insert(link.session.last_write());
     return is_in_progress && !routine_queries_.contains(link.session.last_write()) ? current : nullptr;
@@ -363,6 +367,7 @@ class PostgresProxy : public Service, private ServiceContext {
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::weak_ptr<Consumer> refused_over_tls_;
+  std::multiset<std::string> early_writes_;
   int ending_sessions_ = 0;
   bool is_used_ = false, distrusts_certificate_ = false, always_begins_twice_ = false;
 };

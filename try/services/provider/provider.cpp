@@ -78,7 +78,7 @@ class MockProvider : public Service, private ServiceContext {
     for (const std::string& error : {live_key_error(options), objects_error(options)}) {
       if (!error.empty()) loop.refuse(error);
     }
-    if (product_ == Product::stripe && loop.is_ok()) redirect_.emplace(options, loop);
+    if (product_ == Product::stripe && loop.is_ok()) redirect_.emplace(options, loop, folder);
   }
 
   void attach(const ConsumerPointer& consumer) override {

@@ -8,14 +8,16 @@
 
 namespace ackboard::trial {
 
-SdkRedirect::SdkRedirect(const TrialOptions& options, Loop& loop) {
+SdkRedirect::SdkRedirect(const TrialOptions& options, Loop& loop, std::string folder)
+    : folder_(std::move(folder) + "/redirect") {
+  std::filesystem::create_directory(folder_);
   for (const auto& [name, value] : options.environment) {
     if (name == "NODE_OPTIONS" || name == "PYTHONPATH")
       loop.refuse("--env " + name + " would undo the redirection of Stripe's SDK. Export " + name +
                   " instead, and Ackboard adds to it");
   }
   for (const char* const name : {"stripe_to_mock.cjs", "sitecustomize.py"}) {
-    const std::filesystem::path path = std::filesystem::path(guard_.folder()) / name;
+    const std::filesystem::path path = std::filesystem::path(folder_) / name;
     if (!(std::ofstream(path) << provider_file(path.stem().string()) << std::flush))
       loop.fail(TrialEnd::harness_fault, "cannot write " + path.string());
   }
@@ -27,8 +29,8 @@ void SdkRedirect::add_variables(std::map<std::string, std::string>& variables) c
     return value == nullptr || *value == '\0' ? "" : separator + value;
   };
   variables["NODE_OPTIONS"] =
-      "--require \"" + guard_.folder() + "/stripe_to_mock.cjs\"" + inherited("NODE_OPTIONS", " ");
-  variables["PYTHONPATH"] = guard_.folder() + inherited("PYTHONPATH", ":");
+      "--require \"" + folder_ + "/stripe_to_mock.cjs\"" + inherited("NODE_OPTIONS", " ");
+  variables["PYTHONPATH"] = folder_ + inherited("PYTHONPATH", ":");
   variables["STRIPE_SECRET_KEY"] = variables["STRIPE_API_KEY"] = "sk_test_ackboard";
 }
 

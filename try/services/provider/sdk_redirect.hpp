@@ -3,17 +3,16 @@
 #pragma once
 
 #include "try/core/loop.hpp"
-#include "try/process/processes.hpp"
 
 namespace ackboard::trial {
 
 class SdkRedirect {
  public:
-  SdkRedirect(const TrialOptions& options, Loop& loop);
+  SdkRedirect(const TrialOptions& options, Loop& loop, std::string folder);
   void add_variables(std::map<std::string, std::string>& variables) const;
 
  private:
-  ProcessGuard guard_;  // removes the scripts, even if Ackboard is killed
+  std::string folder_;
 };
 
 }  // namespace ackboard::trial

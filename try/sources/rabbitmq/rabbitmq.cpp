@@ -269,6 +269,7 @@ const SourceKind RabbitMq::kKind{
         "redelivered message: it may never have been processed.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
-    .make = make_source<RabbitMqSource>};
+    .make = make_source<RabbitMqSource>,
+    .before_duplicate = ", resets the broker connection"};
 
 }  // namespace ackboard::trial

@@ -1,0 +1,202 @@
+// Ackboard does not know the queue's protocol, so the faults hit the store's requests and commits, and the
+// queue redelivers by its own timers. Only the command --unfinished tells whether a redelivery is still to
+// come.
+#include "try/sources/enqueue/enqueue.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <csignal>
+
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kEnqueuePoints{
+    InjectionPoint{MomentKind::acknowledged, PointFaults::none, "before the acknowledgment",
+                   "when the queue finished {}", "The queue no longer holds {}", "{} is finished"},
+    InjectionPoint{MomentKind::settled, PointFaults::none, "after the acknowledgment",
+                   "after the queue finished {}"}};
+
+class EnqueueSource : public Source, private SourceContext {
+ public:
+  explicit EnqueueSource(const SourceContext& context) : SourceContext(context) {
+    traits.further.republishes = true;
+    if (options.setting("proxy").empty() && options.setting("database").empty()) {
+      loop.refuse(
+          "--enqueue needs the store of the queue: add --proxy redis=127.0.0.1:6379 or --database URL");
+    } else if (options.setting("unfinished").empty()) {
+      loop.refuse(
+          "--enqueue needs --unfinished COMMAND, which prints the jobs that are waiting, delayed or active. "
+          "Without it, a run could end before a redelivery. docs/try-sources.md has commands for BullMQ and "
+          "pg-boss");
+    }
+  }
+
+  void attach(const ConsumerPointer& /*consumer*/) override {}
+
+  Task<bool> deliver(Run& run) override {
+    // The worker may have to create the queue first.
+    const ConsumerPointer first = co_await supervisor.running(run);
+    if (first) co_await waiter.until_idle(first, waiter.blocked_window(), Timeouts::kSubscribe);
+    if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
+      co_await loop.sleep(Timeouts::kQueueWarmUp);
+    for (std::size_t next = 0; next < run.jobs.size() && loop.is_ok() && !run.is_stuck;) {
+      if (next > 0) co_await waiter.between_jobs(run.jobs[next - 1], run.jobs[next]);
+      std::vector<Job*> jobs;
+      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
+      co_await process(run, jobs);
+    }
+    if (!loop.is_ok() || run.is_stuck) co_return false;
+    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
+    co_return true;
+  }
+
+  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
+    const std::vector<Job*> jobs(1, &job);
+    co_await process(recorder.run_of(job), jobs);
+    co_await waiter.until_processed(job);
+    co_return loop.is_ok();
+  }
+
+  // The first process is frozen, as in a long garbage collection, so that it cannot renew its lock on the
+  // job.
+  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
+    Run& run = recorder.run_of(job);
+    paused->is_retired = true;
+    ::kill(-paused->group, SIGSTOP);
+    const ConsumerPointer second = supervisor.start(run);
+    supervisor.set_current(second);
+    const bool knows_recovery = longest_recovery_ > Millis(0);
+    const Elapsed end =
+        loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : patience_);
+    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.is_ok(); };
+    const auto is_at_work = [&job] {
+      return job.seen_of_copy.contains(MomentKind::requested) ||
+             job.seen_of_copy.contains(MomentKind::queried);
+    };
+    while (is_pending() && !is_at_work() && loop.now() < end) co_await loop.changed();
+    // If the queue recovers from a kill in less time, it is a lock of the first copy that keeps the job back.
+    run.has_lost_replica = !job.is_settled && job.seen_of_copy.empty() && !knows_recovery;
+    const Condition is_settled = [&job] { return job.is_settled; };
+    for (std::size_t before = 0;
+         is_pending() && before != run.story.size() && loop.now() < end + Timeouts::kHold;) {
+      before = run.story.size();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
+    }
+    if (!paused->is_dead) ::kill(-paused->group, SIGCONT);
+    loop.spawn(waiter.retire(paused));
+  }
+
+ private:
+  Task<> enqueue(Job& job) {
+    const std::string payload = boost::replace_all_copy(payload_of(options, job.id), "'", "'\\''");
+    ++job.attempts;
+    job.is_settled = false;
+    recorder.run_of(job).last_delivered = job.number;
+    recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
+    co_await supervisor.run_command("enqueue",
+                                    "export PAYLOAD='" + payload + "'; " + fill_template(command_, job.id));
+  }
+
+  // The jobs that the queue still holds.
+  Task<std::vector<Job*>> unfinished(std::vector<Job*> jobs) {
+    const std::optional<std::string> output =
+        co_await supervisor.run_command("unfinished", options.setting("unfinished"));
+    std::erase_if(jobs, [&](const Job* job) {
+      return output && output->find(std::to_string(job->id)) == output->npos;
+    });
+    co_return jobs;
+  }
+
+  // The worker is frozen while a concurrent run is added, so that it finds all jobs at once. It is also
+  // frozen for the trial's first job, which shows whether --unfinished works.
+  Task<> process(Run& run, std::vector<Job*> jobs) {
+    const ConsumerPointer consumer = co_await supervisor.running(run);
+    const bool is_first = run.is_baseline() && jobs.front()->number == 1;
+    const bool freezes = consumer && (is_first || jobs.size() > 1);
+    if (freezes) ::kill(-consumer->group, SIGSTOP);
+    for (Job* const job : jobs) {
+      if (loop.is_ok()) co_await enqueue(*job);
+    }
+    std::vector<Job*> listed = jobs;
+    if (is_first && loop.is_ok()) listed = co_await unfinished(jobs);
+    if (listed.empty())
+      loop.refuse(
+          "the --unfinished command does not print " + id_text(jobs.front()->id) +
+          " after --enqueue has added it. Check both commands, and stop any other worker of the queue");
+    if (freezes && !consumer->is_dead) ::kill(-consumer->group, SIGCONT);
+    co_await until_finished(run, jobs);
+    while (loop.is_ok() && (run.is_duplicating || supervisor.runs_two()))
+      co_await loop.changed(Timeouts::kFastPoll);
+  }
+
+  Task<> settle(Job& job, ConsumerPointer consumer) {
+    const auto unconnected = std::make_shared<Connection>(loop, consumer);
+    job.is_settled = true;
+    job.settled_at = loop.now();
+    co_await injector.at(MomentKind::acknowledged, &job, unconnected);
+    co_await injector.at(MomentKind::settled, &job, unconnected);
+  }
+
+  Task<> until_finished(Run& run, std::vector<Job*> jobs) {
+    const Elapsed start = loop.now();
+    const std::size_t hits_before = run.hits;
+    for (Elapsed since = start; loop.is_ok() && !jobs.empty();) {
+      co_await loop.sleep(Timeouts::kPoll);
+      if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      std::vector<Job*> left = co_await unfinished(jobs);
+      // A command that reads several lists can miss a job while it moves between them.
+      if (left.size() < jobs.size()) {
+        const std::vector<Job*> again = co_await unfinished(jobs);
+        left.insert(left.end(), again.begin(), again.end());
+      }
+      for (Job* const job : jobs) {
+        if (consumer && std::ranges::count(left, job) == 0) co_await settle(*job, consumer);
+      }
+      if (std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0 || run.is_duplicating ||
+          run.is_stalled)
+        since = loop.now();
+      if (!jobs.empty() && (!consumer || loop.since(since) > patience_))
+        co_return give_up(run, jobs, consumer != nullptr);
+    }
+    if (run.is_serial() && run.hits > hits_before && run.faults.back().action == FaultAction::kill)
+      longest_recovery_ = std::max(longest_recovery_, loop.since(start));
+  }
+
+  void give_up(Run& run, const std::vector<Job*>& jobs, bool is_running) {
+    run.is_stuck = true;
+    if (run.trouble.empty()) run.trouble = "the queue still holds " + jobs.front()->name();
+    if (!is_running || run.is_baseline()) return;
+    run.awaits_retry = true;
+    for (Job* const job : jobs) job->is_retry = true;
+    patience_ = std::min(patience_, Timeouts::kAcknowledgment);  // later runs do not wait so long again
+  }
+
+  const std::string command_ = options.setting("enqueue");
+  Millis patience_ = std::max(Timeouts::kLease, options.wait);
+  Millis longest_recovery_{0};  // from adding a job until the queue had finished it, with a kill in between
+};
+
+}  // namespace
+
+const SourceKind Enqueue::kKind{
+    .sender = {"queue", "the queue", kEnqueuePoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "queue",
+    .board_protocol = "amqp",
+    .accepted = "finished",
+    .not_tested = "jobs that run out of order",
+    .advice_on_loss =
+        "Let the queue retry a job that fails or stalls (in BullMQ, set `attempts`), and finish a job only "
+        "after "
+        "all its work has succeeded. Mark a payment as done in the same transaction as its effect, never "
+        "earlier.",
+    .payload =
+        R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
+    .make = make_source<EnqueueSource>,
+    .before_duplicate = ", freezes its process until its lock on the job expires,"};
+
+}  // namespace ackboard::trial

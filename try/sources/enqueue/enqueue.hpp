@@ -1,0 +1,20 @@
+// A queue that lives in a proxied store, such as BullMQ in Redis. The user's commands add jobs and list them.
+#pragma once
+
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+
+struct Enqueue {
+  static constexpr std::array kOptions{
+      OptionSpec{"enqueue", "COMMAND", "Shell command that adds payment {id} to a queue in a proxied store",
+                 "A shell command that adds one payment to your queue. It gets {id}, {number} and {uuid} "
+                 "substituted, and the payload in $PAYLOAD."},
+      OptionSpec{"unfinished", "COMMAND",
+                 "Shell command that prints the payments that this queue still holds",
+                 "A shell command that prints the IDs or payloads of all jobs that are waiting, delayed or "
+                 "active."}};
+  static const SourceKind kKind;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,221 @@
+// Ackboard does not wait for a visibility timeout. It ends it when the consumer has died, or is idle and
+// polls.
+#include "try/sources/sqs/sqs.hpp"
+
+#include <algorithm>
+
+#include "try/sources/sqs/sqs_proxy.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kSqsPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
+                   "SQS delivers {}", "{}", true},
+    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
+                   "after it sent a message for {} but before SQS received it",
+                   "Your consumer sends a message for {}", "message for {}"},
+    InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
+                   "after it asked to delete the message of {} but before SQS received the request",
+                   "Your consumer deletes the message of {}", "delete {}"},
+    InjectionPoint{MomentKind::settled, PointFaults::kill, "after the acknowledgment",
+                   "right after it deleted the message of {}"}};
+
+class SqsSource : public Source, private SourceContext {
+ public:
+  explicit SqsSource(const SourceContext& context)
+      : SourceContext(context), queue_(context), proxy_(context, queue_) {
+    traits.further.republishes = !queue_.is_fifo();  // a FIFO queue drops a publisher's duplicate
+  }
+
+  Task<> start() override { return queue_.open(); }
+  Task<> finish() override { return clear(); }
+
+  // The made-up credentials keep an SDK from looking for real ones.
+  void attach(const ConsumerPointer& consumer) override {
+    const std::uint16_t port =
+        listen_for(consumer, loop, [this](const auto& each) { return proxy_.serve(each); });
+    auto& variables = consumer->variables;
+    consumer->placeholders["{queue_port}"] = std::to_string(port);
+    variables["AWS_ENDPOINT_URL"] = variables["AWS_ENDPOINT_URL_SQS"] =
+        "http://127.0.0.1:" + std::to_string(port);
+    variables["SQS_QUEUE_URL"] = variables["QUEUE_URL"] = url_at_proxy(queue_.url, port);
+    variables["AWS_REGION"] = variables["AWS_DEFAULT_REGION"] = queue_.region;
+    variables["AWS_ACCESS_KEY_ID"] = variables["AWS_SECRET_ACCESS_KEY"] = variables["AWS_SESSION_TOKEN"] =
+        "ackboard";
+    variables["AWS_EC2_METADATA_DISABLED"] = "true";
+    variables["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "false";
+  }
+
+  Task<bool> deliver(Run& run) override {
+    co_await clear();
+    co_await until_polling(run);
+    if (run.is_baseline() && loop.is_ok())
+      co_await queue_.check_attributes(false);  // the consumer may set them
+    if (!loop.is_ok() || run.is_stuck) co_return false;
+    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
+    for (std::size_t next = 0; next < run.jobs.size() && loop.is_ok() && !run.is_stuck;) {
+      if (next > 0) co_await waiter.between_jobs(run.jobs[next - 1], run.jobs[next]);
+      std::vector<Job*> jobs;
+      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
+      co_await process(run, jobs);
+    }
+    if (!loop.is_ok() || run.is_stuck) co_return false;
+    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
+    co_await until_deleted(run);  // the consumer may have sent itself a retry
+    co_return true;
+  }
+
+  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
+    const std::vector<Job*> jobs(1, &job);
+    co_await process(recorder.run_of(job), jobs);
+    co_await waiter.until_processed(job);
+    co_return loop.is_ok();
+  }
+
+  // The first process keeps working, but gets no more messages, and until_deleted() ends its timeouts.
+  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
+    Run& run = recorder.run_of(job);
+    paused->is_retired = true;
+    const ConsumerPointer second = supervisor.start(run);
+    supervisor.set_current(second);
+    const std::uint32_t attempts = job.attempts;
+    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
+    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
+    while (is_pending() && job.attempts == attempts) co_await loop.changed(end - loop.now());
+    run.has_lost_replica = !job.is_settled && job.attempts == attempts;
+    const Condition is_settled = [&job] { return job.is_settled; };
+    for (const Elapsed since = loop.now(); is_pending();) {
+      const std::size_t before = run.story.size();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
+      const bool is_rejected = job.first_rejected_at || proxy_.is_polled_by(*second);
+      if (run.story.size() == before && !proxy_.is_busy() && !waiter.holds_for_lease(since, is_rejected))
+        break;
+    }
+    loop.spawn(waiter.retire(paused));
+  }
+
+  Task<> stop_deliveries() override {
+    for (const ConsumerPointer& consumer : supervisor.all()) consumer->is_retired = true;
+    co_return;
+  }
+
+ private:
+  Task<> clear() {
+    while (proxy_.is_busy()) co_await loop.sleep(Timeouts::kRetirePoll);
+    co_await queue_.delete_all();
+  }
+
+  Task<> until_polling(Run& run) {
+    const Elapsed end = loop.now() + Timeouts::kSubscribe;
+    ConsumerPointer consumer = co_await supervisor.running(run);
+    while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
+      co_await loop.changed();
+      if (consumer->is_dead) consumer = co_await supervisor.running(run);
+    }
+    run.is_stuck = loop.is_ok() && (!consumer || !consumer->is_subscribed);
+    const std::string& other = proxy_.other_queue();
+    if (run.is_stuck && run.trouble.empty())
+      run.trouble = other.empty() ? "the worker never polled the queue SQS_QUEUE_URL at AWS_ENDPOINT_URL"
+                                  : "the worker reads from the queue " + other + ", not from " + queue_.name +
+                                        " (try --sqs " + other + ")";
+  }
+
+  Task<> process(Run& run, std::vector<Job*> jobs) {
+    const bool is_sent = co_await queue_.send(jobs);
+    if (is_sent) co_await until_deleted(run);
+    for (const Job* const job : jobs) waiter.learn_lease(*job);
+  }
+
+  // Ends the visibility timeout of each message whose holder is gone, or is `idle`. False if there is none.
+  Task<bool> expire(Run& run, ConsumerPointer idle) {
+    std::vector<std::string> ids;
+    for (const auto& [id, message] : queue_.messages) {
+      const ConsumerPointer& holder = message.holder;
+      if (!holder || (!holder->is_dead && !holder->is_retired && holder != idle)) continue;
+      ids.push_back(id);
+      recorder.trace(run, "The visibility timeout of " + message.job->name() + " expires.");
+      if (holder == idle && !message.job->first_rejected_at) message.job->first_rejected_at = loop.now();
+    }
+    for (const std::string& id : ids) {
+      if (queue_.messages.contains(id)) co_await queue_.expire(id);
+    }
+    co_return !ids.empty();
+  }
+
+  // Whether the consumer has done nothing for a while but wait for another message.
+  Task<bool> has_left_messages(const Run& run, ConsumerPointer consumer) {
+    const bool is_held_up = run.is_stalled || (!run.is_serial() && run.hits < run.faults.size());
+    if (run.is_baseline() || is_held_up || !proxy_.is_polled_by(*consumer)) co_return false;
+    const std::size_t before = progress_of(run);
+    const Condition goes_on = [&] {
+      return progress_of(run) != before || proxy_.is_busy() || run.is_stalled || consumer->is_retired;
+    };
+    co_await waiter.until_idle(consumer, 2 * waiter.blocked_window(), Timeouts::kIdleLimit, goes_on);
+    co_return !goes_on() && !consumer->is_dead;
+  }
+
+  // Grows with each event, also in a concurrent run, which has no trace.
+  static std::size_t progress_of(const Run& run) {
+    std::size_t events = run.story.size();
+    for (const Job& job : run.jobs) {
+      for (const auto& [point, count] : job.seen) events += count;
+    }
+    return events;
+  }
+
+  Task<> until_deleted(Run& run) {
+    constexpr std::uint32_t kQuickDeliveries = 6;
+    const auto is_endless = [this](const auto& each) {
+      const Job& job = *each.second.job;
+      return job.attempts > kQuickDeliveries && !waiter.may_wait_for_lease(job);
+    };
+    std::size_t progress = 0;
+    for (Elapsed since = loop.now(); loop.is_ok() && !queue_.messages.empty();) {
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      if (std::exchange(progress, progress_of(run)) != progress_of(run) || run.is_stalled) since = loop.now();
+      if (queue_.messages.empty()) break;
+      // A worker that has not polled yet gets longer, because a busy machine starts it slowly.
+      if (!consumer || std::ranges::any_of(queue_.messages, is_endless) ||
+          loop.since(since) > (consumer->is_subscribed ? 1 : 4) * Timeouts::kProgress) {
+        run.is_stuck = true;
+        const SqsMessage& message = queue_.messages.begin()->second;
+        if (run.trouble.empty())
+          run.trouble = message.job->attempts == 0
+                            ? "the worker stopped polling before " + message.job->name()
+                            : "the worker did not delete the message of " + message.job->name();
+        co_return;
+      }
+      bool has_expired = co_await expire(run, nullptr);
+      bool is_idle = false;
+      if (!has_expired) is_idle = co_await has_left_messages(run, consumer);
+      if (is_idle) has_expired = co_await expire(run, consumer);
+      if (!has_expired && progress == progress_of(run)) co_await loop.changed();
+    }
+    while (run.is_duplicating) co_await loop.changed(Timeouts::kFastPoll);
+  }
+
+  SqsQueue queue_;
+  SqsProxy proxy_;
+};
+
+}  // namespace
+
+const SourceKind Sqs::kKind{
+    .sender = {"SQS", "SQS", kSqsPoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "queue",
+    .board_protocol = "amqp",
+    .accepted = "deleted",
+    .not_tested =
+        "messages that arrive out of order, and a visibility timeout that is too short for your handler",
+    .advice_on_loss =
+        "Delete a message only after all the work has succeeded. Mark a payment as done in the same "
+        "transaction as its effect, never earlier.",
+    .payload =
+        R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
+    .make = make_source<SqsSource>,
+    .before_duplicate = ", ends its visibility timeout"};
+
+}  // namespace ackboard::trial

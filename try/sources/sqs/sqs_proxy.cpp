@@ -1,0 +1,245 @@
+#include "try/sources/sqs/sqs_proxy.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+
+namespace ackboard::trial {
+namespace {
+
+// In seconds. Ackboard ends each visibility timeout itself, so the emulator's must not end first.
+constexpr int kLongVisibility = 3600;
+
+// The messages of a batch request, or the request itself.
+std::vector<Fields*> entries_in(Fields& parameters) {
+  if (!field_at(parameters, "Entries").is_array()) return {&parameters};
+  std::vector<Fields*> entries;
+  for (Fields& entry : parameters["Entries"]) {
+    if (entry.is_object()) entries.push_back(&entry);
+  }
+  return entries;
+}
+
+// What the emulator returned for one of those entries. Null if it failed.
+Fields result_for(const Fields& entry, const HttpAnswer& response) {
+  if (response.status != 200) return {};
+  const Fields body = Fields::parse(response.body, nullptr, false);
+  if (!entry.contains("Id")) return body.is_object() ? body : Fields::object();
+  for (const Fields& result : field_at(body, "Successful")) {
+    if (text_at(result, "Id") == text_at(entry, "Id")) return result;
+  }
+  return {};
+}
+
+void erase_headers(std::vector<std::pair<std::string, std::string>>& headers, const char* name) {
+  std::erase_if(headers, [name](const auto& header) { return boost::iequals(header.first, name); });
+}
+
+// "dynamodb" in a signature's "Credential=KEY/DATE/REGION/dynamodb/aws4_request".
+std::string aws_service_of(const HttpRequest& request) {
+  const std::string signature = request.field("Authorization");
+  const std::string scope = signature.substr(0, signature.find("/aws4_request"));
+  return scope.size() == signature.size() ? "AWS" : scope.substr(scope.rfind('/') + 1);
+}
+
+}  // namespace
+
+std::string url_at_proxy(const std::string& queue_url, std::uint16_t port) {
+  return "http://127.0.0.1:" + std::to_string(port) + Url(queue_url).rest;
+}
+
+Task<> SqsProxy::serve(ConnectionPointer connection) {
+  HttpRest rest;
+  for (;;) {
+    const std::optional<HttpRequest> request = co_await read_request(connection->socket, rest);
+    if (!request || connection->consumer->is_dead) break;
+    const Exchange exchange{*request, connection};
+    const Response response = co_await respond(exchange);
+    if (!response) break;
+    const bool is_written = co_await write_answer(connection->socket, *response, request->keep_alive);
+    if (!is_written || !request->keep_alive) break;
+  }
+  connection->close();
+}
+
+Task<SqsProxy::Response> SqsProxy::respond(Exchange exchange) {
+  const std::string target = exchange.request.field("X-Amz-Target");
+  if (!target.starts_with("AmazonSQS.")) {
+    if (aws_service_of(exchange.request) != "sqs") co_return co_await call_other_service(exchange);
+    loop.refuse(
+        "your AWS SDK uses the older query protocol of SQS, which is not supported. Update it to a release "
+        "from "
+        "2024 or later");
+    co_return std::nullopt;
+  }
+  exchange.parameters = request_fields(exchange.request.body);
+  const std::string url = text_at(exchange.parameters, "QueueUrl"),
+                    action = target.substr(target.find('.') + 1);
+  exchange.queue = url.substr(url.rfind('/') + 1);
+  if (action.starts_with("SendMessage")) co_return co_await send(exchange);
+  if (exchange.queue == queue_.name) {
+    if (action == "ReceiveMessage") co_return co_await receive(exchange);
+    if (action.starts_with("DeleteMessage")) co_return co_await remove(exchange);
+    if (action.starts_with("ChangeMessageVisibility")) co_return co_await change_visibility(exchange);
+  }
+  if (action == "ReceiveMessage") other_queue_ = exchange.queue;
+  Response response = co_await forward(exchange);
+  // An SDK may send its next request to the host in a queue's URL.
+  Fields body = Fields::parse(response ? response->body : "", nullptr, false);
+  if (!response || !body.contains("QueueUrl")) co_return response;
+  ErrorCode closed;
+  body["QueueUrl"] =
+      url_at_proxy(text_at(body, "QueueUrl"), exchange.connection->socket.local_endpoint(closed).port());
+  response->body = json_text(body);
+  erase_headers(response->fields, "x-amz-crc32");
+  co_return response;
+}
+
+Task<SqsProxy::Response> SqsProxy::forward(Exchange exchange) {
+  if (exchange.queue == queue_.name) exchange.parameters["QueueUrl"] = queue_.url;
+  if (!exchange.parameters.is_null()) exchange.request.body = json_text(exchange.parameters);
+  for (const char* const name : {"Expect", "Accept-Encoding", "Transfer-Encoding", "Connection"})
+    erase_headers(exchange.request.fields, name);
+  // A poll of another queue may stay at the emulator for as long as the consumer lives.
+  const int weight = exchange.queue == queue_.name ? 1 : 0;
+  requests_at_emulator_ += weight;
+  Response response = co_await queue_.forward(exchange.request);
+  requests_at_emulator_ -= weight;
+  if (!response) co_return response;
+  for (const char* const name : {"Transfer-Encoding", "Connection"}) erase_headers(response->fields, name);
+  co_return response;
+}
+
+// The proxy does the long polling, so that no message goes to a request whose process is gone. An empty short
+// poll takes a second too, because a consumer that polls in a tight loop would never look idle.
+Task<SqsProxy::Response> SqsProxy::receive(Exchange exchange) {
+  Consumer& consumer = *exchange.connection->consumer;
+  consumer.is_subscribed = true;
+  const int seconds = std::atoi(text_at(exchange.parameters, "WaitTimeSeconds").c_str());
+  const Elapsed end = loop.now() + std::chrono::seconds(std::max(seconds, 1));
+  exchange.parameters["WaitTimeSeconds"] = 0;
+  exchange.parameters["VisibilityTimeout"] = kLongVisibility;
+  const auto is_due = [this](const auto& each) {
+    return !each.second.holder && each.second.due <= loop.now();
+  };
+  const auto poll = polling_.insert(&consumer);
+  loop.notify();
+  Response response = HttpAnswer{200, "{}", {{"Content-Type", "application/x-amz-json-1.0"}}};
+  Fields messages;
+  while (messages.empty() && response && response->status == 200 && loop.now() < end) {
+    if (consumer.is_dead || exchange.connection->has_hung_up()) break;
+    if (consumer.is_retired || is_receiving_ || std::ranges::none_of(queue_.messages, is_due)) {
+      co_await loop.changed();
+      continue;
+    }
+    is_receiving_ = true;
+    response = co_await forward(exchange);
+    is_receiving_ = false;
+    if (response) messages = field_at(Fields::parse(response->body, nullptr, false), "Messages");
+    if (messages.empty()) co_await loop.sleep(Timeouts::kPoll);
+  }
+  polling_.erase(poll);
+  const bool may_pass = co_await hand_over(messages, exchange.connection);
+  if (!may_pass) response.reset();
+  co_return response;
+}
+
+Task<bool> SqsProxy::hand_over(Fields messages, ConnectionPointer connection) {
+  std::vector<Job*> jobs;
+  for (const Fields& message : messages) {
+    const std::string id = text_at(message, "MessageId");
+    Job* const job = queue_.messages.contains(id) ? queue_.messages.at(id).job
+                                                  : recorder.job_named_in(text_at(message, "Body"));
+    if (job == nullptr) continue;
+    ++job->attempts;
+    recorder.run_of(*job).last_delivered = job->number;
+    queue_.add(id, *job).receipts.push_back(text_at(message, "ReceiptHandle"));
+    queue_.set_holder(id, connection->consumer);
+    jobs.push_back(job);
+  }
+  co_return co_await injector.at_each(MomentKind::delivered, jobs, connection);
+}
+
+Task<SqsProxy::Response> SqsProxy::remove(Exchange exchange) {
+  std::vector<Job*> jobs, settled;
+  for (const Fields* const entry : entries_in(exchange.parameters)) {
+    const std::string id = queue_.id_of_receipt(text_at(*entry, "ReceiptHandle"));
+    if (!id.empty()) jobs.push_back(queue_.messages.at(id).job);
+  }
+  bool may_pass = co_await injector.at_each(MomentKind::acknowledged, jobs, exchange.connection);
+  if (!may_pass) co_return std::nullopt;
+  Response response = co_await forward(exchange);
+  for (const Fields* const entry : entries_in(exchange.parameters)) {
+    const std::string id = queue_.id_of_receipt(text_at(*entry, "ReceiptHandle"));
+    if (id.empty() || !response || result_for(*entry, *response).is_null()) continue;
+    settled.push_back(queue_.messages.at(id).job);
+    queue_.remove(id);
+  }
+  may_pass = co_await injector.at_each(MomentKind::settled, settled, exchange.connection);
+  if (!may_pass) response.reset();
+  co_return response;
+}
+
+// A timeout of 0 gives the message back. Any other is a heartbeat or a delay, and Ackboard decides when it
+// ends.
+Task<SqsProxy::Response> SqsProxy::change_visibility(Exchange exchange) {
+  for (Fields* const entry : entries_in(exchange.parameters)) {
+    if (field_at(*entry, "VisibilityTimeout") != 0) (*entry)["VisibilityTimeout"] = kLongVisibility;
+  }
+  const Response response = co_await forward(exchange);
+  for (const Fields* const entry : entries_in(exchange.parameters)) {
+    const std::string id = queue_.id_of_receipt(text_at(*entry, "ReceiptHandle"));
+    if (id.empty() || !response || entry->at("VisibilityTimeout") != 0 ||
+        result_for(*entry, *response).is_null())
+      continue;
+    Job& job = *queue_.messages.at(id).job;
+    recorder.trace(recorder.run_of(job), "Your consumer makes " + job.name() + " visible again.");
+    if (!job.first_rejected_at) job.first_rejected_at = loop.now();
+    queue_.set_holder(id, nullptr);
+  }
+  co_return response;
+}
+
+// A message to another queue is an effect. One to the test queue is a retry, which the trial need not wait
+// for.
+Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
+  const bool is_retry = exchange.queue == queue_.name;
+  const std::vector<Fields*> entries = entries_in(exchange.parameters);
+  std::vector<Job*> jobs;
+  for (Fields* const entry : entries) {
+    if (is_retry) entry->erase("DelaySeconds");
+    jobs.push_back(recorder.job_named_in(json_text(*entry)));
+  }
+  const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
+  if (!may_pass) co_return std::nullopt;
+  const Response response = co_await forward(exchange);
+  for (std::size_t i = 0; response && i < entries.size(); ++i) {
+    const Fields result = result_for(*entries[i], *response);
+    if (jobs[i] == nullptr || result.is_null()) continue;
+    if (!is_retry) ++jobs[i]->messages["the queue " + exchange.queue];
+    if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
+    if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
+  }
+  co_return response;
+}
+
+Task<SqsProxy::Response> SqsProxy::call_other_service(Exchange exchange) {
+  const HttpRequest& request = exchange.request;
+  Job* job = recorder.job_named_in(request.target + "\n" + request.body);
+  Run& run = *exchange.connection->consumer->run;
+  if (job == nullptr && run.is_serial() && run.current() != nullptr && run.current()->is_out)
+    job = run.current();
+  traits.has_proxy = traits.has_proxy || job != nullptr;
+  const std::string target = request.field("X-Amz-Target");
+  Sight sight{MomentKind::calling, (target.empty() ? request.method : target.substr(target.find('.') + 1)) +
+                                       " to " + aws_service_of(request)};
+  const std::string detail = " (" + sight.operation + ")";
+  bool may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
+  if (!may_pass) co_return std::nullopt;
+  Response response = co_await forward(exchange);
+  sight.kind = MomentKind::called;
+  may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
+  if (!may_pass) response.reset();
+  co_return response;
+}
+
+}  // namespace ackboard::trial

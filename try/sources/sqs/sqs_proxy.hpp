@@ -1,0 +1,47 @@
+// The proxy between a consumer and the emulator. It reports deliveries, deletions and sent messages, and also
+// the requests to other AWS services, which arrive at the same address.
+#pragma once
+
+#include "try/sources/sqs/sqs_queue.hpp"
+
+namespace ackboard::trial {
+
+class SqsProxy : private SourceContext {
+ public:
+  SqsProxy(const SourceContext& context, SqsQueue& queue) : SourceContext(context), queue_(queue) {}
+
+  Task<> serve(ConnectionPointer connection);
+  // Whether the consumer is waiting for a message.
+  [[nodiscard]] bool is_polled_by(const Consumer& consumer) const { return polling_.contains(&consumer); }
+  [[nodiscard]] bool is_busy() const { return requests_at_emulator_ > 0; }
+  [[nodiscard]] const std::string& other_queue() const { return other_queue_; }
+
+ private:
+  struct Exchange {
+    HttpRequest request;
+    ConnectionPointer connection;
+    Fields parameters{};
+    std::string queue{};  // the name of the queue in the request
+  };
+  using Response = std::optional<HttpAnswer>;  // nothing if the connection must end
+
+  Task<Response> respond(Exchange exchange);
+  Task<Response> forward(Exchange exchange);
+  Task<Response> receive(Exchange exchange);
+  Task<bool> hand_over(Fields messages, ConnectionPointer connection);
+  Task<Response> remove(Exchange exchange);
+  Task<Response> change_visibility(Exchange exchange);
+  Task<Response> send(Exchange exchange);
+  Task<Response> call_other_service(Exchange exchange);
+
+  SqsQueue& queue_;
+  std::multiset<const Consumer*> polling_;
+  int requests_at_emulator_ = 0;
+  bool is_receiving_ = false;
+  std::string other_queue_;  // one that the consumer reads, but that --sqs does not name
+};
+
+// The URL of a queue at the proxy's port.
+std::string url_at_proxy(const std::string& queue_url, std::uint16_t port);
+
+}  // namespace ackboard::trial

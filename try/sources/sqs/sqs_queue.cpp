@@ -1,0 +1,194 @@
+#include "try/sources/sqs/sqs_queue.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kLargestBatch = 10;
+
+// What the consumer would read from this variable without the proxy.
+std::string given_variable(const TrialOptions& options, const char* name) {
+  for (const auto& [each, value] : options.environment) {
+    if (each == name) return value;
+  }
+  const char* const value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
+Fields one_field(const char* name, Fields value) { return Fields::object({{name, std::move(value)}}); }
+
+}  // namespace
+
+SqsQueue::SqsQueue(const SourceContext& context) : SourceContext(context) {
+  for (const char* const variable : {"AWS_DEFAULT_REGION", "AWS_REGION"}) {
+    if (const std::string value = given_variable(options, variable); !value.empty()) region = value;
+  }
+  const char* const usual = std::getenv("AWS_ENDPOINT_URL");
+  const std::string given = options.setting("emulator");
+  emulator_ = Url(given.empty() && usual != nullptr ? usual : given);
+  if (name.find_first_of(":/") != name.npos) {
+    loop.refuse("--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator");
+  } else if (emulator_.host.ends_with(".amazonaws.com") || emulator_.host.ends_with(".api.aws")) {
+    loop.refuse("the real SQS is not supported: use a local emulator, such as moto");
+  } else if (emulator_.scheme != "http" || emulator_.has_bad_port()) {
+    loop.refuse("--sqs needs a running emulator, such as moto: add --emulator http://127.0.0.1:PORT");
+  } else {
+    emulator_.host = resolve_allowed("the emulator", emulator_.host, options, loop);
+  }
+}
+
+Task<std::optional<HttpAnswer>> SqsQueue::forward(HttpRequest request) {
+  const auto port = static_cast<std::uint16_t>(emulator_.port.value_or(80));
+  const auto socket = std::make_shared<tcp::socket>(loop.io());
+  asio::steady_timer timeout(loop.io(), Timeouts::kBaselineProgress);
+  timeout.async_wait([socket](ErrorCode cancelled) {
+    if (!cancelled) socket->close(cancelled);
+  });
+  const ErrorCode error = co_await connect_to(*socket, emulator_.host, port);
+  request.keep_alive = false;
+  bool is_sent = false;
+  if (!error) is_sent = co_await write_request(*socket, request);
+  std::optional<HttpAnswer> response;
+  if (is_sent) response = co_await read_answer(*socket, request.method == "HEAD");
+  if (!response)
+    loop.refuse("the emulator at " + emulator_.host + ":" + std::to_string(port) + " does not respond" +
+                (error ? ": " + error.message() : ""));
+  co_return response;
+}
+
+// Emulators check no signature, but read the region and the service from it.
+Task<Fields> SqsQueue::call(std::string action, Fields parameters) {
+  if (!url.empty()) parameters["QueueUrl"] = url;
+  HttpRequest request{"POST", "/", json_text(parameters), {}, false};
+  request.fields = {{"Host", "127.0.0.1:" + std::to_string(emulator_.port.value_or(80))},
+                    {"Content-Type", "application/x-amz-json-1.0"},
+                    {"X-Amz-Target", "AmazonSQS." + action},
+                    {"X-Amz-Date", "20250101T000000Z"},
+                    {"Authorization", "AWS4-HMAC-SHA256 Credential=ackboard/20250101/" + region +
+                                          "/sqs/aws4_request, SignedHeaders=host, Signature=0"}};
+  const std::optional<HttpAnswer> response = co_await forward(request);
+  if (!response) co_return Fields();
+  const Fields body =
+      response->body.empty() ? Fields::object() : Fields::parse(response->body, nullptr, false);
+  if (response->status == 200 && body.is_object()) co_return body;
+  constexpr std::size_t kMostBytes = 200;
+  last_error_ = "status " + std::to_string(response->status) + ", " + response->body.substr(0, kMostBytes);
+  co_return Fields();
+}
+
+Task<> SqsQueue::open() {
+  Fields parameters = one_field("QueueName", name);
+  Fields queue = co_await call("GetQueueUrl", parameters);
+  if (is_fifo()) parameters["Attributes"]["FifoQueue"] = "true";
+  if (queue.is_null() && loop.is_ok()) queue = co_await call("CreateQueue", parameters);
+  url = text_at(queue, "QueueUrl");
+  if (url.empty()) co_return loop.refuse("the emulator cannot create the queue " + name + ": " + last_error_);
+  co_await check_attributes(true);
+}
+
+Task<> SqsQueue::check_attributes(bool must_be_empty) {
+  const Fields parameters = one_field("AttributeNames", Fields::array({"All"}));
+  const Fields response = co_await call("GetQueueAttributes", parameters);
+  const Fields& attributes = field_at(response, "Attributes");
+  for (const std::string state : {"", "NotVisible", "Delayed"}) {
+    const std::string count = text_at(attributes, "ApproximateNumberOfMessages" + state);
+    if (must_be_empty && !count.empty() && count != "0")
+      loop.refuse("the queue " + name + " is not empty. Purge it, or use another queue");
+  }
+  if (!text_at(attributes, "RedrivePolicy").empty())
+    loop.refuse("the queue " + name +
+                " has a redrive policy. Ackboard redelivers without waiting for the visibility timeout, so "
+                "payments would reach the dead-letter queue too early: use a queue without one");
+}
+
+Task<bool> SqsQueue::send(std::vector<Job*> jobs) {
+  std::vector<std::pair<std::string, Job*>> sent;
+  for (std::size_t start = 0; start < jobs.size(); start += kLargestBatch) {
+    Fields parameters;
+    for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
+      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, jobs[i]->id)}};
+      if (is_fifo()) entry["MessageGroupId"] = entry["MessageDeduplicationId"] = id_text(jobs[i]->id);
+      parameters["Entries"].push_back(std::move(entry));
+    }
+    const Fields response = co_await call("SendMessageBatch", parameters);
+    for (const Fields& entry : field_at(response, "Successful"))
+      sent.emplace_back(text_at(entry, "MessageId"), jobs.at(std::stoul(text_at(entry, "Id"))));
+  }
+  for (const auto& [id, job] : sent) add(id, *job);
+  if (sent.size() != jobs.size())
+    loop.refuse("the emulator rejects a message for " + name + ": " + last_error_);
+  co_return sent.size() == jobs.size();
+}
+
+Task<> SqsQueue::expire(std::string id) {
+  Fields parameters = one_field("ReceiptHandle", messages.at(id).receipts.back());
+  parameters["VisibilityTimeout"] = 0;
+  co_await call("ChangeMessageVisibility", parameters);
+  set_holder(id, nullptr);
+}
+
+Task<> SqsQueue::delete_all() {
+  std::vector<std::string> receipts;
+  std::size_t visible = 0;
+  for (const auto& [id, message] : std::exchange(messages, {})) {
+    if (message.holder) receipts.push_back(message.receipts.back());
+    if (!message.holder) ++visible;
+  }
+  // An emulator may allow PurgeQueue only once a minute, as SQS does.
+  for (std::size_t round = 0; round <= visible; ++round) {
+    for (const std::string& receipt : std::exchange(receipts, {})) {
+      const Fields parameters = one_field("ReceiptHandle", receipt);
+      co_await call("DeleteMessage", parameters);
+    }
+    if (round == visible) break;
+    const Fields parameters = one_field("MaxNumberOfMessages", kLargestBatch);
+    const Fields response = co_await call("ReceiveMessage", parameters);
+    for (const Fields& message : field_at(response, "Messages"))
+      receipts.push_back(text_at(message, "ReceiptHandle"));
+    if (receipts.empty()) break;
+  }
+}
+
+void SqsQueue::update(Job& job) {
+  job.is_settled = true;
+  job.is_out = false;
+  for (const auto& [id, message] : messages) {
+    if (message.job != &job) continue;
+    job.is_settled = false;
+    job.is_out = job.is_out || message.holder;
+  }
+  loop.notify();
+}
+
+SqsMessage& SqsQueue::add(const std::string& id, Job& job) {
+  SqsMessage& message = messages.try_emplace(id, SqsMessage{&job}).first->second;
+  update(job);
+  return message;
+}
+
+// From the third redelivery on, the pauses double, so that a lease can expire within a few deliveries.
+void SqsQueue::set_holder(const std::string& id, ConsumerPointer holder) {
+  const auto found = messages.find(id);
+  if (found == messages.end()) return;
+  SqsMessage& message = found->second;
+  message.holder = std::move(holder);
+  const std::uint32_t attempts = message.job->attempts;
+  if (attempts > 2)
+    message.due = loop.now() + Timeouts::kSlowAttempt * (1U << std::min(attempts - 3, 3U)) / 2;
+  update(*message.job);
+}
+
+void SqsQueue::remove(const std::string& id) {
+  if (const auto removed = messages.extract(id)) update(*removed.mapped().job);
+}
+
+std::string SqsQueue::id_of_receipt(const std::string& receipt) const {
+  for (const auto& [id, message] : messages) {
+    if (std::ranges::count(message.receipts, receipt) > 0) return id;
+  }
+  return "";
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,55 @@
+// The test queue at the emulator, and the state of each message that the trial has in it.
+#pragma once
+
+#include "try/core/address.hpp"
+#include "try/core/http.hpp"
+#include "try/services/provider/fields.hpp"
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+
+struct SqsMessage {
+  Job* job = nullptr;
+  std::vector<std::string> receipts{};  // one for each delivery
+  ConsumerPointer holder{};             // nullptr while the message is visible
+  Elapsed due{0};                       // it is not delivered before this time
+};
+
+class SqsQueue : private SourceContext {
+ public:
+  explicit SqsQueue(const SourceContext& context);
+
+  // Creates the queue if it is missing. Fails the trial if it has messages or a dead-letter queue.
+  Task<> open();
+  Task<> check_attributes(bool must_be_empty);
+  Task<bool> send(std::vector<Job*> jobs);
+  // Ends the visibility timeout of a message now.
+  Task<> expire(std::string id);
+  Task<> delete_all();
+
+  // Returns nothing, and fails the trial, if the emulator does not respond.
+  Task<std::optional<HttpAnswer>> forward(HttpRequest request);
+
+  // These record what the emulator has done, and keep `is_out` and `is_settled` of the job up to date.
+  SqsMessage& add(const std::string& id, Job& job);
+  void set_holder(const std::string& id, ConsumerPointer holder);
+  void remove(const std::string& id);
+
+  // The message that was delivered with this receipt handle, or an empty string.
+  [[nodiscard]] std::string id_of_receipt(const std::string& receipt) const;
+  [[nodiscard]] bool is_fifo() const { return name.ends_with(".fifo"); }
+
+  const std::string name = options.setting("sqs");
+  std::string url, region = "us-east-1";
+  std::map<std::string, SqsMessage> messages;  // by ID, until they are deleted
+
+ private:
+  // Returns null if the emulator responds with an error.
+  Task<Fields> call(std::string action, Fields parameters);
+  void update(Job& job);
+
+  Url emulator_{""};
+  std::string last_error_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,64 @@
+#include "try/sources/unsupported.hpp"
+
+#include <array>
+#include <boost/algorithm/string/case_conv.hpp>
+
+#include "try/core/address.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+struct OtherBroker {
+  std::string_view name, scheme;  // a scheme may go on, as in "pulsar+ssl"
+  int port = 0;
+};
+
+constexpr std::array kOtherBrokers{OtherBroker{"Kafka", "kafka", 9092},
+                                   OtherBroker{"Kafka", "plaintext"},
+                                   OtherBroker{"Kafka", "sasl_"},
+                                   OtherBroker{"NATS", "nats", 4222},
+                                   OtherBroker{"Pulsar", "pulsar", 6650},
+                                   OtherBroker{"MQTT", "mqtt", 1883},
+                                   OtherBroker{"STOMP", "stomp", 61613},
+                                   OtherBroker{"Azure Service Bus", "sb"},
+                                   OtherBroker{"Google Pub/Sub", "gcppubsub"}};
+
+// A port decides only where there is no scheme.
+std::string_view other_broker_at(const std::string& address) {
+  const Url url(address.find("://") == address.npos ? "://" + address.substr(0, address.find(',')) : address);
+  for (const OtherBroker& broker : kOtherBrokers) {
+    if (url.scheme.empty() ? broker.port != 0 && url.port == broker.port
+                           : boost::to_lower_copy(url.scheme).starts_with(broker.scheme))
+      return broker.name;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string unsupported_address_error(const TrialOptions& options) {
+  const auto error = [](std::string_view name) {
+    return std::string(name) +
+           " is not supported. Ackboard can deliver payments by --webhook (HTTP), --queue (RabbitMQ), --sqs, "
+           "or "
+           "--enqueue (a queue in Redis or a database)";
+  };
+  for (const char* const option : {"broker", "queue", "webhook", "sqs", "emulator"}) {
+    if (const std::string_view name = other_broker_at(options.setting(option)); !name.empty())
+      return error(name);
+  }
+  // Kafka tells its clients the brokers' own addresses, so they would bypass a proxy.
+  for (const auto& [name, address] : options.pairs("proxy")) {
+    if (other_broker_at(address) == "Kafka") return error("Kafka");
+  }
+  for (const std::string option : {"broker", "queue"}) {
+    const Url url(options.setting(option));
+    if (url.scheme.starts_with("redis") || url.scheme.starts_with("postgres"))
+      return "a queue in Redis or PostgreSQL is not supported by --" + option + ": use --enqueue";
+    if (url.scheme == "sqs" || url.host.starts_with("sqs."))
+      return "SQS is not supported by --" + option + ": use --sqs NAME with a local emulator";
+  }
+  return "";
+}
+
+}  // namespace ackboard::trial
