@@ -129,6 +129,9 @@ TEST_CASE("SQS workers with a bug fail at the fault that exposes it", "[long][re
   CHECK(result_of(moto.trial("naive", "twin before the charge", "payments.fifo")) == kTwice);
   CHECK(result_of(moto.trial("deletes_first", "kill after the acknowledgment")) == kLost);
   CHECK(result_of(moto.trial("marks_first", "kill after the request")) == kLost);
+  CHECK(result_of(moto.trial("marks_first", "fail at the AWS request")) == kLost);
+  CHECK(result_of(moto.trial("swallows_send_error", "fail at the publish")) ==
+        "payment 1 never published to the queue receipts");
   CHECK(result_of(moto.trial("notifies_last", "kill at the publish")) ==
         "payment 1 never published to the queue receipts");
   CHECK(failures_in(moto.trial("keyed_by_message", "")) ==

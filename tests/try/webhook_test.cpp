@@ -50,6 +50,12 @@ TEST_CASE("a search before a charge does not prevent a second one, but an object
                     {{"event", "payment_intent.amount_capturable_updated"}}) == "holds");
 }
 
+TEST_CASE("the SDK's own retries do not hide an error that the endpoint swallows", "[real]") {
+  NEEDS_NODE_PACKAGE("stripe");
+  CHECK(result_of(one_fault("fail before the charge", {"node", "stripe_endpoint.js", "swallow"},
+                            {{"webhook", "/webhook"}})) == "payment 1 never charged");
+}
+
 TEST_CASE("the provider stripe redirects Stripe's Node SDK", "[real]") {
   NEEDS_NODE_PACKAGE("stripe");
   const Settings stripe{{"provider", "stripe"}};

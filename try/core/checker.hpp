@@ -11,7 +11,7 @@ inline constexpr const char* kNothingToCount =
     "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, and there is no --effects "
     "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
     "shop.db 'select order_id, count(*) from payments group by 1'\". If your consumer ignores this kind of "
-    "event, choose another with --event or --payload.";
+    "event, choose another with --event or --payload, or change its fields with --objects.";
 
 inline constexpr const char* kWhatToTry =
     " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "

@@ -105,6 +105,8 @@ class MockProvider : public Service, private ServiceContext {
       if (!answer) break;
       HttpAnswer response{answer->status, answer->body};
       if (answer->is_replay) response.fields.emplace_back("Idempotent-Replayed", "true");
+      // Otherwise the SDK's own retry would hide the error from the consumer's code, as an outage does not.
+      if (answer->status == 503) response.fields.emplace_back("Stripe-Should-Retry", "false");
       const bool is_written = co_await write_answer(connection->socket, response, request->keep_alive);
       if (!is_written || !request->keep_alive) break;
     }

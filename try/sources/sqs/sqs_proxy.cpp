@@ -41,6 +41,19 @@ std::string aws_service_of(const HttpRequest& request) {
   return scope.size() == signature.size() ? "AWS" : scope.substr(scope.rfind('/') + 1);
 }
 
+// An SDK would retry a 5xx by itself, and the consumer's own code would never see the error.
+HttpAnswer access_denied(const HttpRequest& request) {
+  if (request.field("Content-Type").find("json") != std::string::npos)
+    return {403,
+            R"({"__type":"AccessDeniedException","message":"Injected by Ackboard."})",
+            {{"Content-Type", request.field("Content-Type")}, {"x-amzn-ErrorType", "AccessDeniedException"}}};
+  const std::string error =
+      "<Error><Code>AccessDenied</Code><Message>Injected by Ackboard.</Message></Error>";
+  return {403,
+          aws_service_of(request) == "s3" ? error : "<ErrorResponse>" + error + "</ErrorResponse>",
+          {{"Content-Type", "text/xml"}}};
+}
+
 }  // namespace
 
 std::string url_at_proxy(const std::string& queue_url, std::uint16_t port) {
@@ -211,6 +224,7 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   }
   const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
   if (!may_pass) co_return std::nullopt;
+  if (std::exchange(exchange.connection->error, {})) co_return access_denied(exchange.request);
   const Response response = co_await forward(exchange);
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);
@@ -233,7 +247,9 @@ Task<SqsProxy::Response> SqsProxy::call_other_service(Exchange exchange) {
   Sight sight{MomentKind::calling, (target.empty() ? request.method : target.substr(target.find('.') + 1)) +
                                        " to " + aws_service_of(request)};
   const std::string detail = " (" + sight.operation + ")";
-  bool may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
+  bool may_pass = co_await injector.at(MomentKind::aws_requested, job, exchange.connection);
+  if (std::exchange(exchange.connection->error, {})) co_return access_denied(request);
+  if (may_pass) may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
   if (!may_pass) co_return std::nullopt;
   Response response = co_await forward(exchange);
   sight.kind = MomentKind::called;

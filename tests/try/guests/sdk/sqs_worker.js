@@ -47,6 +47,12 @@ const designs = {
     await charge(order, order).catch(() => client.send(new sqs.SendMessageCommand({ QueueUrl, MessageBody: message.Body, DelaySeconds: 600 })));
     await remove(message);
   },
+  swallows_send_error: async (order, message) => {
+    await charge(order, order);
+    const receipts = await client.send(new sqs.CreateQueueCommand({ QueueName: "receipts" }));
+    await client.send(new sqs.SendMessageCommand({ QueueUrl: receipts.QueueUrl, MessageBody: order })).catch(console.error);
+    await remove(message);
+  },
   notifies_last: async (order, message) => {
     await designs.keyed(order, message);
     const receipts = await client.send(new sqs.CreateQueueCommand({ QueueName: "receipts" }));

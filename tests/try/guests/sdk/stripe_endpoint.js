@@ -62,6 +62,7 @@ const designs = {
   keyed: (object) => stripe.paymentIntents.create(confirmed(object), { idempotencyKey: object.id }),
   // The SDK adds a random key, which covers only its own retries.
   unkeyed: (object) => stripe.paymentIntents.create(confirmed(object)),
+  swallow: (object) => designs.keyed(object).catch(console.error),
   search_first: async (object) => {
     const found = await stripe.paymentIntents.search({ query: `metadata['order']:'${object.metadata.order_id}'` });
     if (found.data.length === 0) await designs.unkeyed(object);
