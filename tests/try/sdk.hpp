@@ -9,6 +9,8 @@
 
 using Settings = std::map<std::string, std::string>;
 
+inline const std::string kTwice = "payment 1 charged twice", kLost = "payment 1 never charged";
+
 // A trial of one fault on one payment.
 inline ackboard::trial::TrialOptions one_fault(const std::string& fault, Names command, Settings settings) {
   ackboard::trial::TrialOptions options;

@@ -14,7 +14,6 @@ using namespace ackboard::trial;
 
 namespace {
 
-const std::string kTwice = "payment 1 charged twice", kLost = "payment 1 never charged";
 const std::string kMoto = ACKBOARD_SOURCE_DIR "/build/moto/bin/moto_server";
 
 // A server on a free loopback port, which is appended to its command.
@@ -105,7 +104,7 @@ TEST_CASE("the address of a broker that is not supported is refused in those wor
       " try --queue payments --broker kafka://127.0.0.1:9092 -- true 2>&1 | grep 'Kafka is not supported'"));
 }
 
-TEST_CASE("--sqs and --enqueue refuse options that cannot work") {
+TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
   const auto error_with = [](const Settings& settings) {
     return result_of(one_fault("", {"true", ""}, settings));
   };

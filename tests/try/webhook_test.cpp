@@ -12,8 +12,6 @@ using ackboard::TemporaryFolder;
 
 namespace {
 
-const std::string kTwice = "payment 1 charged twice";
-
 TrialOptions killed_after_charge(Names command, Settings settings = {}) {
   settings["webhook"] = "/webhook";
   return one_fault("kill after the charge", std::move(command), std::move(settings));
@@ -53,7 +51,7 @@ TEST_CASE("a search before a charge does not prevent a second one, but an object
 TEST_CASE("the SDK's own retries do not hide an error that the endpoint swallows", "[real]") {
   NEEDS_NODE_PACKAGE("stripe");
   CHECK(result_of(one_fault("fail before the charge", {"node", "stripe_endpoint.js", "swallow"},
-                            {{"webhook", "/webhook"}})) == "payment 1 never charged");
+                            {{"webhook", "/webhook"}})) == kLost);
 }
 
 TEST_CASE("the provider stripe redirects Stripe's Node SDK", "[real]") {
