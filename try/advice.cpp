@@ -49,6 +49,7 @@ class Symptoms {
     return first_has(action) && first_->faults.back().action == action &&
            first_->faults.back().moment.kind == kind;
   }
+  [[nodiscard]] bool uses_enqueue() const { return answer.source->selector.name == "enqueue"; }
   [[nodiscard]] bool is_only_concurrent() const { return answer.crowd && first_ == &*answer.crowd; }
   // Whether nothing failed and a run is inconclusive for this reason.
   [[nodiscard]] bool doubts(Doubt doubt) const {
@@ -172,7 +173,10 @@ constexpr std::array kAdviceRules{
                "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there "
                "is no lease, treat this as a failure: your consumer will never accept the payment. Respond "
                "to a duplicate with 2xx."},
-    AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits); },
+    AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits) && seen.uses_enqueue(); },
+               "Shorten the queue's timers for the trial (BullMQ: lockDuration and stalledInterval; pg-boss: "
+               "expireInSeconds and maintenanceIntervalSeconds), or outlast them with --wait."},
+    AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits) && !seen.uses_enqueue(); },
                "Shorten the retry delay to less than 30 s for the trial."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::other_call); },
                "Check whether that request moves money. Your consumer sends it only after a fault, so "

@@ -115,6 +115,8 @@ TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
   CHECK(mentions(error_with({{"enqueue", "true {id}"}}), "needs the store"));
   Settings settings{{"enqueue", "true {id}"}, {"database", "postgres://" + closed + "/test"}};
   CHECK(mentions(error_with(settings), "needs --unfinished"));
+  settings["unfinished"] = "echo job 14";
+  CHECK(mentions(error_with(settings), "the queue is not empty"));
   settings["unfinished"] = "true";
   CHECK(mentions(error_with(settings), "the --unfinished command does not print"));
 }

@@ -44,6 +44,7 @@ struct Timeouts {
   // The broker's acknowledgment timeout outlasts most retry delays. Celery notices a dead child after 10 s.
   static constexpr Millis kAcknowledgment{6'000}, kAcknowledgmentOfChild{14'000};
   static constexpr Millis kQueueWarmUp{5'000};  // a queue in a database shows its maintenance twice
+  static constexpr Millis kStalledJob{75'000};  // by default, BullMQ redelivers after up to 60 s
   static constexpr Millis kQueueHop{1'000};     // from one queue to another, on a busy machine
 };
 

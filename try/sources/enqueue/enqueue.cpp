@@ -33,6 +33,17 @@ class EnqueueSource : public Source, private SourceContext {
     }
   }
 
+  // A job of an earlier trial would be taken for the current payment. The command may fail here, because the
+  // worker may not have created the queue yet.
+  Task<> start() override {
+    const std::optional<std::string> output =
+        co_await supervisor.run_command("unfinished", options.setting("unfinished"), true);
+    if (output && output->find_first_not_of(" \t\r\n") != output->npos)
+      loop.fail(TrialEnd::bad_input,
+                "the queue is not empty: --unfinished must print nothing before a trial. Remove its jobs",
+                *output);
+  }
+
   void attach(const ConsumerPointer& /*consumer*/) override {}
 
   Task<bool> deliver(Run& run) override {
@@ -175,7 +186,7 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   const std::string command_ = options.setting("enqueue");
-  Millis patience_ = std::max(Timeouts::kLease, options.wait);
+  Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
   Millis longest_recovery_{0};  // from adding a job until the queue had finished it, with a kill in between
 };
 

@@ -93,7 +93,7 @@ class SqsSource : public Source, private SourceContext {
       const std::size_t before = run.story.size();
       co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
       const bool is_rejected = job.first_rejected_at || proxy_.is_polled_by(*second);
-      if (run.story.size() == before && !proxy_.is_busy() && !waiter.holds_for_lease(since, is_rejected))
+      if (run.story.size() == before && !queue_.is_busy() && !waiter.holds_for_lease(since, is_rejected))
         break;
     }
     loop.spawn(waiter.retire(paused));
@@ -106,7 +106,7 @@ class SqsSource : public Source, private SourceContext {
 
  private:
   Task<> clear() {
-    while (proxy_.is_busy()) co_await loop.sleep(Timeouts::kRetirePoll);
+    while (queue_.is_busy()) co_await loop.sleep(Timeouts::kRetirePoll);
     co_await queue_.delete_all();
   }
 
@@ -153,7 +153,7 @@ class SqsSource : public Source, private SourceContext {
     if (run.is_baseline() || is_held_up || !proxy_.is_polled_by(*consumer)) co_return false;
     const std::size_t before = progress_of(run);
     const Condition goes_on = [&] {
-      return progress_of(run) != before || proxy_.is_busy() || run.is_stalled || consumer->is_retired;
+      return progress_of(run) != before || queue_.is_busy() || run.is_stalled || consumer->is_retired;
     };
     co_await waiter.until_idle(consumer, 2 * waiter.blocked_window(), Timeouts::kIdleLimit, goes_on);
     co_return !goes_on() && !consumer->is_dead;

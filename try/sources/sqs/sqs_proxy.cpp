@@ -112,11 +112,12 @@ Task<SqsProxy::Response> SqsProxy::forward(Exchange exchange) {
   if (!exchange.parameters.is_null()) exchange.request.body = json_text(exchange.parameters);
   for (const char* const name : {"Expect", "Accept-Encoding", "Transfer-Encoding", "Connection"})
     erase_headers(exchange.request.fields, name);
-  // A poll of another queue may stay at the emulator for as long as the consumer lives.
-  const int weight = exchange.queue == queue_.name ? 1 : 0;
-  requests_at_emulator_ += weight;
-  Response response = co_await queue_.forward(exchange.request);
-  requests_at_emulator_ -= weight;
+  Response response;
+  if (exchange.queue == queue_.name) {
+    response = co_await queue_.forward_in_turn(exchange.request);
+  } else {  // a long poll of another queue must not hold up the trial
+    response = co_await queue_.forward(exchange.request);
+  }
   if (!response) co_return response;
   for (const char* const name : {"Transfer-Encoding", "Connection"}) erase_headers(response->fields, name);
   co_return response;

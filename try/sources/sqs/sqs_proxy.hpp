@@ -13,7 +13,6 @@ class SqsProxy : private SourceContext {
   Task<> serve(ConnectionPointer connection);
   // Whether the consumer is waiting for a message.
   [[nodiscard]] bool is_polled_by(const Consumer& consumer) const { return polling_.contains(&consumer); }
-  [[nodiscard]] bool is_busy() const { return requests_at_emulator_ > 0; }
   [[nodiscard]] const std::string& other_queue() const { return other_queue_; }
 
  private:
@@ -36,7 +35,6 @@ class SqsProxy : private SourceContext {
 
   SqsQueue& queue_;
   std::multiset<const Consumer*> polling_;
-  int requests_at_emulator_ = 0;
   bool is_receiving_ = false;
   std::string other_queue_;  // one that the consumer reads, but that --sqs does not name
 };

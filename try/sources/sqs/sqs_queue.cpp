@@ -58,6 +58,14 @@ Task<std::optional<HttpAnswer>> SqsQueue::forward(HttpRequest request) {
   co_return response;
 }
 
+Task<std::optional<HttpAnswer>> SqsQueue::forward_in_turn(HttpRequest request) {
+  for (const std::size_t turn = turns_++; finished_turns_ < turn;) co_await loop.changed();
+  const std::optional<HttpAnswer> response = co_await forward(std::move(request));
+  ++finished_turns_;
+  loop.notify();
+  co_return response;
+}
+
 // Emulators check no signature, but read the region and the service from it.
 Task<Fields> SqsQueue::call(std::string action, Fields parameters) {
   if (!url.empty()) parameters["QueueUrl"] = url;
@@ -68,7 +76,7 @@ Task<Fields> SqsQueue::call(std::string action, Fields parameters) {
                     {"X-Amz-Date", "20250101T000000Z"},
                     {"Authorization", "AWS4-HMAC-SHA256 Credential=ackboard/20250101/" + region +
                                           "/sqs/aws4_request, SignedHeaders=host, Signature=0"}};
-  const std::optional<HttpAnswer> response = co_await forward(request);
+  const std::optional<HttpAnswer> response = co_await forward_in_turn(request);
   if (!response) co_return Fields();
   const Fields body =
       response->body.empty() ? Fields::object() : Fields::parse(response->body, nullptr, false);

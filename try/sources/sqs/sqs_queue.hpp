@@ -29,6 +29,9 @@ class SqsQueue : private SourceContext {
 
   // Returns nothing, and fails the trial, if the emulator does not respond.
   Task<std::optional<HttpAnswer>> forward(HttpRequest request);
+  // Like forward(), but one at a time. moto can undo a deletion if two requests for one queue overlap.
+  Task<std::optional<HttpAnswer>> forward_in_turn(HttpRequest request);
+  [[nodiscard]] bool is_busy() const { return finished_turns_ < turns_; }
 
   // These record what the emulator has done, and keep `is_out` and `is_settled` of the job up to date.
   SqsMessage& add(const std::string& id, Job& job);
@@ -50,6 +53,7 @@ class SqsQueue : private SourceContext {
 
   Url emulator_{""};
   std::string last_error_;
+  std::size_t turns_ = 0, finished_turns_ = 0;
 };
 
 }  // namespace ackboard::trial
