@@ -156,7 +156,8 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
 // "{providr}" in a variable would reach the guest as it is.
 std::string fault_of_address(const std::string& name, const std::string& value,
                              const trial::TrialOptions& options) {
-  std::vector<std::string> words{"provider", "port", "queue_port", "database", "database_port", "smtp_port"};
+  std::vector<std::string> words{"provider",      "port",      "queue_port", "database",
+                                 "database_port", "smtp_port", "smtps_port"};
   for (const auto& proxy : options.pairs("proxy"))
     words.insert(words.end(), {proxy.first, proxy.first + "_port"});
   const std::vector<std::string_view> known(words.begin(), words.end());

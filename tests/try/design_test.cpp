@@ -85,6 +85,12 @@ TEST_CASE("what a consumer does is told by what was seen and by how it took the 
   CHECK(design_text(careful) == "call, ack");
 }
 
+TEST_CASE("a key that changes with a redelivery is no business ID, even if no fault does harm") {
+  TrialAnswer answer = answer_with(charge_and_acknowledge("random"));
+  answer.changes_keys = true;
+  CHECK(design_text(design_of(answer).value()).find("business_id") == std::string::npos);
+}
+
 TEST_CASE("an effect without an observed commit has no handler") {
   TrialAnswer answer = answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}});
   answer.counts_rows = true;

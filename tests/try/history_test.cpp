@@ -185,7 +185,8 @@ TEST_CASE("history: a bug that affects only the third payment is found there") {
 
 TEST_CASE("history: an error after the charge is planned only for a consumer that changes its key") {
   const SavedTrial trial("webhook-new-key");
-  CHECK(trial.planned(Stage::late_errors, 12) == Names{"fail after the charge of job 1"});
+  CHECK(trial.planned(Stage::late_errors, 12) ==
+        Names{"fail after the charge of job 1", "outage before the charge of job 1"});
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"fail after the charge"});
   CHECK(SavedTrial("queue-keyed").planned(Stage::late_errors, 12).empty());
 }

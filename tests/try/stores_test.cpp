@@ -165,6 +165,16 @@ TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is 
   CHECK(has(unavoidable.notes.at(0), "sent a mail more than once"));
 }
 
+TEST_CASE_METHOD(Shop, "retries hide a swallowed error from one failure, but not from an outage", "[real]") {
+  NEEDS_PYTHON();
+  options.settings["smtp"] = "true";
+  options.settings["skip"] = "kill, cut, twin";
+  options.environment.emplace_back("SMTP_PORT", "{smtps_port}");
+  const TrialAnswer answer = trial("mail_with_tls_and_retries");
+  CHECK(names_of(answer, Outcome::holds) == Names{"fail before the mail"});
+  CHECK(names_of(answer, Outcome::lost) == Names{"outage before the mail"});
+}
+
 TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[real]") {
   NEEDS_PYTHON();
   NEEDS("redis-server --version");
@@ -176,6 +186,13 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
     CHECK(answer.rows.at(0).found == "payment 1 never counted");
     CHECK(cause_of(answer, answer.rows.at(0)).ends_with("(RPUSH to redis)."));
     CHECK(found("redis_script", "cut after the request of job 1").empty());
+  }
+  SECTION("with a proxy that the endpoint ignores, the error names the address that it tried") {
+    const std::string closed = "127.0.0.1:" + std::to_string(free_port());
+    options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+    options.environment.emplace_back("REDIS_URL", "redis://" + closed);
+    CHECK(
+        has(trial("redis_script").trouble, "It never connected to the proxy for redis. It tried " + closed));
   }
   SECTION("without it, the result names the server") {
     options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
@@ -242,6 +259,17 @@ TEST_CASE_METHOD(ShopWithPostgres, "correct endpoints pass all faults with each 
   options.settings["smtp"] = "true";
   REQUIRE(works(sqlite("pragma journal_mode = wal")));
   check_passes("mail_before_record");
+}
+
+TEST_CASE_METHOD(Shop, "a retry after the response is awaited, although kills have lost payments",
+                 "[long][real]") {
+  NEEDS_PYTHON();
+  options.jobs = 2;
+  options.settings["smtp"] = "true";
+  options.settings["skip"] = "twin, cut at, cut after, cut before the answer";
+  const Names lost = names_of(trial("mail_in_background"), Outcome::lost);
+  CHECK(lost.size() >= 4);
+  for (const std::string& fault : lost) CHECK(fault.starts_with("kill"));
 }
 
 TEST_CASE_METHOD(Shop, "a proxy needs a port, and permission for a host that is not loopback") {

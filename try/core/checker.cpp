@@ -255,6 +255,17 @@ TrialRow judge(const History& history, const Run& run, const SourceKind& source)
   return row;
 }
 
+bool changes_key(const Run& run) {
+  if (run.faults.front().action != FaultAction::kill || run.faults.front().moment.kind != MomentKind::charged)
+    return false;
+  const Moment& killed = run.faults.front().moment;
+  std::vector<Sight> requests = run.jobs[killed.job - 1].sights;
+  std::erase_if(requests, [](const Sight& sight) { return sight.kind != MomentKind::requested; });
+  // The redelivery starts again with the first request.
+  return killed.count < requests.size() && requests[killed.count].operation == requests.front().operation &&
+         requests[killed.count].key != requests.front().key;
+}
+
 // Whether the consumer retried a request after a connection reset, without a redelivery.
 bool retries_request(const History& history, const Run& run) {
   const auto [action, moment] = run.faults.front();
@@ -376,6 +387,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   for (const Run& run : finished_runs(history)) {
     TrialRow row = judge(history, run, *answer.source);
     if (run.is_serial() || answer.is_one_fault) {
+      answer.changes_keys = answer.changes_keys || changes_key(run);
       answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
       (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
       continue;

@@ -50,6 +50,10 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
         !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action));
   loop.notify();
   if (run.is_baseline()) co_await probe_.at(point, *job);
+  if (!hits && is_in_outage(point, *job)) {
+    recorder.trace(run, std::string(point_of(point, kind_).error), StoryLine::Kind::fault);
+    connection->error = FaultAction::fail;
+  }
   if (!hits) co_return true;
   run.moments_at_hit = run.moments.size();
   bool may_pass = true;
@@ -160,6 +164,11 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
                    : "The provider responds that the first request is still in progress (409).");
       connection->error = fault.action;
       break;
+    case FaultAction::outage:
+      announce(point_of(fault.moment.kind, kind_).error);
+      connection->error = FaultAction::fail;
+      outage_ = {&job, fault.moment.kind, job.attempts, loop.now() + Timeouts::kOutage};
+      break;
     case FaultAction::stall:
       announce("The provider delays its response.");
       co_await stall(run, connection);
@@ -175,6 +184,11 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
       break;
   }
   co_return !connection->consumer->is_dead;
+}
+
+bool Injector::is_in_outage(MomentKind point, const Job& job) const {
+  return outage_.job == &job && outage_.point == point && outage_.delivery == job.attempts &&
+         loop.now() < outage_.end;
 }
 
 Task<> Injector::stall(Run& run, ConnectionPointer connection) {

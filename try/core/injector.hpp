@@ -32,6 +32,7 @@ class Injector : private TrialContext {
   Task<bool> at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection);
   Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);
   Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
+  [[nodiscard]] bool is_in_outage(MomentKind point, const Job& job) const;
   Task<> stall(Run& run, ConnectionPointer connection);
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
 
@@ -43,6 +44,12 @@ class Injector : private TrialContext {
   std::weak_ptr<Consumer> last_hit_;
   Elapsed database_free_at_{0};  // in a saturated run
   bool is_database_stalled_ = false;
+  struct Outage {
+    const Job* job = nullptr;
+    MomentKind point{};
+    std::uint32_t delivery = 0;
+    Elapsed end{0};
+  } outage_;
 };
 
 }  // namespace ackboard::trial

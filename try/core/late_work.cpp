@@ -10,7 +10,10 @@ namespace ackboard::trial {
 Millis LateWork::patience(const Run& run) const {
   constexpr int kMostFailedWaits = 3;
   if (traits.has_relay && !traits.relay_has_failed) return Timeouts::kLease;
-  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits) return Millis(0);
+  // Work that kills have lost says nothing about the retries of a process that survives.
+  const bool may_retry =
+      works_after_ack(history) && std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) == 0;
+  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits && !may_retry) return Millis(0);
   const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
     std::set<std::string> missing = missing_effects(history, job);
     for (const std::string& destination : history.baseline.destinations) missing.erase(destination);

@@ -64,7 +64,9 @@ ActionWords action_words(FaultAction action) {
       ActionWords{"replay", "older event arrives again", " received an older event for ",
                   " again after the newer one"},
       ActionWords{"republish", "publisher's duplicate", " received the message for ",
-                  " again, because the publisher sent it twice"}};
+                  " again, because the publisher sent it twice"},
+      ActionWords{"outage", "errors for all retries", " received an error ",
+                  ", and for each of its retries"}};
   return kWords.at(static_cast<std::size_t>(action));
 }
 

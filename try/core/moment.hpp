@@ -68,6 +68,7 @@ enum class FaultAction : std::uint8_t {
   late_event,  // an older event that was never delivered before
   replay,      // an older event that was also delivered first, in the right order
   republish,
+  outage,  // like `fail`, but for every retry until the consumer gives up the delivery
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -78,7 +79,7 @@ inline bool is_extra(FaultAction action) {
 }
 
 inline bool is_error(FaultAction action) {
-  return action == FaultAction::fail || action == FaultAction::busy;
+  return action == FaultAction::fail || action == FaultAction::busy || action == FaultAction::outage;
 }
 inline bool makes_copy(FaultAction action) {
   return action == FaultAction::twin || action == FaultAction::replica;

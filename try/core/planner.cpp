@@ -40,6 +40,11 @@ bool relies_on_first_copy(const Run& run) {
   return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
 }
 
+bool can_have_outage(const Moment& moment) {
+  return moment.kind == MomentKind::requested || moment.kind == MomentKind::looked_up ||
+         moment.kind == MomentKind::queried || moment.kind == MomentKind::mailing;
+}
+
 struct Planner {
   const TrialOptions& options;
   const History& history;
@@ -88,6 +93,26 @@ struct Planner {
       if (action != FaultAction::fail || moment.kind != MomentKind::requested) continue;
       if (!options.provider.knows_keys || !retry_with_same_key(run))
         add({{FaultAction::fail, {MomentKind::charged, moment.job, moment.count}}});
+    }
+  }
+
+  // A retry within the delivery hides what the consumer does with an error, so its retries must fail too.
+  void add_outages() {
+    const Job& usual = history.fault_free().jobs.front();
+    for (const Run& run : finished_runs(history)) {
+      const auto [action, moment] = run.faults.front();
+      const Job& job = run.jobs.front();
+      if (action == FaultAction::fail && moment.job == 1 && can_have_outage(moment) &&
+          job.attempts == usual.attempts &&
+          count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind))
+        add({{FaultAction::outage, moment}});
+    }
+  }
+
+  // Any of them can be selected with --fault, where no earlier run shows the retry.
+  void add_all_outages() {
+    for (const Moment& moment : history.fault_free().moments) {
+      if (can_have_outage(moment)) add({{FaultAction::outage, moment}});
     }
   }
 
@@ -186,10 +211,12 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
            single_faults(history.fault_free().moments, planner.source, planner.further()))
         planner.add({fault});
       if (!options.fault.empty()) planner.add_extras();
+      if (!options.fault.empty()) planner.add_all_outages();
       if (!options.fault.empty() && can_attribute) planner.add_saturated();
       return planner.select(first);
     case Stage::late_errors:
       if (looks_further) planner.add_late_errors();
+      if (looks_further) planner.add_outages();
       break;
     case Stage::extras:
       if (looks_further) planner.add_extras();
@@ -209,6 +236,9 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
     case Stage::concurrent_faults:
       if (!options.fault.empty() || !can_attribute || !ends_with_concurrent_run(history)) break;
       planner.add_concurrent_faults();
+      std::erase_if(planner.planned, [&](const FaultSchedule& each) {
+        return is_skipped(options, fault_name(each.faults, planner.source));
+      });
       planner.add_saturated();
   }
   return {planner.planned};

@@ -24,6 +24,7 @@ struct Timeouts {
   static constexpr Millis kClose{3'000};          // for a server to confirm the end of a connection
   static constexpr Millis kConcurrentRun{5'000};  // the work in a concurrent run, if it is done serially
   static constexpr Millis kProbes{4'000};         // for all counts while the fault-free run is paused
+  static constexpr Millis kOutage{5'000};         // outlasts the retries of common SDKs; less than kResponse
   // A slow database serves one query or commit at a time.
   static constexpr Millis kSlowQuery{3}, kSlowCommit{25};
   // Work that comes late.

@@ -90,7 +90,7 @@ Task<bool> Waiter::until_processed(const Job& job) {
   Millis window = Timeouts::kAfterJob;
   if (run.is_baseline()) {
     const bool has_effects = co_await until_baseline_effects(job, consumer);
-    if (!has_effects) {
+    if (!has_effects && options.setting("smtp").empty()) {  // the mail server has a better message
       loop.fail(TrialEnd::guest_failed, kNothingToCount, supervisor_.last_output());
       co_return true;
     }

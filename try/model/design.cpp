@@ -37,6 +37,7 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
         sight.key.find("{id}") != std::string::npos || sight.key.find("{number}") != std::string::npos;
     keys = names_job ? std::vector<std::string>{"business_id"}
                      : std::vector<std::string>{"business_id", "per_call", "fresh", "delivery_tag"};
+    if (answer.changes_keys && !names_job) std::erase(keys, "business_id");
     if (sight.key.find(kMessageId) != std::string::npos) keys = {"message_id"};
   }
   return keys;

@@ -4,6 +4,7 @@ import os
 import smtplib
 import socket
 import sqlite3
+import ssl
 import sys
 import threading
 from collections import deque
@@ -69,8 +70,28 @@ def trusts_events(body):
 
 def mail(order):
     with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"]), "shop") as server:
+        server.starttls(context=ssl.create_default_context())
         server.login("shop", "secret")
         server.sendmail("shop@example.test", "buyer@example.test", "Thank you for " + order)
+
+
+def mail_with_tls_and_retries(order):
+    for _ in range(3):
+        try:
+            with smtplib.SMTP_SSL(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"]), "shop") as server:
+                return server.sendmail("shop@example.test", "buyer@example.test", "Thank you for " + order)
+        except OSError as error:
+            print(error)
+
+
+def mail_in_background(order, delay=0.05):
+    def attempt():
+        try:
+            mail(order)
+        except OSError:
+            mail_in_background(order, 0.8)
+
+    threading.Timer(delay, attempt).start()
 
 
 def mail_after_record(order):

@@ -4,8 +4,8 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/address.hpp"
+#include "try/core/local_tls.hpp"
 #include "try/services/postgres/database_session.hpp"
-#include "try/services/postgres/local_tls.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -363,7 +363,7 @@ class PostgresProxy : public Service, private ServiceContext {
   }
 
   Url url_;
-  std::string certificate_ = folder + "/database.pem";
+  std::string certificate_ = folder + "/localhost.pem";
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::weak_ptr<Consumer> refused_over_tls_;

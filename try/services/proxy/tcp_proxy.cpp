@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "io/text/quoted_text.hpp"
 #include "try/core/address.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/service.hpp"
@@ -99,16 +100,28 @@ class AnyProxy : public Service, private ServiceContext {
     }
   }
 
+  [[nodiscard]] std::string hint() const override {
+    const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
+    return unused == servers_.end()
+               ? ""
+               : " It never connected to the proxy for " + unused->name + "." + other_servers();
+  }
+
   [[nodiscard]] std::string baseline_error() const override {
     const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
     if (unused == servers_.end()) return "";
     const std::string stem = variable_stem(unused->name);
     return "your consumer did not connect to " + unused->name + " through Ackboard's proxy. Make it read " +
            stem + "_HOST and " + stem + "_PORT, or pass the address in another variable: --env VARIABLE={" +
-           unused->name + "}.";
+           unused->name + "}." + other_servers();
   }
 
  private:
+  [[nodiscard]] std::string other_servers() const {
+    if (traits.other_servers.empty()) return "";
+    return " It tried " + listed({traits.other_servers.begin(), traits.other_servers.end()}) + " instead.";
+  }
+
   void add_server(const std::string& name, const std::string& address) {
     const bool is_url = address.find("://") != address.npos;
     Url url(is_url ? address : "://" + address);

@@ -1,10 +1,10 @@
-// Follows RFC 5321, and RFC 4954 for logins. It accepts any login, and offers no TLS.
+// Follows RFC 5321, RFC 3207 for STARTTLS and RFC 4954 for logins. It accepts any login.
 #include "try/services/smtp/smtp.hpp"
 
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/erase.hpp>
 
-#include "try/core/address.hpp"
+#include "try/core/local_tls.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -19,13 +19,46 @@ constexpr std::array kSmtpPoints{
                    "after the mail for {} was accepted but before the confirmation arrived",
                    "The mail server accepts the mail for {}", "accepted mail for {}", true}};
 
+struct SmtpWire {
+  tcp::socket& socket;
+  std::optional<asio::ssl::stream<tcp::socket&>> tls{};
+  std::string buffer{};
+
+  [[nodiscard]] bool has_tls_hello() const { return buffer.starts_with("\x16\x03"); }
+
+  Task<bool> write_line(std::string line) {
+    line += "\r\n";
+    ErrorCode error;
+    if (tls) co_await asio::async_write(*tls, asio::buffer(line), asio::redirect_error(kAwait, error));
+    if (!tls) co_await asio::async_write(socket, asio::buffer(line), asio::redirect_error(kAwait, error));
+    co_return !error;
+  }
+
+  // Reads a line or a mail, without its end.
+  Task<std::optional<std::string>> read(bool is_mail) {
+    const std::string end = is_mail ? "\r\n.\r\n" : "\r\n";
+    if (is_mail) buffer.insert(0, "\r\n");  // the mail may be empty
+    ErrorCode error;
+    if (tls)
+      co_await asio::async_read_until(*tls, asio::dynamic_buffer(buffer), end,
+                                      asio::redirect_error(kAwait, error));
+    if (!tls)
+      co_await asio::async_read_until(socket, asio::dynamic_buffer(buffer), end,
+                                      asio::redirect_error(kAwait, error));
+    if (error || has_tls_hello()) co_return std::nullopt;
+    const std::string text = buffer.substr(0, buffer.find(end));
+    buffer.erase(0, text.size() + end.size());
+    co_return text;
+  }
+};
+
 struct SmtpSession {
   std::string mail;  // the envelope and the content
-  bool is_in_data = false, has_ended = false;
+  bool is_in_data = false, starts_tls = false, has_ended = false;
   int login_lines = 0;  // that the client still has to send
 
   // Returns the reply to a line that does not end a mail.
-  std::string reply_to(const std::string& line) {
+  std::string reply_to(const std::string& line, bool has_tls) {
     if (login_lines > 0) return --login_lines > 0 ? "334 UGFzc3dvcmQ6" : "235 Authenticated";
     const std::string command = boost::to_upper_copy(line), verb = command.substr(0, 4);
     if (verb == "MAIL" || verb == "RSET") mail.clear();
@@ -34,7 +67,11 @@ struct SmtpSession {
     has_ended = verb == "QUIT";
     if (is_in_data) return "354 End the mail with a dot";
     if (has_ended) return "221 Bye";
-    if (verb == "EHLO") return "250-localhost\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250 AUTH PLAIN LOGIN";
+    starts_tls = command == "STARTTLS" && !has_tls;
+    if (starts_tls) return "220 Start TLS";
+    if (verb == "EHLO")
+      return std::string("250-localhost\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n") +
+             (has_tls ? "" : "250-STARTTLS\r\n") + "250 AUTH PLAIN LOGIN";
     if (verb == "AUTH") return start_login(command);
     return std::string_view("HELO MAIL RCPT RSET NOOP").find(verb) != std::string_view::npos
                ? "250 OK"
@@ -55,49 +92,62 @@ class MailSink : public Service, private ServiceContext {
   explicit MailSink(const ServiceContext& context) : ServiceContext(context) {}
 
   void attach(const ConsumerPointer& consumer) override {
-    const std::string port =
-        std::to_string(listen_for(consumer, loop, [this](const auto& each) { return serve(each); }));
+    const auto listen = [&](bool has_tls) {
+      return std::to_string(
+          listen_for(consumer, loop, [this, has_tls](const auto& each) { return serve(each, has_tls); }));
+    };
+    auto& variables = consumer->variables;
+    const std::string port = consumer->placeholders["{smtp_port}"] = listen(false);
     for (const std::string stem : {"SMTP", "MAIL", "EMAIL"}) {
-      consumer->variables[stem + "_HOST"] = "127.0.0.1";
-      consumer->variables[stem + "_PORT"] = port;
+      variables[stem + "_HOST"] = "127.0.0.1";
+      variables[stem + "_PORT"] = port;
     }
-    consumer->variables["SMTP_URL"] = "smtp://127.0.0.1:" + port;
-    consumer->placeholders["{smtp_port}"] = port;
+    variables["SMTP_URL"] = "smtp://127.0.0.1:" + port;
+    variables["SMTPS_PORT"] = consumer->placeholders["{smtps_port}"] = listen(true);
+    variables["SSL_CERT_FILE"] = variables["NODE_EXTRA_CA_CERTS"] = certificate_;
   }
 
-  [[nodiscard]] std::string hint() const override {
-    return wants_tls_ ? " It requested TLS from the mail server, which has none. Turn that off for the trial."
-                      : "";
-  }
+  [[nodiscard]] std::string hint() const override { return hint_; }
 
   [[nodiscard]] std::string baseline_error() const override {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return "";
-    return "your consumer sent no mail to Ackboard's mail server. Make it read SMTP_HOST and SMTP_PORT, or "
-           "remove --smtp." +
-           hint();
+    return "your consumer sent no mail to Ackboard's mail server." +
+           (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, or remove --smtp." : hint_);
   }
 
  private:
-  Task<> serve(ConnectionPointer connection) {
+  Task<bool> start_tls(SmtpWire& wire) {
+    ErrorCode error;
+    wire.buffer.clear();
+    wire.tls.emplace(wire.socket, tls_);
+    co_await wire.tls->async_handshake(asio::ssl::stream_base::server, asio::redirect_error(kAwait, error));
+    if (error)
+      hint_ =
+          " Its TLS handshake with the mail server failed. Make it trust the file $SSL_CERT_FILE, or turn "
+          "off TLS for the trial.";
+    co_return !error;
+  }
+
+  Task<> serve(ConnectionPointer connection, bool has_tls) {
+    SmtpWire wire{connection->socket};
     SmtpSession session;
-    std::string buffer, reply = "220 localhost ESMTP Ackboard";
-    for (bool is_open = true; is_open && !reply.empty();) {
-      reply += "\r\n";
-      is_open = co_await write_bytes(connection->socket, reply);
-      const std::string end = session.is_in_data ? "\r\n.\r\n" : "\r\n";
-      if (session.is_in_data) buffer.insert(0, "\r\n");  // the mail may be empty
-      while (is_open && !session.has_ended && buffer.find(end) == buffer.npos)
-        is_open = co_await read_more(connection->socket, buffer);
+    bool is_open = true;
+    if (has_tls) is_open = co_await start_tls(wire);
+    for (std::string reply = "220 localhost ESMTP Ackboard"; is_open && !reply.empty();) {
+      is_open = co_await wire.write_line(reply);
+      if (is_open && std::exchange(session.starts_tls, false)) is_open = co_await start_tls(wire);
       if (!is_open || session.has_ended) break;
-      const std::string text = buffer.substr(0, buffer.find(end));
-      buffer.erase(0, text.size() + end.size());
+      const std::optional<std::string> text = co_await wire.read(session.is_in_data);
+      if (wire.has_tls_hello())
+        hint_ =
+            " It expects TLS from the start. Use that port of the mail server: --env SMTP_PORT={smtps_port}.";
+      if (!text) break;
       if (std::exchange(session.is_in_data, false)) {
-        session.mail += text;
+        session.mail += *text;
         reply = co_await accept(session.mail, connection);
       } else {
-        wants_tls_ = wants_tls_ || boost::to_upper_copy(text) == "STARTTLS";
-        reply = session.reply_to(text);
+        reply = session.reply_to(*text, wire.tls.has_value());
       }
     }
     connection->close();
@@ -122,7 +172,8 @@ class MailSink : public Service, private ServiceContext {
     co_return may_return ? "250 OK" : "";
   }
 
-  bool wants_tls_ = false;
+  std::string hint_, certificate_ = folder + "/localhost.pem";
+  asio::ssl::context tls_ = make_local_tls(certificate_);
 };
 
 std::unique_ptr<Service> make_smtp(const ServiceContext& context) {

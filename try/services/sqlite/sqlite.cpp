@@ -19,7 +19,8 @@ constexpr std::array kSqlitePoints{
 
 // With a rollback journal, a writer locks the reserved byte first, and the shared bytes to commit. With a
 // write-ahead log, it locks one byte of the log's index.
-constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120;
+constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120,
+                       kLastLogReaderByte = 127;
 
 // The index of a write-ahead log counts the commits.
 std::string commit_counter(const SystemCall& call) {
@@ -62,6 +63,8 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (!call) co_return;
       traits.watches_sqlite = true;
       if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
+      if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
+        traits.last_query_at = loop.now();
       const std::optional<MomentKind> point = point_at(*call, writes);
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
       if (job == nullptr) watch->resume(*call);
@@ -103,12 +106,10 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   // A lock names no job. A relay that polls with a write would create injection points that never recur, so
   // outside a delivery only a commit that changed something counts.
-  Job* job_of(MomentKind point, Run& run) {
+  static Job* job_of(MomentKind point, Run& run) {
     Job* const job = run.current();
     if (!run.is_serial() || job == nullptr || !job->seen.contains(MomentKind::delivered)) return nullptr;
-    if (point == MomentKind::written) return job;
-    traits.last_query_at = loop.now();
-    return job->is_in_progress() ? job : nullptr;
+    return point == MomentKind::written || job->is_in_progress() ? job : nullptr;
   }
 
   // The same watch shows which servers need --proxy.

@@ -1,4 +1,4 @@
-// A self-signed certificate for this machine, so that a proxy can serve a client that insists on TLS.
+// A self-signed certificate for this machine, so that a service can serve a client that insists on TLS.
 #pragma once
 
 // clang-format off
@@ -9,7 +9,8 @@
 
 namespace ackboard::trial {
 
-// Makes a new key, and writes its certificate to `file` for clients that verify it. Throws if it cannot.
+// Writes the certificate to `file` for clients that verify it. All contexts of a process share one key, which
+// stays in memory. Throws if it cannot.
 asio::ssl::context make_local_tls(const std::string& file);
 
 }  // namespace ackboard::trial

@@ -1,4 +1,4 @@
-#include "try/services/postgres/local_tls.hpp"
+#include "try/core/local_tls.hpp"
 
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
@@ -41,8 +41,8 @@ OpenSslPointer<X509> new_certificate(EVP_PKEY* key) {
 }  // namespace
 
 asio::ssl::context make_local_tls(const std::string& file) {
-  const auto key = new_tls_key();
-  const auto certificate = new_certificate(key.get());
+  static const auto key = new_tls_key();
+  static const auto certificate = new_certificate(key.get());
   asio::ssl::context context(asio::ssl::context::tls_server);
   const OpenSslPointer<BIO> output(BIO_new_file(file.c_str(), "w"), BIO_free_all);
   if (!output || PEM_write_bio_X509(output.get(), certificate.get()) == 0 ||
