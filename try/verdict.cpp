@@ -132,7 +132,10 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer))
     return "FAIL: " + failure_summary(answer, *row) + ".";
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
-  const std::string pass = "PASS: each payment was processed exactly once under ";
+  const std::string pass =
+      answer.repeats_mails
+          ? "PASS: each mail was sent at least once, and any other effect happened exactly once, under "
+          : "PASS: each payment was processed exactly once under ";
   if (answer.is_one_fault) return pass + (answer.pairs.empty() ? "this fault." : "this pair of faults.");
   const std::string pairs = answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair");
   return pass + "all " + counted(answer.rows.size(), "single fault") + pairs + ".";

@@ -88,7 +88,7 @@ TEST_CASE("what a consumer does is told by what was seen and by how it took the 
 TEST_CASE("a key that changes with a redelivery is no business ID, even if no fault does harm") {
   TrialAnswer answer = answer_with(charge_and_acknowledge("random"));
   answer.changes_keys = true;
-  CHECK(design_text(design_of(answer).value()).find("business_id") == std::string::npos);
+  CHECK_FALSE(design_of(answer).has_value());
 }
 
 TEST_CASE("an effect without an observed commit has no handler") {

@@ -161,7 +161,7 @@ TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is 
   CHECK(found("mail_after_record", "fail before the mail of job 1") == "payment 1 never mailed");
   CHECK(found("mail", "cut before the answer of job 1") == "payment 1 mailed twice");
   const TrialAnswer unavoidable = trial("mail_before_record", "kill after the mail of job 1");
-  CHECK(unavoidable.rows.at(0).outcome == Outcome::holds);
+  CHECK(verdict_line(unavoidable).starts_with("PASS: each mail was sent at least once"));
   CHECK(has(unavoidable.notes.at(0), "sent a mail more than once"));
 }
 

@@ -100,6 +100,8 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_break, &TrialRow::outcome);
   add_observations(history, answer.notes);
+  answer.repeats_mails =
+      std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });
   if (traits.sees_commits && !commits)
     answer.notes.emplace_back("Your consumer committed nothing to the database for a payment.");
   if (ends_with_concurrent_run(history) && traits.charges_name_jobs && !answer.crowd && passes)
@@ -141,7 +143,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   gap(!answer.source->has_queue && !traits.further.sends_second_event,
       "a second event for one payment (the payload has no event ID to change)");
   gap(!answer.source->has_queue && !traits.further.sends_older_event,
-      "an older event that arrives late (Ackboard knows no earlier state for this payload)");
+      "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)");
   gap(commits, "refused database connections of a background task or a prefilled pool");
   gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");
   gap(!traits.charges_name_jobs && passes,

@@ -38,6 +38,7 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
     keys = names_job ? std::vector<std::string>{"business_id"}
                      : std::vector<std::string>{"business_id", "per_call", "fresh", "delivery_tag"};
     if (answer.changes_keys && !names_job) std::erase(keys, "business_id");
+    if (!answer.source->has_queue) std::erase(keys, "delivery_tag");
     if (sight.key.find(kMessageId) != std::string::npos) keys = {"message_id"};
   }
   return keys;
@@ -158,6 +159,15 @@ bool asks_too_early(const Steps& steps, const std::vector<Sight>& sights) {
   return name_of(steps.front()) != "call" && name_of(steps.front()) != "ack";
 }
 
+// The consumer calls before its first write to SQLite, and this handler does not.
+bool writes_too_early(const Steps& steps, const std::vector<Sight>& sights) {
+  const auto write = std::ranges::find(sights, MomentKind::writing, &Sight::kind);
+  if (write == sights.end() || write < std::ranges::find(sights, MomentKind::requested, &Sight::kind))
+    return false;
+  const std::string first = name_of(steps[name_of(steps.front()) == "check" ? 1 : 0]);
+  return first != "call" && first != "ack";
+}
+
 // The handlers whose calls, commits and acknowledgment were seen in that order, the exact ones first.
 std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
   const std::string shape = shape_of(answer.sights);
@@ -171,7 +181,7 @@ std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
         steps.insert(steps.end(), books[place].begin(), books[place].end());
         if (place < seen.size()) steps.push_back(seen[place]);
       }
-      if (asks_too_early(steps, answer.sights)) continue;
+      if (asks_too_early(steps, answer.sights) || writes_too_early(steps, answer.sights)) continue;
       const bool can_race = !answer.crowd || answer.crowd->outcome != Outcome::twice || is_racy(steps);
       const bool is_seen = shape_of(steps) == shape;
       if (without_repeats(shape_of(steps)) != without_repeats(shape)) continue;
@@ -256,7 +266,11 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
 }  // namespace
 
 std::optional<Design> design_of(const TrialAnswer& answer) {
-  if (!answer.unseen_effects.empty()) return std::nullopt;
+  // A board has no mail, and no request that is harmless to repeat with a new key, such as an update.
+  const auto is_duplicate = [](const TrialRow& row) { return row.outcome == Outcome::twice; };
+  if (!answer.unseen_effects.empty() || (!answer.counts_charges && !answer.counts_rows) ||
+      (answer.changes_keys && std::none_of(answer.rows.begin(), answer.rows.end(), is_duplicate)))
+    return std::nullopt;
   std::optional<Design> best;
   Misfit least;
   const auto consider = [&](Design design) {

@@ -12,7 +12,8 @@ connection = pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"]))
 
 def charge(order, key=None):
     fields = {"Idempotency-Key": key} if key else {}
-    urllib.request.urlopen(urllib.request.Request(os.environ["PAYMENTS_URL"] + "/v1/charges", order.encode(), fields)).read()
+    request = urllib.request.Request(os.environ["PAYMENTS_URL"] + "/v1/charges", order.encode(), fields)
+    urllib.request.urlopen(request).read()
 
 
 def handle(channel, method, _, body):

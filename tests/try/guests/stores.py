@@ -1,4 +1,4 @@
-"""Webhook endpoints that keep their state in different stores: stores.py DESIGN. Most take the payment's ID as the body."""
+"""Webhook endpoints with different stores: stores.py DESIGN. Most take the payment's ID as the body."""
 import json
 import os
 import smtplib
