@@ -89,7 +89,7 @@ class AnyProxy : public Service, private ServiceContext {
       const Url& given = server.url;
       const std::string stem = variable_stem(server.name), address = "127.0.0.1:" + port;
       const std::string scheme = !given.scheme.empty() ? given.scheme : server.is_redis ? "redis" : "http";
-      const std::string url = scheme + "://" + given.credentials + address + given.rest;
+      const std::string url = (scheme + "://").append(given.credentials).append(address).append(given.rest);
       auto& variables = consumer->variables;
       variables[server.name] = consumer->placeholders["{" + server.name + "}"] =
           given.scheme.empty() ? address : url;
