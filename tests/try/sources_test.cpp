@@ -14,6 +14,7 @@ using namespace ackboard::trial;
 
 namespace {
 
+const Names kNoFailures;
 const std::string kMoto = ACKBOARD_SOURCE_DIR "/build/moto/bin/moto_server";
 
 // A server on a free loopback port, which is appended to its command.
@@ -143,7 +144,7 @@ TEST_CASE("correct SQS workers pass", "[long][real]") {
   NEEDS_NODE_PACKAGE("@aws-sdk");
   NEEDS("test -x " + kMoto);
   const Emulator moto;
-  CHECK(failures_in(moto.trial("keyed", "")) == Names{});
+  CHECK(failures_in(moto.trial("keyed", "")) == kNoFailures);
   CHECK(result_of(moto.trial("batches", "fail before the charge")) == "holds");
   CHECK(result_of(moto.trial("retries_by_sending", "fail before the charge")) == "holds");
 }
@@ -155,7 +156,7 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
   CHECK(result_of(redis.trial("naive", "kill after the charge")) == kTwice);
   CHECK(result_of(redis.trial("naive", "twin before the charge")) == kTwice);
   CHECK(result_of(redis.trial("keyed", "fail before the charge", "ATTEMPTS=1")) == kLost);
-  CHECK(failures_in(redis.trial("keyed", "")) == Names{});
+  CHECK(failures_in(redis.trial("keyed", "")) == kNoFailures);
   // The lock outlasts the trial's patience, so the second charge is still to come.
   TrialOptions slow = redis.trial("naive", "kill after the charge");
   slow.environment = {{"LOCK", "600000"}};
@@ -175,5 +176,5 @@ TEST_CASE("a pg-boss worker is judged after its queue has redelivered", "[long][
                                          " -Atc \"select data from pgboss.job where state < 'completed'\""}});
   };
   CHECK(result_of(trial("naive", "kill after the charge")) == kTwice);
-  CHECK(failures_in(trial("keyed", "")) == Names{});
+  CHECK(failures_in(trial("keyed", "")) == kNoFailures);
 }

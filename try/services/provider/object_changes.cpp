@@ -34,6 +34,8 @@ const Transition* transition_of(const std::string& type, const std::string& acti
   return found == kTransitions.end() ? nullptr : &*found;
 }
 
+bool is_empty_text(const Fields& value) { return value.is_string() && plain_text(value).empty(); }
+
 std::string state_of(const Fields& object) {
   return field_at(object, "captured") == false && object.at("status") == "succeeded"
              ? "uncaptured"
@@ -164,14 +166,14 @@ void ObjectStore::assign(Fields& object, const Call& call) {
           item[time] = object[time];
       }
     } else if (!is_list && name != "id" && name != "expand" && (object.contains(name) || !call.is_stripe())) {
-      merge_fields(object[name], value == "" && name != "metadata" ? Fields() : value);
+      merge_fields(object[name], is_empty_text(value) && name != "metadata" ? Fields() : value);
     }
   }
   // An empty value removes a key, or all keys.
   Fields& metadata = object["metadata"];
   if (!metadata.is_object()) metadata = Fields::object();
   for (auto each = metadata.begin(); each != metadata.end();)
-    each = *each == "" ? metadata.erase(each) : std::next(each);
+    each = is_empty_text(*each) ? metadata.erase(each) : std::next(each);
 }
 
 ProviderAnswer ObjectStore::create(const Call& call) {

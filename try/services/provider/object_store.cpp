@@ -98,10 +98,12 @@ ProviderAnswer ObjectStore::look_up(const Call& call) {
   const Stored* const object = find(id, collection);
   if (object == nullptr) return no_such_object(id);
   if (action.empty()) return {200, json_text(shown(object->fields, call.parameters))};
+  const std::string nested = collection + "/" + id + "/" + action;
   std::vector<const Fields*> members;
   for (const Fields& each : field_at(field_at(object->fields, action), "data")) members.push_back(&each);
+  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile views
   for (auto each = objects_.rbegin(); each != objects_.rend(); ++each) {
-    if (each->collection == collection + "/" + id + "/" + action ||
+    if (each->collection == nested ||
         (each->collection == "/v1/" + action && text_at(each->fields, type->name) == id))
       members.push_back(&each->fields);
   }
@@ -126,6 +128,7 @@ ProviderAnswer ObjectStore::list(const Call& call, bool is_search) {
       });
   std::vector<const Fields*> found;
   std::string late;
+  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot compile views
   for (auto each = objects_.rbegin(); each != objects_.rend(); ++each) {
     if (each->collection != call.route.collection || each->fields.contains("deleted") ||
         (each->is_given && hides_given))

@@ -13,8 +13,8 @@ SdkRedirect::SdkRedirect(const TrialOptions& options, Loop& loop, std::string fo
   std::filesystem::create_directory(folder_);
   for (const auto& [name, value] : options.environment) {
     if (name == "NODE_OPTIONS" || name == "PYTHONPATH")
-      loop.refuse("--env " + name + " would undo the redirection of Stripe's SDK. Export " + name +
-                  " instead, and Ackboard adds to it");
+      loop.refuse("--env " + name +
+                  " would undo the redirection of Stripe's SDK. Export it instead, and Ackboard adds to it");
   }
   for (const char* const name : {"stripe_to_mock.cjs", "sitecustomize.py"}) {
     const std::filesystem::path path = std::filesystem::path(folder_) / name;
