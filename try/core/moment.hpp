@@ -15,17 +15,31 @@
 namespace ackboard::trial {
 
 enum class MomentKind : std::uint8_t {
-  delivered,     // the job is on its way to the guest
-  looked_up,     // the guest asks the provider what it has of the job
-  requested,     // the guest asks the provider, who has done nothing yet
-  charged,       // the provider has done it, and its answer is on its way
-  connecting,    // the guest opens a connection to its database, over which it will ask for the job
-  queried,       // the guest asks its database to read or write, which has not happened yet
-  committing,    // the guest asks its database to commit, which has not happened yet
-  committed,     // it has, and the guest has not heard of it
-  published,     // a message that the guest publishes is on its way to the broker
-  acknowledged,  // the guest has settled the job, and nobody has heard of that yet
-  settled,       // it is heard: what the guest still does for the job nobody will repeat
+  delivered,      // the job is on its way to the guest
+  looked_up,      // the guest asks the provider what it has of the job
+  requested,      // the guest asks the provider, who has done nothing yet
+  charged,        // the provider has done it, and its answer is on its way
+  connecting,     // the guest opens a connection to its database, over which it will ask for the job
+  queried,        // the guest asks its database to read or write, which has not happened yet
+  committing,     // the guest asks its database to commit, which has not happened yet
+  committed,      // it has, and the guest has not heard of it
+  published,      // a message that the guest publishes is on its way to the broker
+  acknowledged,   // the guest has settled the job, and nobody has heard of that yet
+  settled,        // it is heard: what the guest still does for the job nobody will repeat
+  calling,        // a request to a proxied service is on its way
+  called,         // the proxied service has responded, and the consumer has not heard of it
+  writing,        // the consumer is about to commit to SQLite
+  written,        // SQLite has committed
+  mailing,        // the mail server has received a mail, but has not accepted it yet
+  mailed,         // the mail server has accepted it, and the consumer has not heard of that
+  aws_requested,  // the consumer calls another AWS service than SQS, which may respond with an error
+};
+
+// A delivery that a source can send in addition to a job's usual one.
+enum class Extra : std::uint8_t {
+  second_event,  // the same news about the same payment, with another event ID
+  older_event,   // the same payment in an earlier state
+  republished    // the same message, which the broker does not mark as a redelivery
 };
 
 struct Moment {
@@ -49,10 +63,23 @@ enum class FaultAction : std::uint8_t {
   // The same, but it comes to another process of an endpoint, from which no lock in memory keeps it away. Of
   // a queue a twin always does.
   replica,
+  // The source sends an Extra after the jobs of the run have been processed.
+  second_event,
+  late_event,  // an older event that was never delivered before
+  replay,      // an older event that was also delivered first, in the right order
+  republish,
+  outage,  // like `fail`, but for every retry until the consumer gives up the delivery
 };
 
+// The fault that kills the consumer while a slow database has many payments waiting for a connection.
+inline constexpr std::string_view kPoolFault = "kill while the pool is exhausted";
+
+inline bool is_extra(FaultAction action) {
+  return action >= FaultAction::second_event && action <= FaultAction::republish;
+}
+
 inline bool is_error(FaultAction action) {
-  return action == FaultAction::fail || action == FaultAction::busy;
+  return action == FaultAction::fail || action == FaultAction::busy || action == FaultAction::outage;
 }
 inline bool makes_copy(FaultAction action) {
   return action == FaultAction::twin || action == FaultAction::replica;
@@ -101,10 +128,15 @@ struct FurtherFaults {
   bool provider_stalls = false;
   bool works_in_child = false;
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
+  bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
+  bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.
 std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const SourceKind& source,
                                       FurtherFaults further = {});
+
+// The faults that send an Extra. They concern the payment rather than the process, so one job is enough.
+std::vector<TrialFault> extra_faults(FurtherFaults further);
 
 }  // namespace ackboard::trial

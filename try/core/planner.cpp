@@ -1,6 +1,7 @@
 #include "try/core/planner.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "io/text/nearest.hpp"
 #include "try/core/checker.hpp"
@@ -11,6 +12,9 @@ namespace {
 
 constexpr std::uint32_t kEventsBeforeFault = 8;  // in a concurrent run
 constexpr std::uint32_t kMostConcurrentJobs = 25, kOvertakenJobs = 3;
+// More than a common pool has connections. A prime, so that the queries of a job do not meet on one by
+// chance.
+constexpr std::uint32_t kSaturatingJobs = 23;
 
 // After a fault at a charge: the job's next request for the same operation, if it has the same key.
 std::optional<Moment> retry_with_same_key(const Run& run) {
@@ -36,13 +40,37 @@ bool relies_on_first_copy(const Run& run) {
   return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
 }
 
+bool can_have_outage(const Moment& moment) {
+  return moment.kind == MomentKind::requested || moment.kind == MomentKind::looked_up ||
+         moment.kind == MomentKind::queried || moment.kind == MomentKind::mailing;
+}
+
 struct Planner {
   const TrialOptions& options;
   const History& history;
   const SourceKind& source = source_of(options);
   std::vector<FaultSchedule> planned{};
 
-  void add(std::vector<TrialFault> faults) { planned.push_back({std::move(faults), options.jobs}); }
+  void add(std::vector<TrialFault> faults) {
+    const auto is_left_out = [this](const TrialFault& fault) {
+      return fault.moment.job > options.jobs || is_skipped(options, fault_name({fault}, source));
+    };
+    if (std::ranges::none_of(faults, is_left_out))
+      planned.push_back({std::move(faults), options.jobs_per_run()});
+  }
+
+  void add_extras() {
+    for (const TrialFault& fault : extra_faults(history.traits.further)) add({fault});
+  }
+
+  void add_saturated() {
+    const auto& seen = history.fault_free().jobs.back().seen;
+    const bool uses_server = seen.contains(MomentKind::committing) || seen.contains(MomentKind::calling);
+    if (uses_server && seen.contains(MomentKind::delivered) && !works_after_ack(history) &&
+        !is_skipped(options, std::string(kPoolFault)))
+      planned.push_back(
+          {{{FaultAction::kill, {MomentKind::settled, 1, 1}}}, kSaturatingJobs, Pace::saturated});
+  }
 
   void add_concurrent(std::vector<TrialFault> faults) {
     const auto jobs = Timeouts::kConcurrentRun / std::max(history.traits.longest_step, Millis(1));
@@ -68,6 +96,26 @@ struct Planner {
     }
   }
 
+  // A retry within the delivery hides what the consumer does with an error, so its retries must fail too.
+  void add_outages() {
+    const Job& usual = history.fault_free().jobs.front();
+    for (const Run& run : finished_runs(history)) {
+      const auto [action, moment] = run.faults.front();
+      const Job& job = run.jobs.front();
+      if (action == FaultAction::fail && moment.job == 1 && can_have_outage(moment) &&
+          job.attempts == usual.attempts &&
+          count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind))
+        add({{FaultAction::outage, moment}});
+    }
+  }
+
+  // Any of them can be selected with --fault, where no earlier run shows the retry.
+  void add_all_outages() {
+    for (const Moment& moment : history.fault_free().moments) {
+      if (can_have_outage(moment)) add({{FaultAction::outage, moment}});
+    }
+  }
+
   // The consumer missed the provider's response, so its retry may find the first request still in progress.
   void add_busy_after(const Run& run) {
     const TrialFault& fault = run.faults.front();
@@ -83,6 +131,7 @@ struct Planner {
     for (const Run& run : finished_runs(history)) {
       if (!run.has_hit() || (has_wrong_effects(history, run) && options.fault.empty())) continue;
       const TrialFault& fault = run.faults.front();
+      if (is_extra(fault.action)) continue;
       auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
       if (makes_copy(fault.action)) --later;  // the first copy is still paused there
       for (const TrialFault& second : single_faults({later, run.moments.end()}, source, second_faults)) {
@@ -111,7 +160,8 @@ struct Planner {
     if (seen.contains(slow) && !works_after_ack(history))
       planned.push_back({{{FaultAction::kill, {slow, 1, 1}}}, kOvertakenJobs, Pace::overtaken});
     for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
-      if (!source.has_queue || !seen.contains(kind)) continue;
+      if (!source.has_queue || !seen.contains(kind) || point_of(kind, source).faults == PointFaults::none)
+        continue;
       for (const FaultAction action : {FaultAction::kill, FaultAction::cut})
         add_concurrent({{action, {kind, kEventsBeforeFault, 1}}});
     }
@@ -123,12 +173,14 @@ struct Planner {
     std::vector<std::string> names;
     std::string known;
     for (const FaultSchedule& schedule : planned) {
-      const std::string& name = names.emplace_back(fault_name(schedule.faults, source));
+      const std::string& name = names.emplace_back(
+          schedule.pace == Pace::saturated ? std::string(kPoolFault) : fault_name(schedule.faults, source));
       if (wanted.empty() || name == wanted) plan.schedules.push_back(schedule);
       if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
         known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
     }
     if (!plan.schedules.empty()) return plan;
+    if (wanted.empty()) return {{}, "--skip leaves no fault to inject"};
     plan.nearest = nearest_name(wanted, std::vector<std::string_view>(names.begin(), names.end()));
     plan.error = "there is no fault \"" + wanted + "\".";
     if (!known.empty())
@@ -138,6 +190,14 @@ struct Planner {
 };
 
 }  // namespace
+
+bool is_skipped(const TrialOptions& options, const std::string& fault) {
+  std::istringstream list(options.setting("skip"));
+  for (std::string start; std::getline(list >> std::ws, start, ',');) {
+    if (!start.empty() && fault.starts_with(start)) return true;
+  }
+  return false;
+}
 
 Plan plan_stage(Stage stage, const TrialOptions& options, const History& history) {
   Planner planner{options, history};
@@ -150,9 +210,16 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
       for (const TrialFault& fault :
            single_faults(history.fault_free().moments, planner.source, planner.further()))
         planner.add({fault});
+      if (!options.fault.empty()) planner.add_extras();
+      if (!options.fault.empty()) planner.add_all_outages();
+      if (!options.fault.empty() && can_attribute) planner.add_saturated();
       return planner.select(first);
     case Stage::late_errors:
       if (looks_further) planner.add_late_errors();
+      if (looks_further) planner.add_outages();
+      break;
+    case Stage::extras:
+      if (looks_further) planner.add_extras();
       break;
     case Stage::pairs:
       if (first != options.fault || options.most_faults > 1) {
@@ -167,7 +234,12 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
         planner.add_concurrent({});
       break;
     case Stage::concurrent_faults:
-      if (can_attribute && ends_with_concurrent_run(history)) planner.add_concurrent_faults();
+      if (!options.fault.empty() || !can_attribute || !ends_with_concurrent_run(history)) break;
+      planner.add_concurrent_faults();
+      std::erase_if(planner.planned, [&](const FaultSchedule& each) {
+        return is_skipped(options, fault_name(each.faults, planner.source));
+      });
+      planner.add_saturated();
   }
   return {planner.planned};
 }

@@ -23,6 +23,10 @@ struct Timeouts {
   static constexpr Millis kWarmUp{300};           // a relay shows its routine queries before the first job
   static constexpr Millis kClose{3'000};          // for a server to confirm the end of a connection
   static constexpr Millis kConcurrentRun{5'000};  // the work in a concurrent run, if it is done serially
+  static constexpr Millis kProbes{4'000};         // for all counts while the fault-free run is paused
+  static constexpr Millis kOutage{5'000};         // outlasts the retries of common SDKs; less than kResponse
+  // A slow database serves one query or commit at a time.
+  static constexpr Millis kSlowQuery{3}, kSlowCommit{25};
   // Work that comes late.
   static constexpr Millis kLateEffect{10'000};  // after the acknowledgment, without faults
   static constexpr Millis kLease{35'000};       // the longest wait for a lease, a relay or a retry queue
@@ -40,7 +44,9 @@ struct Timeouts {
   static constexpr Millis kProgress{15'000}, kBaselineProgress{30'000};
   // The broker's acknowledgment timeout outlasts most retry delays. Celery notices a dead child after 10 s.
   static constexpr Millis kAcknowledgment{6'000}, kAcknowledgmentOfChild{14'000};
-  static constexpr Millis kQueueHop{1'000};  // from one queue to another, on a busy machine
+  static constexpr Millis kQueueWarmUp{5'000};  // a queue in a database shows its maintenance twice
+  static constexpr Millis kStalledJob{75'000};  // by default, BullMQ redelivers after up to 60 s
+  static constexpr Millis kQueueHop{1'000};     // from one queue to another, on a busy machine
 };
 
 }  // namespace ackboard::trial

@@ -37,6 +37,8 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
         sight.key.find("{id}") != std::string::npos || sight.key.find("{number}") != std::string::npos;
     keys = names_job ? std::vector<std::string>{"business_id"}
                      : std::vector<std::string>{"business_id", "per_call", "fresh", "delivery_tag"};
+    if (answer.changes_keys && !names_job) std::erase(keys, "business_id");
+    if (!answer.source->has_queue) std::erase(keys, "delivery_tag");
     if (sight.key.find(kMessageId) != std::string::npos) keys = {"message_id"};
   }
   return keys;
@@ -120,7 +122,7 @@ std::string shape_of(const std::vector<Sight>& sights) {
   for (const Sight& sight : sights) {
     if (sight.kind == MomentKind::requested) shape += 'c';
     if (sight.kind == MomentKind::acknowledged) shape += 'a';
-    if (sight.kind == MomentKind::committed) shape += 'k';
+    if (sight.kind == MomentKind::committed || sight.kind == MomentKind::written) shape += 'k';
   }
   return shape;
 }
@@ -157,10 +159,19 @@ bool asks_too_early(const Steps& steps, const std::vector<Sight>& sights) {
   return name_of(steps.front()) != "call" && name_of(steps.front()) != "ack";
 }
 
-// Those that fit what was seen, the exact ones first; else all.
+// The consumer calls before its first write to SQLite, and this handler does not.
+bool writes_too_early(const Steps& steps, const std::vector<Sight>& sights) {
+  const auto write = std::ranges::find(sights, MomentKind::writing, &Sight::kind);
+  if (write == sights.end() || write < std::ranges::find(sights, MomentKind::requested, &Sight::kind))
+    return false;
+  const std::string first = name_of(steps[name_of(steps.front()) == "check" ? 1 : 0]);
+  return first != "call" && first != "ack";
+}
+
+// The handlers whose calls, commits and acknowledgment were seen in that order, the exact ones first.
 std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
   const std::string shape = shape_of(answer.sights);
-  std::array<std::vector<Steps>, 3> handlers;  // the best first
+  std::array<std::vector<Steps>, 2> handlers;  // the best first
   std::vector<Steps> in_order;
   for (const std::string& key : keys_of(answer)) {
     const Steps seen = seen_steps(answer, key);
@@ -170,11 +181,11 @@ std::vector<Steps> possible_handlers(const TrialAnswer& answer) {
         steps.insert(steps.end(), books[place].begin(), books[place].end());
         if (place < seen.size()) steps.push_back(seen[place]);
       }
-      if (asks_too_early(steps, answer.sights)) continue;
+      if (asks_too_early(steps, answer.sights) || writes_too_early(steps, answer.sights)) continue;
       const bool can_race = !answer.crowd || answer.crowd->outcome != Outcome::twice || is_racy(steps);
-      const bool is_seen = !answer.sees_commits || shape_of(steps) == shape;
-      const bool is_in_order = is_seen || without_repeats(shape_of(steps)) == without_repeats(shape);
-      const std::size_t rank = !is_in_order ? 2 : !can_race ? 1 : 0;
+      const bool is_seen = shape_of(steps) == shape;
+      if (without_repeats(shape_of(steps)) != without_repeats(shape)) continue;
+      const std::size_t rank = can_race ? 0 : 1;
       (rank == 0 && !is_seen ? in_order : handlers[rank]).push_back(std::move(steps));
     }
   }
@@ -255,6 +266,11 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
 }  // namespace
 
 std::optional<Design> design_of(const TrialAnswer& answer) {
+  // A board has no mail, and no request that is harmless to repeat with a new key, such as an update.
+  const auto is_duplicate = [](const TrialRow& row) { return row.outcome == Outcome::twice; };
+  if (!answer.unseen_effects.empty() || (!answer.counts_charges && !answer.counts_rows) ||
+      (answer.changes_keys && std::none_of(answer.rows.begin(), answer.rows.end(), is_duplicate)))
+    return std::nullopt;
   std::optional<Design> best;
   Misfit least;
   const auto consider = [&](Design design) {

@@ -68,7 +68,9 @@ class FaultWriter {
   // The faults that do to the worker what this one did to the guest; none: the board has no such moment.
   // `queries`: of the guest for one job. Which step is which query is known only where they are as many.
   [[nodiscard]] Json faults_for(const TrialFault& fault, std::uint32_t queries) const {
-    const Moment& moment = fault.moment;
+    Moment moment = fault.moment;
+    if (is_extra(fault.action) || fault.action == FaultAction::outage) return {};
+    if (moment.kind == MomentKind::written) moment.kind = MomentKind::committed;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
     if (fault.action == FaultAction::kill_child) return {};  // a replica of a board dies whole
@@ -217,8 +219,9 @@ bool is_matter_of_memory(const TrialRow& row, const TrialAnswer& answer) {
 ProviderRules provider_rules_of(const Board& board) {
   for (const Part& part : board.parts) {
     const auto* const rules = std::any_cast<ConsumerParams>(&part.params);
-    if (rules != nullptr && rules->is_provider)
-      return {rules->idempotency_keys, rules->requires_key, rules->compares_amount, rules->remembers_errors};
+    if (rules == nullptr || !rules->is_provider) continue;
+    return {rules->idempotency_keys, rules->requires_key, rules->compares_amount, rules->remembers_errors,
+            static_cast<Product>(rules->product.value_or(-1) + 1)};
   }
   return {};
 }
@@ -244,7 +247,7 @@ bool does_each_job_once(const BoardUnderTrial& under, const TrialAnswer& answer)
 
 std::vector<std::optional<Outcome>> simulate_faults(const BoardUnderTrial& under, const TrialAnswer& answer) {
   std::vector<std::optional<Outcome>> outcomes(answer.rows.size());
-  std::uint32_t jobs = 1, queries = 0;
+  std::uint32_t jobs = answer.jobs, queries = 0;
   for (const TrialRow& row : answer.rows) {
     const Moment& moment = row.faults.front().moment;
     jobs = std::max(jobs, moment.job);

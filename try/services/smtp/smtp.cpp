@@ -1,0 +1,187 @@
+// Follows RFC 5321, RFC 3207 for STARTTLS and RFC 4954 for logins. It accepts any login.
+#include "try/services/smtp/smtp.hpp"
+
+#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/erase.hpp>
+
+#include "try/core/local_tls.hpp"
+#include "try/services/service.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kSmtpPoints{
+    InjectionPoint{MomentKind::mailing, PointFaults::kill_child, "before the mail",
+                   "while its mail for {} was in flight", "Your consumer sends a mail for {}", "mail for {}",
+                   false, "The mail server returns a temporary error (451) and drops the mail.",
+                   "when it sent the mail for {}"},
+    InjectionPoint{MomentKind::mailed, PointFaults::cut, "after the mail",
+                   "after the mail for {} was accepted but before the confirmation arrived",
+                   "The mail server accepts the mail for {}", "accepted mail for {}", true}};
+
+struct SmtpWire {
+  tcp::socket& socket;
+  std::optional<asio::ssl::stream<tcp::socket&>> tls{};
+  std::string buffer{};
+
+  [[nodiscard]] bool has_tls_hello() const { return buffer.starts_with("\x16\x03"); }
+
+  Task<bool> write_line(std::string line) {
+    line += "\r\n";
+    ErrorCode error;
+    if (tls) co_await asio::async_write(*tls, asio::buffer(line), asio::redirect_error(kAwait, error));
+    if (!tls) co_await asio::async_write(socket, asio::buffer(line), asio::redirect_error(kAwait, error));
+    co_return !error;
+  }
+
+  // Reads a line or a mail, without its end.
+  Task<std::optional<std::string>> read(bool is_mail) {
+    const std::string end = is_mail ? "\r\n.\r\n" : "\r\n";
+    if (is_mail) buffer.insert(0, "\r\n");  // the mail may be empty
+    ErrorCode error;
+    if (tls)
+      co_await asio::async_read_until(*tls, asio::dynamic_buffer(buffer), end,
+                                      asio::redirect_error(kAwait, error));
+    if (!tls)
+      co_await asio::async_read_until(socket, asio::dynamic_buffer(buffer), end,
+                                      asio::redirect_error(kAwait, error));
+    if (error || has_tls_hello()) co_return std::nullopt;
+    const std::string text = buffer.substr(0, buffer.find(end));
+    buffer.erase(0, text.size() + end.size());
+    co_return text;
+  }
+};
+
+struct SmtpSession {
+  std::string mail;  // the envelope and the content
+  bool is_in_data = false, starts_tls = false, has_ended = false;
+  int login_lines = 0;  // that the client still has to send
+
+  // Returns the reply to a line that does not end a mail.
+  std::string reply_to(const std::string& line, bool has_tls) {
+    if (login_lines > 0) return --login_lines > 0 ? "334 UGFzc3dvcmQ6" : "235 Authenticated";
+    const std::string command = boost::to_upper_copy(line), verb = command.substr(0, 4);
+    if (verb == "MAIL" || verb == "RSET") mail.clear();
+    if (verb == "RCPT") mail += line + "\r\n";
+    is_in_data = verb == "DATA";
+    has_ended = verb == "QUIT";
+    if (is_in_data) return "354 End the mail with a dot";
+    if (has_ended) return "221 Bye";
+    starts_tls = command == "STARTTLS" && !has_tls;
+    if (starts_tls) return "220 Start TLS";
+    if (verb == "EHLO")
+      return std::string("250-localhost\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n") +
+             (has_tls ? "" : "250-STARTTLS\r\n") + "250 AUTH PLAIN LOGIN";
+    if (verb == "AUTH") return start_login(command);
+    return std::string_view("HELO MAIL RCPT RSET NOOP").find(verb) != std::string_view::npos
+               ? "250 OK"
+               : "502 Not implemented";
+  }
+
+  std::string start_login(const std::string& command) {
+    const bool is_plain = command.starts_with("AUTH PLAIN"),
+               has_response = command.size() > std::strlen("AUTH PLAIN ");
+    login_lines = (is_plain ? 1 : 2) - (has_response ? 1 : 0);
+    if (is_plain) return has_response ? "235 Authenticated" : "334 ";
+    return has_response ? "334 UGFzc3dvcmQ6" : "334 VXNlcm5hbWU6";  // "Password:" and "Username:"
+  }
+};
+
+class MailSink : public Service, private ServiceContext {
+ public:
+  explicit MailSink(const ServiceContext& context) : ServiceContext(context) {}
+
+  void attach(const ConsumerPointer& consumer) override {
+    const auto listen = [&](bool has_tls) {
+      return std::to_string(
+          listen_for(consumer, loop, [this, has_tls](const auto& each) { return serve(each, has_tls); }));
+    };
+    auto& variables = consumer->variables;
+    const std::string port = consumer->placeholders["{smtp_port}"] = listen(false);
+    for (const std::string stem : {"SMTP", "MAIL", "EMAIL"}) {
+      variables[stem + "_HOST"] = "127.0.0.1";
+      variables[stem + "_PORT"] = port;
+    }
+    variables["SMTP_URL"] = "smtp://127.0.0.1:" + port;
+    variables["SMTPS_PORT"] = consumer->placeholders["{smtps_port}"] = listen(true);
+    variables["SSL_CERT_FILE"] = variables["NODE_EXTRA_CA_CERTS"] = certificate_;
+  }
+
+  [[nodiscard]] std::string hint() const override { return hint_; }
+
+  [[nodiscard]] std::string baseline_error() const override {
+    const auto has_mail = [](const Job& job) { return job.mails > 0; };
+    if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return "";
+    return "your consumer sent no mail to Ackboard's mail server." +
+           (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, or remove --smtp." : hint_);
+  }
+
+ private:
+  Task<bool> start_tls(SmtpWire& wire) {
+    ErrorCode error;
+    wire.buffer.clear();
+    wire.tls.emplace(wire.socket, tls_);
+    co_await wire.tls->async_handshake(asio::ssl::stream_base::server, asio::redirect_error(kAwait, error));
+    if (error)
+      hint_ =
+          " Its TLS handshake with the mail server failed. Make it trust the file $SSL_CERT_FILE, or turn "
+          "off TLS for the trial.";
+    co_return !error;
+  }
+
+  Task<> serve(ConnectionPointer connection, bool has_tls) {
+    SmtpWire wire{connection->socket};
+    SmtpSession session;
+    bool is_open = true;
+    if (has_tls) is_open = co_await start_tls(wire);
+    for (std::string reply = "220 localhost ESMTP Ackboard"; is_open && !reply.empty();) {
+      is_open = co_await wire.write_line(reply);
+      if (is_open && std::exchange(session.starts_tls, false)) is_open = co_await start_tls(wire);
+      if (!is_open || session.has_ended) break;
+      const std::optional<std::string> text = co_await wire.read(session.is_in_data);
+      if (wire.has_tls_hello())
+        hint_ =
+            " It expects TLS from the start. Use that port of the mail server: --env SMTP_PORT={smtps_port}.";
+      if (!text) break;
+      if (std::exchange(session.is_in_data, false)) {
+        session.mail += *text;
+        reply = co_await accept(session.mail, connection);
+      } else {
+        reply = session.reply_to(*text, wire.tls.has_value());
+      }
+    }
+    connection->close();
+  }
+
+  // A mail that names no job, or encodes the name, belongs to the job that was delivered last.
+  Job* job_of(std::string mail, Run& run) {
+    boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
+    if (Job* const named = recorder.job_named_in(mail)) return named;
+    if (run.current() != nullptr) traits.charges_name_jobs = false;
+    return run.current();
+  }
+
+  // Returns the reply, or nothing if a fault has ended the connection.
+  Task<std::string> accept(std::string mail, ConnectionPointer connection) {
+    Job* const job = job_of(std::move(mail), *connection->consumer->run);
+    const bool may_arrive = co_await injector.at(MomentKind::mailing, job, connection);
+    if (!may_arrive) co_return "";
+    if (std::exchange(connection->error, {})) co_return "451 4.3.0 Try again later";
+    if (job != nullptr) ++job->mails;
+    const bool may_return = co_await injector.at(MomentKind::mailed, job, connection);
+    co_return may_return ? "250 OK" : "";
+  }
+
+  std::string hint_, certificate_ = folder + "/localhost.pem";
+  asio::ssl::context tls_ = make_local_tls(certificate_);
+};
+
+std::unique_ptr<Service> make_smtp(const ServiceContext& context) {
+  return context.options.setting("smtp").empty() ? nullptr : std::make_unique<MailSink>(context);
+}
+
+}  // namespace
+
+const ServiceKind Smtp::kKind{{"mail server", "the mail server", kSmtpPoints}, make_smtp};
+
+}  // namespace ackboard::trial
