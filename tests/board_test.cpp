@@ -152,6 +152,7 @@ TEST_CASE("the presets are the lists of steps that people know by their names") 
       {"ack_first", {"ack", "effect"}},
       {"provider_key", {"begin", "record", "call", "save_result", "commit", "ack"}},
       {"outbox", {"begin", "record", "effect", "publish", "commit", "ack"}},
+      {"powertools", {"claim", "effect", "complete", "ack"}},
   };
   CHECK(handler_presets().size() == std::size(rows));
   for (const Row& row : rows) {

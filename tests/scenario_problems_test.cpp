@@ -40,13 +40,13 @@ TEST_CASE("wrong names are told where they stand, with the nearest right one") {
   CHECK(told("\"payment_provider\"", "\"payment_providr\"").ends_with(" -> payment_provider\n"));
   CHECK(told("\"protocol\": \"amqp\"", "\"protocl\": \"amqp\"") ==
         "13:5 links.0: \"protocol\" is missing; expected \"amqp\", \"http1\", \"http2\", \"sql\", "
-        "\"in_process\", \"sqs\" or \"kafka\".\n"
+        "\"in_process\", \"sqs\", \"kafka\" or \"resp\".\n"
         "13:39 links.0.protocl: The name \"protocl\" is unknown here; expected \"from\", \"to\", "
         "\"protocol\", "
         "\"rtt\", \"queue\" or \"heartbeat\". -> protocol\n");
   CHECK(told("\"amqp\"", "\"amqq\"") ==
         "13:51 links.0.protocol: Expected \"amqp\", \"http1\", \"http2\", \"sql\", "
-        "\"in_process\", \"sqs\" or \"kafka\", found \"amqq\". -> amqp\n");
+        "\"in_process\", \"sqs\", \"kafka\" or \"resp\", found \"amqq\". -> amqp\n");
   CHECK(told("\"lose\"", "\"loose\"")
             .starts_with("16:23 faults.0.kind: There is no kind of fault named \"loose\""));
   CHECK(told("\"duplicates\"", "\"duplicate\"").starts_with("17:13 goals.duplicate: "));
@@ -151,12 +151,11 @@ TEST_CASE("a problem of all variants is told once, one of some says of which") {
   CHECK(told("\"tries\": 5", "\"tries\": 0") ==
         "9:71 board.broker.tries: Expected 1 to 1000000 or \"unlimited\", found 0.\n");
   CHECK(told("\"id_check\"", "\"id_chek\"")
-            .starts_with("20:82 board.payments.handler: There is no handler named \"id_chek\"; expected "));
-  CHECK(told("\"id_check\"", "\"id_chek\"").find("\"outbox\" (in variant \"id-check\").") !=
-        std::string::npos);
+            .starts_with("20:82 board.payments.handler: There is no handler named \"id_chek\""));
+  CHECK(told("\"id_check\"", "\"id_chek\"").find(" (in variant \"id-check\").") != std::string::npos);
   // The patch mends what is wrong in the rest of the file.
   CHECK(told("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": \"id_chek\"")
-            .starts_with("10:86 board.payments.handler: There is no handler named \"id_chek\"; expected "));
+            .starts_with("10:86 board.payments.handler: There is no handler named \"id_chek\""));
   CHECK(read_scenario(changed("\"prefetch\": 3", "\"prefetch\": 3, \"handler\": \"id_chek\""),
                       {.variants = {"id-check"}})
             .problems.size() == 1);

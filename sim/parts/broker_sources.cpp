@@ -82,7 +82,7 @@ std::vector<PartId> notifiers_of(const Board& board, PartId broker) {
   std::vector<PartId> providers;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     const auto* params = std::any_cast<ConsumerParams>(&board.parts[at].params);
-    if (params != nullptr && params->notifies == board.parts[index(broker)].name)
+    if (params != nullptr && !params->notifies.empty() && params->notifies == board.parts[index(broker)].name)
       providers.push_back(PartId{static_cast<std::uint16_t>(at)});
   }
   return providers;

@@ -42,7 +42,8 @@ std::span<const ParamSpec> provider_params() {
 
 void check_provider(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   const auto& params = board.params<ConsumerParams>(id);
-  const std::optional<PartId> notified = board.find_part(params.notifies);
+  const std::optional<PartId> notified =
+      params.notifies.empty() ? std::nullopt : board.find_part(params.notifies);
   if (!params.notifies.empty() && !notified)
     complaints.push_back({"notifies", {"is not a part of this board: `{1}`", {params.notifies}}});
   if (notified && board.parts[index(*notified)].role != Role::broker)

@@ -288,7 +288,9 @@ void AmqpProxy::take_frame(const AmqpLinkPointer& link, const Frame& frame) {
 
 bool AmqpProxy::holds_duplicate(const AmqpLink& link, const Run& run) {
   const Job* const duplicated = &run.jobs[run.faults[run.hits - 1].moment.job - 1];
-  return std::ranges::any_of(link.held, [&](const AmqpMessage& message) { return recorder.job_named_in(message.content) == duplicated; });
+  return std::ranges::any_of(link.held, [&](const AmqpMessage& message) {
+    return recorder.job_named_in(message.content) == duplicated;
+  });
 }
 
 Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
@@ -298,7 +300,8 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
       continue;
     }
     Job* const job = recorder.job_named_in(link->held.front().content);
-    // Other jobs wait during a duplicate, unless the broker has put the duplicate behind them after a requeue.
+    // Other jobs wait during a duplicate, unless the broker has put the duplicate behind them after a
+    // requeue.
     const bool is_duplicating = job != nullptr && recorder.run_of(*job).is_duplicating;
     if (is_duplicating && !holds_duplicate(*link, recorder.run_of(*job))) {
       co_await loop.changed(Timeouts::kSlowPoll);
