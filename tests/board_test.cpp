@@ -163,6 +163,11 @@ TEST_CASE("the presets are the lists of steps that people know by their names") 
     for (HandlerStep& step : expected.steps) {
       if (step.kind->role == StepRole::calls) step.key = KeyOf::business_id;
     }
+    if (row.name == "powertools") {
+      // A claim of at most 1 h that requeues, releases on failure and ends with the invocation.
+      expected.steps[0].options = {Duration{1h}.count(), 1, 1, 1};
+      expected.steps[2].options[0] = Duration{1h}.count();
+    }
     CHECK(handler->steps == expected.steps);
     CHECK(check_handler(*handler).empty());
   }
