@@ -92,7 +92,14 @@ class Names {
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
     for (const ProtocolKind* kind : protocol_kinds()) add_words(words_, kind->name);
-    for (const StepKind* kind : step_kinds()) add_words(words_, kind->name);
+    add_words(words_, "set true only_if newer");  // of a step, as a file has them
+    for (const StepKind* kind : step_kinds()) {
+      add_words(words_, kind->name);
+      for (const ParamSpec& option : kind->options()) {
+        add_words(words_, option.name);
+        for (const std::string_view choice : option.choices) add_words(words_, choice);
+      }
+    }
   }
   void add(const Player& player) {
     if (!player.session.is_open()) return;
