@@ -31,8 +31,8 @@ TEST_CASE("a copy that finds the key claimed is skipped, failed or kept waiting"
   for (const std::string& place : kPlaces) {
     INFO(place);
     const auto copy = [&](const std::string& on_busy) {
-      return run_board(kEndpointBoard,
-                       with(guarded(place + R"(, "on_busy": ")" + on_busy + '"'), repeat_after("200 ms")));
+      const std::string options = std::string(place).append(R"(, "on_busy": ")").append(on_busy).append("\"");
+      return run_board(kEndpointBoard, with(guarded(options), repeat_after("200 ms")));
     };
     CHECK(copy("ack").moments(What::settled) == Times{200ms, 1s});
     CHECK(copy("requeue").moments(What::settled) == Times{1s, 60'200ms});

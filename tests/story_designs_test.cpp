@@ -15,7 +15,7 @@ Board incident(const std::string& name, const std::string& patch = "{}") {
 
 Sentences told_by_command(const Board& board) {
   const ProductWording wording(board);
-  const Sentences told = told_of(board);
+  Sentences told = told_of(board);
   REQUIRE_FALSE(told.empty());
   return told;
 }

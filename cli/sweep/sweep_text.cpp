@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cmath>
 
 #include "cli/report/formats.hpp"
 #include "cli/result_text.hpp"
@@ -10,9 +11,7 @@ namespace ackboard {
 namespace {
 
 std::string share_text(const Json& share) {
-  return rounded_text(Quantity::ratio, static_cast<std::int64_t>(
-                                           share.get<double>() * 1e9 +
-                                           0.5));  // NOLINT(bugprone-incorrect-roundings): it is not negative
+  return rounded_text(Quantity::ratio, std::llround(share.get<double>() * 1e9));
 }
 
 // "16 (0.493% to 1.3%)", "0 (under 0.192%)".

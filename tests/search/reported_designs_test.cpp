@@ -102,9 +102,9 @@ TEST_CASE("a search passes a claim only if it expires, does not skip a copy, and
   for (const std::string on_busy : {"ack", "requeue", "wait"}) {
     for (const std::string ttl : {"never", "2 min"}) {
       for (const std::string key : {"none", "business_id"}) {
-        const std::string steps = R"({"step": "claim", "release": "on_failure", "on_busy": ")" + on_busy +
-                                  R"(", "ttl": ")" + ttl + R"("}, {"step": "call", "key": ")" + key +
-                                  R"("}, "complete", "ack")";
+        std::string steps = R"({"step": "claim", "release": "on_failure", "on_busy": ")";
+        steps.append(on_busy).append(R"(", "ttl": ")").append(ttl);
+        steps.append(R"("}, {"step": "call", "key": ")").append(key).append(R"("}, "complete", "ack")");
         INFO(steps);
         const bool is_safe = on_busy != "ack" && ttl != "never" && key != "none";
         CHECK((violated(queue_board("stripe-webhooks"), with(handler(steps))) == "pass") == is_safe);
