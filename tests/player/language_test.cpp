@@ -110,6 +110,10 @@ class Names {
     add_words(words_, player.session.name());
   }
   [[nodiscard]] bool has(const std::string& word) const { return words_.contains(word); }
+  [[nodiscard]] bool has_start(const std::string& start) const {
+    const auto next = words_.lower_bound(start);
+    return next != words_.end() && next->starts_with(start);
+  }
 
  private:
   std::set<std::string> words_;
@@ -136,7 +140,8 @@ class Reader {
       std::set<std::string> words;
       add_words(words, without_letters_of_nobody(line));
       for (const std::string& word : words) {
-        if (word.size() > 1 && !names_.has(word)) unsaid_.emplace(readable(line), word);
+        const bool is_cut_name = line.find(word + "…") != std::string::npos && names_.has_start(word);
+        if (word.size() > 1 && !names_.has(word) && !is_cut_name) unsaid_.emplace(readable(line), word);
       }
     }
   }
