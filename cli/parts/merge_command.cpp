@@ -87,8 +87,8 @@ CommandAction declare_merge(CLI::App& app) {
       ->type_name("FILE");
   add_gate_options(app, *arguments);
   app.footer(
-      "A shard is one machine's share of a search. The output and the exit status are the\n"
-      "same as for the whole search on one machine. Missing shards are searched here.\n\n"
+      "A shard is one machine's share of a search or sweep. The output and the exit status\n"
+      "are the same as on one machine. Missing shards run here.\n\n"
       "Example:\n"
       "  ackboard search scenarios/mini-board.json --shard 1/2 > part-1\n"
       "  ackboard search scenarios/mini-board.json --shard 2/2 > part-2\n"
