@@ -120,6 +120,11 @@ std::string solution_text(const Level& level, const Style& style) {
   text += paragraph("  ", level.lesson.idea, style.columns) + paragraph("  ", debrief.why, style.columns) +
           paragraph("  ", debrief.where, style.columns) +
           paragraph("  Source: ", debrief.source + '.', style.columns);
+  if (const auto& taught = level.lesson.at_work) {
+    text += heading("At work: " + taught->term, style) + paragraph("  ", taught->meaning, style.columns) +
+            paragraph("  ", taught->snippet_for + ':', style.columns);
+    for (const std::string& line : taught->snippet) text.append("    ").append(line) += '\n';
+  }
   if (const auto& prediction = level.lesson.prediction) {
     const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
     text += heading("Answer to the question", style) +
@@ -223,6 +228,12 @@ void add_solution(const Level& level, Json& json) {
   const Debrief& debrief = level.lesson.debrief;
   json["solution"] = scenario_of(level, level.solution);
   json["debrief"] = {{"why", debrief.why}, {"where", debrief.where}, {"source", debrief.source}};
+  if (const auto& taught = level.lesson.at_work) {
+    json["concept"] = {{"term", taught->term},
+                       {"meaning", taught->meaning},
+                       {"snippet_for", taught->snippet_for},
+                       {"snippet", taught->snippet}};
+  }
   Json& answers = json["answers"] = Json::array();
   for (std::size_t at = 0; at < level.answers.size(); ++at) {
     answers.push_back({{"name", level.answers[at].name},

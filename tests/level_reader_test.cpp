@@ -97,6 +97,21 @@ TEST_CASE("a level is read with all that it says") {
   CHECK(lesson.answers[1].broken_by.has_value());
 }
 
+TEST_CASE("a level may name its concept, with a snippet that keeps its indentation") {
+  CHECK_FALSE(read_level(kLevel).level->lesson.at_work);
+  const auto with = [](const std::string& snippet) {
+    return R"("concept": {"term": "Outbox", "meaning": "A table.", "snippet_for": "SQL", "snippet": )" +
+           snippet + R"(}, "debrief")";
+  };
+  const Lesson lesson = lesson_with("\"debrief\"", with(R"(["BEGIN;", "  COMMIT;"])"));
+  REQUIRE(lesson.at_work);
+  CHECK(lesson.at_work->term == "Outbox");
+  CHECK(lesson.at_work->snippet == std::vector<std::string>{"BEGIN;", "  COMMIT;"});
+  CHECK(spoilt("\"debrief\"", with("[]")).ends_with("level.concept.snippet: Expected at least one line.\n"));
+  CHECK(advised("\"debrief\"", with("[\"" + std::string(47, 'x') + "\"]"))
+            .ends_with("Expected at most 8 lines of 46 characters.\n"));
+}
+
 TEST_CASE("a scenario without a level is no level") {
   std::string text(kLevel);
   const std::size_t at = text.find("\"level\": {"), end = text.find("\"variants\"");

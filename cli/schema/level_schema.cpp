@@ -68,6 +68,19 @@ Json debrief_schema() {
                    {"why", "where", "source"});
 }
 
+Json concept_schema() {
+  return object_of("What the level's subject is called at work. The player shows it from the first star on.",
+                   {{"term", words_schema("The term, best in up to 32 characters.")},
+                    {"meaning", words_schema("What the term means, best in up to 30 words.")},
+                    {"snippet_for", words_schema("The product or language of the snippet.")},
+                    {"snippet",
+                     {{"description", "SQL or configuration, best in up to 8 lines of 46 characters."},
+                      {"type", "array"},
+                      {"minItems", 1},
+                      {"items", {{"type", "string"}}}}}},
+                   {"term", "meaning", "snippet_for", "snippet"});
+}
+
 Json par_schema() {
   return object_of(
       "What the third star requires: goals, a number of steps, a cost, or several of these.",
@@ -116,6 +129,7 @@ Json level_schema() {
        {"hints", hints},
        {"prediction", prediction_schema()},
        {"debrief", debrief_schema()},
+       {"concept", concept_schema()},
        {"par", par_schema()},
        {"answers", answers_schema()}},
       {"title", "story", "idea", "may_change", "fault_kinds", "hints", "debrief", "par", "answers"});

@@ -44,9 +44,10 @@ bool is_in_range(const ChangeRule& rule, const Value& value) {
 
 namespace {
 
-constexpr std::string_view kMembers[] = {"title",      "task",        "story",  "idea",
-                                         "may_change", "fault_kinds", "hints",  "prediction",
-                                         "debrief",    "par",         "answers"};
+constexpr std::string_view kMembers[] = {"title",      "task",        "story", "idea",
+                                         "may_change", "fault_kinds", "hints", "prediction",
+                                         "debrief",    "concept",     "par",   "answers"};
+constexpr std::string_view kConceptMembers[] = {"term", "meaning", "snippet_for", "snippet"};
 constexpr std::string_view kPredictionMembers[] = {"question", "measure", "choices", "because"};
 constexpr std::string_view kDebriefMembers[] = {"why", "where", "source"};
 constexpr std::string_view kParMembers[] = {"goals", "steps", "monthly_cost"};
@@ -196,6 +197,26 @@ Debrief read_debrief(const Spot& level) {
           needed_words(*spot, "source", "a public source")};
 }
 
+std::optional<Concept> read_concept(const Spot& spot, std::vector<Problem>& advice) {
+  if (!spot.expect(Node::Kind::object, "an object with a term and its meaning")) return std::nullopt;
+  spot.refuse_others(kConceptMembers);
+  Concept read{read_short(spot, "term", "the term used at work", {{characters_in, "characters", 32}}, advice),
+               read_short(spot, "meaning", "what the term means", {{words_in, "words", 30}}, advice),
+               needed_words(spot, "snippet_for", "the product or language of the snippet"),
+               {}};
+  const std::optional<Spot> lines = needed(spot, "snippet", "a list of lines");
+  if (!lines || !lines->expect(Node::Kind::array, "a list of lines")) return read;
+  constexpr std::size_t kMostLines = 8, kMostColumns = 46;
+  bool fits = lines->node.items.size() <= kMostLines;
+  for (std::size_t at = 0; at < lines->node.items.size(); ++at) {
+    read.snippet.push_back(read_words(lines->at(at)));
+    fits = fits && characters_in(read.snippet.back()) <= kMostColumns;
+  }
+  if (read.snippet.empty()) lines->complain("Expected at least one line.");
+  if (!fits) Spot{lines->node, lines->path, advice}.complain("Expected at most 8 lines of 46 characters.");
+  return read;
+}
+
 Par read_par(const Spot& level) {
   const std::optional<Spot> spot = needed(level, "par", "what the third star asks for");
   if (!spot || !spot->expect(Node::Kind::object, "an object of goals")) return {};
@@ -259,6 +280,7 @@ Lesson read_lesson(const Spot& document, const Spot& level) {
   const auto prediction = level.find("prediction");
   if (prediction) lesson.prediction = read_prediction(*prediction, advice);
   lesson.debrief = read_debrief(level);
+  if (const auto taught = level.find("concept")) lesson.at_work = read_concept(*taught, advice);
   lesson.par = read_par(level);
   lesson.answers = read_tried_answers(document, level, lesson.fault_kinds);
   return lesson;

@@ -62,6 +62,14 @@ struct Debrief {
   std::string source;  // a public one
 };
 
+// What engineers call the subject of a level, and how it is written in a real product.
+struct Concept {
+  std::string term;                  // "Idempotency key"
+  std::string meaning;               // a sentence or two
+  std::string snippet_for;           // the product or language: "PostgreSQL"
+  std::vector<std::string> snippet;  // lines of SQL or configuration, which are never translated
+};
+
 // What a board and its run are to achieve besides, for the third star.
 struct Par {
   std::vector<Goal> goals;
@@ -100,6 +108,7 @@ struct Lesson {
   std::array<std::string, kHints> hints;
   std::optional<Prediction> prediction;
   Debrief debrief;
+  std::optional<Concept> at_work;  // the member "concept"
   Par par;
   std::vector<TriedAnswer> answers;
   // The file has "par.monthly_cost" and no "task", like every level of the first release, and is scored by
