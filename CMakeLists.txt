@@ -132,7 +132,7 @@ target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)
 if(EMSCRIPTEN)
   set(before_a_run ${sim_sources})
   list(FILTER before_a_run INCLUDE REGEX
-       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|delay|entities|stores/(all|store_kind|cache|load)|faults/.*|queues/(products|offset|webhook)|parts/(consumer_order|worker_params|broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
+       "/sim/(board|entry|goals|handler|measures|protocols|report|selector_params|delay|entities|moments|search/(search|search_options|assumptions|fault_places|margins|probes|timings)|stores/(all|store_kind|cache|load)|faults/.*|queues/(products|offset|webhook)|parts/(consumer_order|worker_params|broker|broker_params|broker_sources|subscription_offsets|consumer_layout|consumer_params|payment_provider|relay|users|machine))[.]cpp$")
   list(REMOVE_ITEM sim_sources ${before_a_run})
   ackboard_library(ackboard_sim_small SOURCES ${before_a_run} LINK ackboard_headers)
   target_compile_options(ackboard_sim_small PRIVATE -Oz)
@@ -142,7 +142,7 @@ ackboard_library(ackboard_sim SOURCES ${sim_sources} LINK ackboard_headers Threa
 # The engine alone is what takes time. More inlining, and no vectors for loops of two or three rounds, save one in ten of its
 # instructions.
 target_compile_options(ackboard_sim PRIVATE
-  $<$<CONFIG:Release>:$<IF:$<BOOL:${EMSCRIPTEN}>,-O2,-O3 -fno-tree-vectorize>>
+  $<$<CONFIG:Release>:$<IF:$<BOOL:${EMSCRIPTEN}>,$<IF:$<BOOL:${ACKBOARD_FOR_NODE}>,-O2,-Os>,-O3 -fno-tree-vectorize>>
   $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=80 --param=max-inline-insns-auto=60>)
 # The preset `asan` leaves out the checks of pointers, which take long to compile. The engine has them.
 if(ackboard_is_sanitized AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-fno-sanitize=null")
@@ -262,6 +262,7 @@ if(ackboard_has_player)
   file(GLOB player_view_sources CONFIGURE_DEPENDS gui/views/*.cpp)
   ackboard_library(ackboard_player_logic QUICK -Og SOURCES ${player_logic_sources}
                    LINK ackboard_levels Boost::program_options Boost::locale)
+  target_include_directories(ackboard_player_logic SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
   ackboard_library(ackboard_player_views QUICK -Og SOURCES ${player_view_sources} LINK ackboard_player_logic PkgConfig::IMGUI)
 
   # What the player says, in other languages: checked and compiled by gettext, and part of the program.

@@ -1,6 +1,11 @@
 # What Ackboard is built with, for a browser: the same packages as on this machine, but their headers by links (the
 # folder that holds them has this machine's C library too), and their libraries from source. `./dev setup web` brings
 # the sources; -D IMGUI_SOURCE=... and -D BOOST_SOURCE=... take others.
+
+# With -Oz, Emscripten turns inlining off, which leaves a function for each small wrapper of the standard library. With
+# inlining the code is smaller, runs faster and links faster.
+add_compile_options(-finline-functions)
+
 set(web_headers "${PROJECT_BINARY_DIR}/include")
 file(MAKE_DIRECTORY "${web_headers}")
 foreach(header xxhash.h Random123 nlohmann CLI boost)
@@ -41,6 +46,8 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
     message(FATAL_ERROR "${problem}. Pass other sources with -D IMGUI_SOURCE=FOLDER.")
   endif()
   set(ackboard_has_player ON)
+  find_path(STB_INCLUDE_DIR stb_image_write.h PATHS /usr/include /usr/local/include /opt/homebrew/include PATH_SUFFIXES stb
+            NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH REQUIRED)
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})
@@ -56,8 +63,10 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
   web_package(Boost::locale PRIVATE_INCLUDE "${locale}" SOURCES
               "${locale_sources}/shared/message.cpp" "${locale_sources}/shared/mo_lambda.cpp"
               "${locale_sources}/shared/ids.cpp" "${locale_sources}/encoding/codepage.cpp" ${locale_encoding})
-  target_compile_definitions(web_Boost_locale PRIVATE BOOST_LOCALE_WITH_ICONV)
-  web_package(PkgConfig::IMGUI INCLUDE "${IMGUI_SOURCE}" "${IMGUI_SOURCE}/backends" DEFINE IMGUI_IMPL_OPENGL_ES3 SOURCES
+  target_compile_definitions(web_Boost_locale PRIVATE BOOST_LOCALE_WITH_ICONV)  # see no_iconv.cpp
+  set_target_properties(web_Boost_locale PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 0)
+  web_package(PkgConfig::IMGUI INCLUDE "${IMGUI_SOURCE}" "${IMGUI_SOURCE}/backends"
+              DEFINE IMGUI_IMPL_OPENGL_ES3 IMGUI_DISABLE_METRICS_WINDOW SOURCES
               "${IMGUI_SOURCE}/imgui.cpp" "${IMGUI_SOURCE}/imgui_draw.cpp" "${IMGUI_SOURCE}/imgui_tables.cpp"
               "${IMGUI_SOURCE}/imgui_widgets.cpp" "${IMGUI_SOURCE}/backends/imgui_impl_opengl3.cpp")
   set_source_files_properties("${IMGUI_SOURCE}/backends/imgui_impl_opengl3.cpp" PROPERTIES
