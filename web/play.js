@@ -5,7 +5,11 @@ import make from './player.js';
 const canvas = document.getElementById('canvas');
 const wait = document.getElementById('wait');
 const asked = new URLSearchParams(location.search);
+const typing = document.getElementById('typing');
+const playerUrl = location.origin + location.pathname;
 const kLargestScenario = 1 << 20;  // bytes of one that a link names
+// Text goes to the program on its stack. The program refuses any link of this length as too large.
+const kLongestText = 100_000;
 if (asked.get('embed') === '1') document.body.classList.add('embedded');
 
 // Returns the text of a file in UTF-8, UTF-16 or Windows-1252, the encodings that the command reads.
@@ -52,7 +56,7 @@ async function fetched(address) {
 
 // What follows the # of the address. One that somebody mistyped is taken as it stands.
 function fragment() {
-  const text = location.hash.slice(1);
+  const text = location.hash.slice(1, kLongestText);
   try { return decodeURIComponent(text); } catch { return text; }
 }
 
@@ -61,10 +65,30 @@ async function words() {
   const all = [];
   const code = fragment();
   if (asked.has('scenario')) all.push(await fetched(asked.get('scenario')));
-  else if (code || asked.has('level')) all.push(code || asked.get('level'));
+  else if (code || asked.has('level')) all.push(code ? '#' + code : asked.get('level'));
   for (const name of ['at', 'variant', 'theme', 'view', 'scale'])
     if (asked.has(name)) all.push(`--${name}=${asked.get(name)}`);
-  return all.map(word => word.replaceAll('\n', ' '));
+  return all.map(word => word.slice(0, kLongestText).replaceAll('\n', ' '));
+}
+
+// `rest` is a query, a fragment or empty. The options that style the page stay.
+function setAddress(rest) {
+  const address = new URL(playerUrl + rest);
+  for (const name of ['embed', 'theme', 'scale'])
+    if (asked.has(name)) address.searchParams.set(name, asked.get(name));
+  try { history.replaceState(null, '', address); } catch { /* Safari limits the rate of changes. */ }
+}
+
+// ---- screen readers --------------------------------------------------------------------------------------------------
+
+function describe(lines, focus, notice, hint) {
+  document.getElementById('screen').replaceChildren(...lines.split('\n').map(line =>
+    Object.assign(document.createElement('p'), {textContent: line})));
+  // A live region is read aloud whenever it is written.
+  for (const [id, text] of Object.entries({focus, notice, hint})) {
+    const element = document.getElementById(id);
+    if (element.textContent !== text) element.textContent = text;
+  }
 }
 
 // ---- what the program asks of the page -------------------------------------------------------------------------------
@@ -76,8 +100,16 @@ const searches = new Map();  // by who asked
 const page = {
   keep: (name, text) => kept.put(name, text),
   kept: name => kept.get(name),
-  copy: text => navigator.clipboard?.writeText(text).catch(() => {}),
-  paste: () => navigator.clipboard?.readText?.().then(text => program.ccall('ackboard_pasted', null, ['string'], [text]), () => {}),
+  setAddress,
+  describe,
+  async copy(text) {
+    try { await navigator.clipboard.writeText(text); } catch {
+      if (!text.startsWith(playerUrl)) return;
+      setAddress(text.slice(playerUrl.length));
+      program._ackboard_link_not_copied();
+    }
+  },
+  paste: () => navigator.clipboard?.readText?.().then(pasted, () => {}),
   cursor(name) { if (canvas.style.cursor !== name) canvas.style.cursor = name; },
   async bringCatalog(code) {
     const answer = await fetch(new URL(`${code}.mo`, import.meta.url));
@@ -120,7 +152,12 @@ const page = {
   },
 };
 
+function pasted(text) {
+  program.ccall('ackboard_pasted', null, ['string'], [text.slice(0, kLongestText)]);
+}
+
 async function openFile(file) {
+  if (file.size > kLargestScenario) return program.ccall('ackboard_tell', null, ['string'], ['That scenario is larger than 1 MB.']);
   program.ccall('ackboard_open', null, ['string', 'string'], [decodeFile(await file.arrayBuffer()), file.name]);
 }
 
@@ -194,6 +231,7 @@ function listenToKeys() {
     const control = event.ctrlKey || event.metaKey;
     const writes = program._ackboard_takes_text() === 1;
     if (event.key === 'Tab' && !writes) return;  // leaves the board for the rest of the page
+    if (control && key === 86 && !writes) return;  // Ctrl+V arrives as the event "paste"
     if (key) program._ackboard_key(key, down, event.repeat ? 1 : 0, (control ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0));
     if (down && event.key.length === 1 && !control) program._ackboard_character(event.key.codePointAt(0));
     // The browser keeps its own: reload, new tab, copy and paste, the developer's tools.
@@ -201,23 +239,48 @@ function listenToKeys() {
   };
   canvas.addEventListener('keydown', event => hand(event, 1));
   canvas.addEventListener('keyup', event => hand(event, 0));
-  window.addEventListener('paste', event =>
-    program.ccall('ackboard_pasted', null, ['string'], [event.clipboardData.getData('text/plain')]));
+  typing.addEventListener('keydown', event => hand(event, 1));
+  typing.addEventListener('keyup', event => hand(event, 0));
+  window.addEventListener('paste', event => pasted(event.clipboardData.getData('text/plain')));
+}
+
+// A phone shows its keyboard only for an element that takes text, and reports most keys only as changes of its value. So
+// a hidden field has the focus while the player takes text after a touch. Its filler gives Backspace something to delete.
+const kFiller = ' '.repeat(64);
+let typed = kFiller;
+let wasTouched = false;
+
+function followTextField() {
+  const wanted = wasTouched && program._ackboard_takes_text() === 1;
+  if (wanted && document.activeElement === canvas) {
+    typing.value = typed = kFiller;
+    typing.focus({preventScroll: true});
+    typing.setSelectionRange(typed.length, typed.length);
+  } else if (!wanted && document.activeElement === typing) {
+    canvas.focus({preventScroll: true});
+  }
+}
+
+function listenToScreenKeyboard() {
+  canvas.addEventListener('pointerdown', event => { wasTouched = event.pointerType === 'touch'; });
+  canvas.addEventListener('pointerup', followTextField);  // iOS opens its keyboard only during a gesture
+  typing.addEventListener('input', event => {
+    const before = [...typed], now = [...typing.value];
+    typed = typing.value;
+    if (event.inputType === 'insertFromPaste') return;  // the player has it from the event "paste"
+    let same = 0;
+    while (same < before.length && before[same] === now[same]) ++same;
+    for (let at = same; at < before.length; ++at)
+      for (const down of [1, 0]) program._ackboard_key(kNamedKeys.Backspace, down, 0, 0);
+    for (const character of now.slice(same)) program._ackboard_character(character.codePointAt(0));
+  });
 }
 
 // ---- the bar ---------------------------------------------------------------------------------------------------------
 
 function listenToBar() {
-  const share = document.getElementById('share');
-  share.onclick = async () => {
-    const address = new URL(location.pathname, location.href);
-    const link = program.ccall('ackboard_link', 'string', [], []);
-    if (link === 'none') return;
-    const shared = link ? address.href + link : location.href;
-    let said = 'Link copied';
-    try { await navigator.clipboard.writeText(shared); } catch { said = 'Copy it from the address'; history.replaceState(null, '', shared); }
-    share.textContent = said;
-    setTimeout(() => { share.textContent = 'Share'; }, 2500);
+  document.getElementById('share').onclick = () => {
+    program._ackboard_share();
     canvas.focus();
   };
   const whole = document.getElementById('whole');
@@ -245,8 +308,8 @@ async function start() {
       return {};
     },
   });
-  const canDraw = program.ccall('ackboard_start', 'number', ['string', 'string', 'string', 'number'],
-                                 ['#canvas', line.join('\n'), navigator.language.replace('-', '_'), ratio()]);
+  const canDraw = program.ccall('ackboard_start', 'number', ['string', 'string', 'string', 'number', 'string'],
+                                 ['#canvas', line.join('\n'), navigator.language.replace('-', '_'), ratio(), playerUrl]);
   if (!canDraw) {
     wait.innerHTML = '<p>The player draws with WebGL 2, which this browser has not, or has switched off.<br><a href="./">The page</a> can be read without it.</p>';
     return;
@@ -254,18 +317,24 @@ async function start() {
   if (fault) program.ccall('ackboard_tell', null, ['string'], [fault]);
   listenToPointers();
   listenToKeys();
+  listenToScreenKeyboard();
   listenToBar();
   canvas.addEventListener('dragover', event => event.preventDefault());
   canvas.addEventListener('drop', event => { event.preventDefault(); if (event.dataTransfer.files[0]) openFile(event.dataTransfer.files[0]); });
   window.addEventListener('pagehide', () => program._ackboard_leave());
-  window.addEventListener('hashchange', () =>
-    program.ccall('ackboard_pasted', null, ['string'], [fragment()]));
+  window.addEventListener('beforeunload', event => program._ackboard_has_unsaved_edits() && event.preventDefault());
+  window.addEventListener('hashchange', () => fragment() && pasted(fragment()));
+  let isTyping = 0;
   const frame = now => {
     const box = canvas.getBoundingClientRect();
     const width = Math.max(1, Math.round(box.width * ratio()));
     const height = Math.max(1, Math.round(box.height * ratio()));
     if (canvas.width !== width || canvas.height !== height) [canvas.width, canvas.height] = [width, height];
     if (program._ackboard_frame(width, height, ratio(), now)) document.body.classList.add('ready');
+    if (isTyping !== program._ackboard_takes_text()) {
+      isTyping = program._ackboard_takes_text();
+      followTextField();
+    }
     requestAnimationFrame(frame);
   };
   requestAnimationFrame(frame);

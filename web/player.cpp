@@ -5,17 +5,22 @@
 #include <emscripten/html5.h>
 #include <GLES3/gl3.h>
 #include <imgui.h>
+#define XXH_INLINE_ALL
+#include <xxhash.h>
 
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/logic/input_queue.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/imgui_compat.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/screen_text.hpp"
 #include "web/catalogs.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
@@ -25,6 +30,10 @@ EM_JS(void, page_open_file, (), { Module.page.openFile(); });
 EM_JS(void, page_cursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
 EM_JS(void, page_leave, (), { Module.page.leave(); });
 EM_JS(void, page_bring_catalog, (const char* code), { Module.page.bringCatalog(UTF8ToString(code)); });
+EM_JS(void, page_set_address, (const char* address), { Module.page.setAddress(UTF8ToString(address)); });
+EM_JS(void, page_describe, (const char* lines, const char* focus, const char* notice, const char* hint), {
+  Module.page.describe(...[lines, focus, notice, hint].map(text => UTF8ToString(text)));
+});
 // NOLINTEND
 
 namespace ackboard {
@@ -32,6 +41,7 @@ namespace {
 
 constexpr Duration kLongestFrame = 100ms;  // longer pauses are not made up for: the boards would jump
 constexpr Duration kIdleFrame = 250ms;     // while nothing moves and nobody does anything
+constexpr Duration kDescribeEvery = 500ms;
 constexpr int kFramesAfterInput = 6;
 
 struct BrowserPage {
@@ -42,7 +52,12 @@ struct BrowserPage {
   int frames_wanted = kFramesAfterInput;
   std::string seen;
   std::string_view catalog;  // that was sent for last
-  std::string of_address;    // the board that the page's address opened
+  std::uint32_t picture = 0;  // a hash of what the canvas shows
+  std::uint32_t described_picture = 0;
+  Duration described{};
+  bool has_address = false;
+  const Level* level_in_address = nullptr;
+  std::optional<std::string> link_in_address;
 };
 BrowserPage* page = nullptr;  // as long as the browser's page
 
@@ -98,6 +113,7 @@ void load_fonts_again(Player& player) {
   player.ui.fonts = load_fonts(player.ui.scale);
   upload_font_texture();
   player.fonts_are_old = false;
+  page->picture = 0;
 }
 
 // The player's own dialogs list folders, and a page has none: the browser's take their place.
@@ -119,6 +135,63 @@ void bring_language(const Player& player) {
   page->catalog = missing;
 }
 
+std::uint32_t hash_of(const ImDrawData& drawn) {
+  std::uint32_t hash = XXH32(&drawn.DisplaySize, sizeof drawn.DisplaySize, 0);
+  const auto add = [&hash](const auto& items) {
+    hash = XXH32(items.Data, static_cast<std::size_t>(items.size_in_bytes()), hash);
+  };
+  for (int at = 0; at < drawn.CmdListsCount; ++at) {
+    add(drawn.CmdLists[at]->CmdBuffer);
+    add(drawn.CmdLists[at]->VtxBuffer);
+  }
+  return hash;
+}
+
+// The canvas keeps its picture, so an unchanged frame costs the graphics card nothing.
+void paint_if_changed(int width, int height) {
+  const std::uint32_t picture = hash_of(*ImGui::GetDrawData());
+  if (std::exchange(page->picture, picture) == picture) return;
+  glViewport(0, 0, width, height);
+  glClearColor(0, 0, 0, 1);
+  glClear(GL_COLOR_BUFFER_BIT);
+  ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+}
+
+std::string joined_lines(const std::vector<std::string>& lines, char between) {
+  std::string text;
+  for (const std::string& line : lines) (text.empty() ? text : text += between) += line;
+  return text;
+}
+
+// Gives the page the text of the canvas, for screen readers.
+void describe_screen(const Player& player, Duration now) {
+  if (page->picture == page->described_picture) return;
+  if (page->frames_wanted != 1 && now - page->described < kDescribeEvery) return;
+  page->described_picture = page->picture;
+  page->described = now;
+  std::string focus;
+  for (const Widget& widget : player.ui.widgets) {
+    if (!widget.focused) continue;
+    focus = joined_lines(lines_on_screen(widget.from, widget.to), ' ');
+    if (focus.empty()) focus = widget.name;
+  }
+  page_describe(joined_lines(lines_on_screen(), '\n').c_str(), focus.c_str(),
+                player.notice ? player.notice->words.c_str() : "",
+                say("Arrow keys move, Enter presses, F1 lists all keys").c_str());
+}
+
+// Keeps the address such that a reload returns to what is open. The address that opened the page stays until
+// something changes. A level needs only its name, because the browser stores its board.
+void update_address(const Player& player) {
+  const Level* level = player.levels.level();
+  const bool is_first = !std::exchange(page->has_address, true);
+  if (!is_first && level == page->level_in_address && page->frames_wanted != 1) return;  // until input settles
+  page->level_in_address = level;
+  const std::optional<std::string> link = player.link();
+  if (std::exchange(page->link_in_address, link) == link || is_first) return;
+  page_set_address((level != nullptr ? "?level=" + level->name : link.value_or("")).c_str());
+}
+
 void draw_frame(Player& player, int width, int height, Duration passed) {
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
@@ -130,10 +203,7 @@ void draw_frame(Player& player, int width, int height, Duration passed) {
   replace_file_dialogs(player);
   player.frame(std::min(passed, kLongestFrame));
   ImGui::Render();
-  glViewport(0, 0, width, height);
-  glClearColor(0, 0, 0, 1);
-  glClear(GL_COLOR_BUFFER_BIT);
-  ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+  paint_if_changed(width, height);
   page_cursor(cursor_name(ImGui::GetMouseCursor()));
 }
 
@@ -170,7 +240,8 @@ using namespace ackboard;
 extern "C" {
 
 // `words`: the address as a command line, one word a line. 0: this browser has no WebGL 2, so nothing else may be called.
-EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, const char* language, double scale) {
+EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, const char* language, double scale,
+                                        const char* player_url) {
   if (!open_canvas(canvas)) return 0;
   ImGui::CreateContext();
   page = new BrowserPage;
@@ -179,6 +250,8 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   ImGui_ImplOpenGL3_Init("#version 300 es");
   Player& player = page->player;
   player.system_language = language;
+  player.player_url = player_url;
+  player.ui.records = true;
   player.monitor_scale = static_cast<float>(scale);
   player.load("/settings", "/progress");
   std::vector<std::string> line;
@@ -190,7 +263,6 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   const ReadCommandLine read = read_command_line(line);
   const std::string fault = read.fault.empty() ? player.start(read.line) : read.fault;
   if (!player.session.is_open()) player.open("1");
-  if (player.levels.level() == nullptr) page->of_address = player.session.name();
   if (!fault.empty()) player.tell(fault, true);
   return 1;
 }
@@ -218,6 +290,8 @@ EMSCRIPTEN_KEEPALIVE int ackboard_frame(int width, int height, double scale, dou
   bring_language(player);
   feed_imgui();
   draw_frame(player, width, height, passed);
+  describe_screen(player, now);
+  update_address(player);
   page->frames_wanted = std::max(0, page->frames_wanted - 1);
   if (player.wants_to_quit) {
     player.wants_to_quit = false;
@@ -271,28 +345,21 @@ EMSCRIPTEN_KEEPALIVE void ackboard_leave() {
   page->player.wants_to_quit = false;
 }
 
-// For Share: what opens the board that is shown, as the search part of an address; empty: the address of the page does;
-// "none": nothing does, which is told.
-EMSCRIPTEN_KEEPALIVE const char* ackboard_link() {
-  static std::string link;
-  Player& player = page->player;
-  const Session& session = player.session;
-  const Level* level = player.levels.level();
-  if (level != nullptr && session.name() == level->name) {
-    link = "?level=" + level->name;
-    if (!player.levels.code().empty()) link += "#" + player.levels.code();
-    return link.c_str();
-  }
-  if (session.name() == page->of_address && session.edits().is_saved()) return "";
-  player.tell(say("No link holds this board. Save it, and send the file."));
-  return "none";
+EMSCRIPTEN_KEEPALIVE int ackboard_has_unsaved_edits() { return page->player.has_unsaved_edits() ? 1 : 0; }
+
+EMSCRIPTEN_KEEPALIVE void ackboard_share() {
+  page->frames_wanted = kFramesAfterInput;
+  page->player.share();
+}
+// The browser refused to copy a link, which the page has put into the address bar instead.
+EMSCRIPTEN_KEEPALIVE void ackboard_link_not_copied() {
+  page->player.tell(say("The browser did not allow copying. Copy the link from the address bar."), true);
 }
 
 // For tests: what is shown of which variant at which moment, what is told, and then what could be clicked in the last
 // frame, "x y width height focused name" a line, in pixels of the screen.
 EMSCRIPTEN_KEEPALIVE const char* ackboard_seen() {
-  Ui& ui = page->player.ui;
-  ui.records = true;
+  const Ui& ui = page->player.ui;
   page->frames_wanted = kFramesAfterInput;
   const Session& session = page->player.session;
   page->seen = session.name() + ", " + session.variant() + ", " +

@@ -92,6 +92,8 @@ int start_player(int count, char** words) {
   {
     Player player;
     player.system_language = system_language();
+    if (const char* url = std::getenv("ACKBOARD_PLAYER_URL"))  // NOLINT(concurrency-mt-unsafe)
+      player.player_url = url;
     // A picture shows what there is and changes nothing.
     player.load(folder_by("XDG_CONFIG_HOME", ".config"), folder_by("XDG_DATA_HOME", ".local/share"),
                 !read.line.picture.empty());

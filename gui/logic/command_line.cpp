@@ -119,8 +119,8 @@ ReadCommandLine read_command_line(const std::vector<std::string>& words) {
 
 std::string command_line_help() {
   std::ostringstream text;
-  text << say("usage: ackboard-player [FILE | LEVEL | CODE] [OPTIONS]") << "\n\n"
-       << say("Opens a scenario file, a level, or the board of a code; else the first level.") << "\n\n"
+  text << say("usage: ackboard-player [FILE | LEVEL | LINK | CODE] [OPTIONS]") << "\n\n"
+       << say("Opens a scenario file, a level, or a shared link or code. The default is the first level.") << "\n\n"
        << visible_options() << "\n"
        << say("Examples:")
        << "\n  ackboard-player scenarios/mini-board.json --at break\n"

@@ -217,6 +217,8 @@ const std::array kCommands{
     KeyCommand{"Files", "Ctrl+S", later("save it"), control('S'), kNoKey, [](Player& p) { p.save(); }},
     KeyCommand{"Files", "Ctrl+Shift+S", later("save it under another name"), control_shift('S'), kNoKey,
                [](Player& p) { p.show(Overlay::save_file); }},
+    KeyCommand{"Files", "Ctrl+V", later("open a copied link or code"), control('V'), kNoKey,
+               [](Player& p) { p.paste_code(); }, false},
     KeyCommand{"Player", "F6", later("the keyboard's focus to the next area"), plain(function_key(6)), kNoKey,
                [](Player& p) { p.focus_next_area(); }, false},
     KeyCommand{"Player", later("arrows, Enter"), later("move the focus, press what it is on"), kNoKey, kNoKey,

@@ -76,7 +76,12 @@ void draw_boards(Player& player, ImVec2 from, ImVec2 to) {
 void draw_notice(const Player& player, ImVec2 room, float bottom, ImVec2 least = {}) {
   if (!player.notice) return;
   const Ui& ui = player.ui;
-  ImGui::SetNextWindowPos({room.x / 2, bottom - ui.px(12)}, ImGuiCond_Always, {0.5F, 1.0F});
+  if (player.notice->is_greeting && player.is_on_stage()) {
+    least = {};
+    ImGui::SetNextWindowPos({room.x / 2, ui.px(2)}, ImGuiCond_Always, {0.5F, 0.0F});
+  } else {
+    ImGui::SetNextWindowPos({room.x / 2, bottom - ui.px(12)}, ImGuiCond_Always, {0.5F, 1.0F});
+  }
   ImGui::SetNextWindowSizeConstraints(least,
                                       {std::max(least.x, std::min(room.x - ui.px(40), ui.px(760))), room.y});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, ui.px(8));

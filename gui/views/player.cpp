@@ -75,6 +75,10 @@ void Player::tell(std::string words, bool is_bad) {
   notice = Notice{std::move(words), is_bad, ui.seconds + kNotice_s};
 }
 
+void Player::greet(std::string words) {
+  notice = Notice{std::move(words), false, ui.seconds + kNotice_s, true};
+}
+
 void Player::warn(const std::string& words) {
   std::cerr << "ackboard-player: " << printable(words) << "\n";
   if (!only_reads_) warning_ += (warning_.empty() ? "" : " ") + words;  // it is no part of a picture
@@ -219,8 +223,8 @@ void Player::press(const KeyPress& key) {
   const bool is_text = static_cast<int>(key.key) < static_cast<int>(Key::escape) && !key.control && !key.alt;
   const bool edits_text =
       key.key == Key::remove || key.key == Key::home || key.key == Key::end || key.key == Key::escape ||
-      (key.control && (key.key == letter('Z') || key.key == letter('Y') || key.key == Key::backspace ||
-                       key.key == Key::left || key.key == Key::right));
+      (key.control && (key.key == letter('Z') || key.key == letter('Y') || key.key == letter('V') ||
+                       key.key == Key::backspace || key.key == Key::left || key.key == Key::right));
   if (types && (is_text || edits_text)) return;
   const auto is_of_key = [&](const KeyCommand& command) {
     return command.act != nullptr &&

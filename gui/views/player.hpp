@@ -78,9 +78,13 @@ class Player {
   void open(const std::string& what);
   void open_level(std::size_t place);
   void open_file(const std::filesystem::path& file);
-  // A board's code: opens its level, if that is not open, and changes the board to it.
-  void open_code(std::string_view code);
+  // Opens a link or a bare code: a whole scenario, a solution to a level, or a level.
+  void open_code(std::string_view text);
   void paste_code();  // from the clipboard
+  // Returns the query and fragment of a link to what is open; nothing if it is too large for a link.
+  [[nodiscard]] std::optional<std::string> link() const;
+  // Copies that link, or only its code if `player_url` is empty, and tells the result.
+  void share();
   // Puts the level's solution on the board, as a change that can be undone; that solves nothing.
   void show_solution();
   // A view by its name on the command line.
@@ -91,6 +95,7 @@ class Player {
   // What was asked for goes on now, after edits of a file that were not saved stood in its way.
   void save_and_leave();
   void leave_unsaved();
+  [[nodiscard]] bool has_unsaved_edits() const;
   void quit();
   void undo();
   void redo();
@@ -109,6 +114,8 @@ class Player {
   bool go_to_break();
   // Says it for a few seconds, at the bottom.
   void tell(std::string words, bool is_bad = false);
+  // Tells where a board came from. On the stage this covers the title, and leaves the goal visible.
+  void greet(std::string words);
   // Says what befell a person's files there too, once all is opened, and on standard error, where it stays.
   void warn(const std::string& words);
   // Before the fonts are loaded and before each frame: in a small window everything is drawn smaller than the
@@ -123,6 +130,7 @@ class Player {
   Ui ui;
   float monitor_scale = 1;      // of the monitor's own
   std::string system_language;  // as the system calls it: id_ID.UTF-8
+  std::string player_url;       // the address of play.html for shared links; may be empty
   bool fonts_are_old = true;    // the scale changed: whoever draws loads them anew before the next frame
   bool wants_to_quit = false;
 
@@ -177,6 +185,7 @@ class Player {
     std::string words;
     bool is_bad = false;
     double until = 0;
+    bool is_greeting = false;
   };
   std::optional<Notice> notice;
 
@@ -201,7 +210,8 @@ class Player {
   void opened();
   // Does it, or asks first.
   void leave_for(std::function<void()> what);
-  [[nodiscard]] bool has_unsaved_edits() const;
+  void open_scenario_code(const std::string& code);
+  void open_solution_code(const std::string& code);
   std::function<void()> left_for_;  // what waits for the answer
   bool only_reads_ = false;
   bool asked_about_comments_ = false;

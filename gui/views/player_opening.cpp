@@ -1,14 +1,14 @@
-// How the player opens levels, files and codes, and saves.
+// How the player opens levels and files, and saves.
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <utility>
 
+#include "gui/logic/board_link.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "io/files/whole_file.hpp"
-#include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 
 namespace ackboard {
@@ -80,7 +80,7 @@ void Player::quit() {
 void Player::open(const std::string& what) {
   const std::optional<std::size_t> level = levels.find(what.empty() ? "1" : what);
   if (level && !is_there(what)) return open_level(*level);
-  if (looks_like_code(what) && !is_there(what)) return open_code(what);
+  if (looks_like_link(what) && !is_there(what)) return open_code(what);
   if (!what.empty()) open_file(what);
   if (session.is_open() || is_there(what)) return;
   const std::string near = nearest_level(what);
@@ -104,7 +104,7 @@ void Player::open_level(std::size_t place) {
     session.change(std::move(*left), say("the board as you left it"));
     // Who has built something needs neither the arrival nor a guess.
     stage.open(false);
-    tell(say("This is the board as you left it. The menu begins it anew."));
+    greet(say("This is the board as you left it. The menu begins it anew."));
   }
 }
 
@@ -112,7 +112,9 @@ void Player::open_text(std::string_view text, const std::filesystem::path& file)
   const std::vector<Problem> problems = session.open(text, file);
   if (!problems.empty()) {
     const Problem& first = problems.front();
-    std::string words = say("{1} cannot be opened: {2}", {file.filename().string(), first.message});
+    std::string words = file.empty()
+                            ? say("This board cannot be opened: {1}", {first.message})
+                            : say("{1} cannot be opened: {2}", {file.filename().string(), first.message});
     if (!first.nearest.empty()) words += " " + say("Did you mean \"{1}\"?", {first.nearest});
     if (first.place.line > 0) words += " (" + place_text(first.place) + ")";
     if (problems.size() > 1)
@@ -151,35 +153,6 @@ void Player::open_file(const std::filesystem::path& file) {
     return tell(say("{1} cannot be read: {2}.", {file.string(), why}), true);
   }
   open_text(*text, file);
-}
-
-void Player::open_code(std::string_view code) {
-  constexpr std::string_view kBlank = " \t\r\n";
-  const std::size_t begin = std::min(code.find_first_not_of(kBlank), code.size());
-  code = code.substr(begin, code.find_last_not_of(kBlank) + 1 - begin);
-  code.remove_prefix(code.find('#') + 1);  // of a link that was shared: ...?level=poison#CODE
-  const DecodedBoard decoded = decode_board(code);
-  if (!decoded.level) return tell(decoded.fault, true);
-  const std::optional<std::size_t> place = levels.find(decoded.level->name);
-  if (has_unsaved_edits()) return leave_for([this, kept = std::string(code)] { open_code(kept); });
-  if (place && levels.place() != place) open_level(*place);
-  if (std::optional<Node> document = levels.document_of(std::string(code))) {
-    session.change(std::move(*document), say("the board of a code"));
-    stage.build();
-    tell(say("This is the board of the code."));
-  }
-}
-
-void Player::paste_code() {
-  const char* words = ImGui::GetClipboardText();
-  if (words == nullptr || *words == '\0') return tell(say("There is nothing to paste."), true);
-  open_code(words);
-}
-
-void Player::copy_code() {
-  if (levels.code().empty()) return tell(say("This board cannot run yet."), true);
-  ImGui::SetClipboardText(levels.code().c_str());
-  tell(say("Copied: {1}", {levels.code()}));
 }
 
 void Player::show_solution() {

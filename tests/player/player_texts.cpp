@@ -74,7 +74,7 @@ Texts said_texts() {
   return texts_of_sources(
       "-k -ksay -ksay_count:2,3 -klater -kextend -kclause -ktell -ktext:3 -kwrapped:3 -kheading:2 -kbutton:2 "
       "-ktoggle:2",
-      "gui/*/*.cpp $(find io explain verdict levels -name '*.cpp')");
+      "gui/*/*.cpp web/player.cpp $(find io explain verdict levels -name '*.cpp')");
 }
 
 // What the engine says of boards that cannot run, and of settings in vain: it knows no catalog, so each of

@@ -77,6 +77,18 @@ class Play {
     }
     assert.fail(`the arrows do not lead to "${name}"`);
   }
+  async tells(words) {
+    const latest = Date.now() + 15_000;
+    do await this.widgets(); while (!words.test(this.told) && Date.now() < latest);
+    assert.match(this.told, words);
+  }
+  paste(text) {
+    return this.page.evaluate(text => {
+      const data = new DataTransfer();
+      data.setData('text/plain', text);
+      window.dispatchEvent(new ClipboardEvent('paste', {clipboardData: data}));
+    }, text);
+  }
   stars(level) {
     return this.page.evaluate(([key, name]) => {
       const stars = JSON.parse(localStorage.getItem(key) ?? '{}').levels?.[name]?.stars;
@@ -107,15 +119,13 @@ async function solve(player, press) {
   await player.wins('charged-once', 3);
 }
 
-test('a level is solved by the mouse', () => play('?level=2', {}, player => solve(player, 'click')));
-
 test('a level is solved by touch, on a phone', () =>
   play('?level=2', {viewport: {width: 390, height: 844}, hasTouch: true, isMobile: true, deviceScaleFactor: 1.5},
        player => solve(player, 'tap')));
 
 test('a level is solved by the keyboard', () => play('?level=2', {}, player => solve(player, 'press')));
 
-test('stars are there after a reload', () => play('?level=2', {}, async (player, page) => {
+test('a level is solved by the mouse, and its stars are there after a reload', () => play('?level=2', {}, async (player, page) => {
   await solve(player, 'click');
   // As if they were of another level: whoever does not read them writes over them.
   await page.evaluate(key => localStorage.setItem(key, localStorage.getItem(key).replace('charged-once', 'poison')), kKeyOfProgress);
@@ -160,7 +170,7 @@ test('Share copies a link to the board as it is, and the link opens it', () =>
     await player.click('remove 3');
     await player.widgets();
     await page.getByRole('button', {name: 'Share'}).click();
-    await page.getByText('Link copied').waitFor();
+    await player.tells(/link to this board is copied/);
     const link = await page.evaluate(() => navigator.clipboard.readText());
     assert.match(link, /play\.html\?level=charged-once#/);
     await page.evaluate(() => localStorage.clear());
@@ -171,13 +181,43 @@ test('Share copies a link to the board as it is, and the link opens it', () =>
     assert.ok(names.includes('step 2 record') && !names.includes('step 3 ack'), names.join(', '));
   }));
 
-test('Share says where no link holds the board', () => play('?level=2', {}, async (player, page) => {
-  const scenario = readFileSync(join(root, 'scenarios/mini-board.json'), 'utf8');
-  await page.evaluate(text => ackboardPlayer().ccall('ackboard_open', null, ['string', 'string'], [text, 'mine.json']), scenario);
-  await player.widgets();
-  await page.getByRole('button', {name: 'Share'}).click();
-  await player.widgets();
-  assert.match(player.told, /No link holds this board/);
+test('Share makes a link to any board, even where the browser refuses to copy', () =>
+  play('?scenario=/scenarios/mini-board.json&variant=id-check', {}, async (player, page) => {
+    await page.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error('refused')); });
+    await page.getByRole('button', {name: 'Share'}).click();
+    await player.tells(/Copy the link from the address bar/);
+    const link = page.url();
+    assert.match(link, /play\.html#ABS1_[\w-]+$/);
+    await page.reload();
+    await player.ready();
+    assert.match(player.shown, /^mini-board, id-check,/);
+    await player.paste(link + 'A'.repeat(3_000_000));
+    await player.tells(/too large/);
+    await page.evaluate(() => { location.hash = location.hash.slice(0, -30); });
+    await player.tells(/damaged or cut off/);
+    await page.reload();
+    await player.ready();
+    assert.match(player.told, /damaged or cut off/);
+  }));
+
+test('the address follows the level, and a reload returns to it', () => play('?level=1&theme=light', {}, async (player, page) => {
+  const visited = await page.evaluate(() => history.length);
+  await page.keyboard.press('n');
+  await page.waitForURL(/play\.html\?level=charged-once&theme=light$/);
+  await page.reload();
+  await player.ready();
+  assert.match(player.shown, /^charged-once,/);
+  assert.equal(await page.evaluate(() => history.length), visited);
+}));
+
+test('a screen reader gets the text of the game, the focus and the keys', () => play('?level=2', {}, async (player, page) => {
+  await page.getByText('Arrow keys move').waitFor();
+  const {title} = JSON.parse(readFileSync(join(root, 'levels/data/charged-once.json'), 'utf8').replace(/^ *\/\/.*/gm, '')).level;
+  await page.getByRole('region', {name: 'Text on the screen'}).getByText(title).first().waitFor({state: 'attached'});
+  await player.press('add begin');
+  await page.locator('#focus').getByText(/begin/i).waitFor({state: 'attached'});
+  await player.paste('no code');
+  await page.getByRole('status').getByText('not a code').waitFor({state: 'attached'});
 }));
 
 test('without WebGL 2 it says what is missing', () => visit(browser, server.address + '/site/play.html', {}, async page => {
@@ -186,25 +226,20 @@ test('without WebGL 2 it says what is missing', () => visit(browser, server.addr
   await page.getByText('WebGL 2').waitFor();
 }));
 
-test('a link that is pasted opens its board', () => play('?level=2', {}, async (player, page) => {
-  const paste = text => page.evaluate(text => {
-    const data = new DataTransfer();
-    data.setData('text/plain', text);
-    window.dispatchEvent(new ClipboardEvent('paste', {clipboardData: data}));
-  }, text);
-  await player.click('step 3 ack');
-  await player.click('remove 3');
-  await player.widgets();
-  const link = await page.evaluate(() => ackboardPlayer().ccall('ackboard_link', 'string', [], []));
-  await player.click('Undo');
-  await player.place('step 3 ack');
-  await paste('https://elsewhere.example/play.html' + link);
-  await player.widgets();
-  assert.equal(player.told, 'This is the board of the code.');
-  await paste('what I had for lunch');
-  await player.widgets();
-  assert.match(player.told, /not a code/);
-}));
+test('a link that is pasted opens its board', () =>
+  play('?level=2', {permissions: ['clipboard-read', 'clipboard-write']}, async (player, page) => {
+    await player.click('step 3 ack');
+    await player.click('remove 3');
+    await player.widgets();
+    await page.getByRole('button', {name: 'Share'}).click();
+    await player.click('Undo');
+    await player.place('step 3 ack');
+    await page.keyboard.press('Control+v');
+    await player.tells(/^This is a shared board\.$/);
+    assert.ok(!(await player.widgets()).some(each => each.name === 'step 3 ack'));
+    await player.paste('what I had for lunch');
+    await player.tells(/not a code/);
+  }));
 
 test('it speaks the language of the browser', () => play('?level=2', {locale: 'id-ID'}, async (player, page) => {
   const latest = Date.now() + 10_000;
@@ -215,20 +250,19 @@ test('it speaks the language of the browser', () => play('?level=2', {locale: 'i
   assert.match(player.told, /^Ini bukan kode/);
 }));
 
-test('no view is wider than its window', async () => {
+test('no view is wider than its window', () => play('?level=1', {}, async (player, page) => {
   for (const width of [360, 768, 1280, 1920]) {
-    await play('?level=1', {viewport: {width, height: 760}}, async (player, page) => {
-      const canvas = await page.locator('canvas').boundingBox();
-      assert.equal(canvas.width, width);
-      for (const each of await player.widgets()) assert.ok(each.x >= 0 && each.x + each.width <= width + 1, `${each.name} at ${width} px`);
-    });
+    await page.setViewportSize({width, height: 760});
+    const canvas = await page.locator('canvas').boundingBox();
+    assert.equal(canvas.width, width);
+    for (const each of await player.widgets()) assert.ok(each.x >= 0 && each.x + each.width <= width + 1, `${each.name} at ${width} px`);
   }
-});
+}));
 
 test('the player is small, with its fonts', () => {
   const sent = name => gzipSync(readFileSync(join(site, name))).length;
   const all = ['play.html', 'play.js', 'player.js', 'player.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 1000 * 1024, `${all} bytes`);
+  assert.ok(all < 1_000_000, `${all} bytes`);
 });
 
 test('a frame takes less than 8 ms', () => play('?level=2', {}, async (player, page) => {

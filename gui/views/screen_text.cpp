@@ -1,8 +1,9 @@
-#include "tests/player/screen.hpp"
+#include "gui/views/screen_text.hpp"
 
 #include <imgui.h>
 
 #include <algorithm>
+#include <cfloat>
 #include <cmath>
 #include <map>
 #include <utility>
@@ -70,6 +71,10 @@ class LineReader {
 }  // namespace
 
 std::vector<std::string> lines_on_screen() {
+  return lines_on_screen({-FLT_MAX, -FLT_MAX}, {FLT_MAX, FLT_MAX});
+}
+
+std::vector<std::string> lines_on_screen(ImVec2 from, ImVec2 to) {
   const std::map<TexturePlace, const ImFontGlyph*> glyphs = glyphs_by_place();
   std::vector<std::string> lines;
   const ImDrawData& drawn = *ImGui::GetDrawData();
@@ -79,7 +84,9 @@ std::vector<std::string> lines_on_screen() {
     for (int point = 0; point + 3 < points.Size; ++point) {
       const auto found = glyphs.find({points[point].uv.x, points[point].uv.y});
       if (found == glyphs.end() || points[point + 1].uv.x != found->second->U1) continue;
-      reader.read(*found->second, points[point].pos, points[point + 1].pos.x);
+      const ImVec2 corner = points[point].pos;
+      if (corner.x >= from.x && corner.x < to.x && corner.y >= from.y && corner.y < to.y)
+        reader.read(*found->second, corner, points[point + 1].pos.x);
       point += 3;
     }
   }
