@@ -229,7 +229,7 @@ set(for_browsers OFF)
 if(EMSCRIPTEN AND NOT ACKBOARD_FOR_NODE)
   set(for_browsers ON)
   list(FILTER cli_sources EXCLUDE REGEX
-       "/cli/((new|page|schema|sweep)/.*|catalog.*|(check|page|parts/merge|trace/.*)_command|command_line|help_layout|without_try|report/html_report)[.]cpp$")
+       "/cli/((fix|new|page|schema|sweep)/.*|catalog.*|(check|page|parts/merge|trace/.*)_command|command_line|help_layout|without_try|report/html_report)[.]cpp$")
 endif()
 
 ackboard_library(ackboard_cli QUICK $<IF:$<BOOL:${ackboard_is_sanitized}>,-Og,-O0> SOURCES ${cli_sources}

@@ -25,6 +25,7 @@ extern const Command run_command;
 extern const Command new_command;
 extern const Command check_command;
 extern const Command search_command;
+extern const Command fix_command;
 extern const Command sweep_command;
 extern const Command merge_command;
 extern const Command explain_command;
@@ -40,9 +41,9 @@ namespace {
 // In the order of the help.
 std::span<const Command* const> commands() {
   static constexpr std::array list{
-      &new_command,   &run_command,     &check_command,   &search_command, &sweep_command,
-      &merge_command, &explain_command, &compare_command, &trace_command,  &try_command,
-      &page_command,  &levels_command,  &catalog_command,
+      &new_command,   &run_command,   &check_command,   &search_command,  &fix_command,
+      &sweep_command, &merge_command, &explain_command, &compare_command, &trace_command,
+      &try_command,   &page_command,  &levels_command,  &catalog_command,
   };
   return list;
 }

@@ -10,7 +10,7 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
-#include "cli/product_terms.hpp"
+#include "cli/product_wording.hpp"
 #include "cli/progress.hpp"
 #include "cli/result_text.hpp"
 #include "cli/run_json.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cli/product_terms.hpp"
+#include "cli/product_wording.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
 #include "cli/search_extent.hpp"

@@ -14,6 +14,7 @@
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
 #include "cli/report/gate_options.hpp"
+#include "cli/search_flags.hpp"
 #include "io/document/spot.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/spelling.hpp"
@@ -51,18 +52,7 @@ Duration read_duration(const std::string& option, const std::string& text) {
 
 // `settings` must outlive the parsing.
 void add_search_options(CLI::App& app, SearchArguments& settings) {
-  app.add_option("--faults", settings.most_faults, "Maximum number of faults in one run (default: 2)")
-      ->check(CLI::Range(1U, kMostFaults).description(""))
-      ->type_name("N");
-  app.add_option_function<std::string>(
-         "--kinds",
-         [&settings](const std::string& text) {
-           settings.kinds = read_kinds(text);
-           settings.kinds_together.clear();
-         },
-         "Fault kinds to try (default: every kind alone, and combinations of " + std::string(kUsualTogether) +
-             ")")
-      ->type_name("KIND,...");
+  add_fault_options(app, settings);
   app.add_option_function<std::string>(
          "--restart-after",
          [&settings](const std::string& text) {
@@ -73,11 +63,7 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
          "1s)")
       ->type_name("TIME");
   app.add_flag("--with-faults", settings.keeps_faults, "Also inject the file's own faults");
-  app.add_option_function<std::string>(
-         "--budget",
-         [&settings](const std::string& text) { settings.budget = read_duration("--budget", text); },
-         "Stop after this much real time, such as 30s")
-      ->type_name("TIME");
+  add_budget_option(app, settings.budget);
   app.add_option("--max-schedules", settings.most_schedules,
                  "Stop after N fault schedules; the result is the same on every machine")
       ->check(CLI::Range(std::uint64_t{1}, kMostSchedules).description(""))
@@ -105,6 +91,28 @@ constexpr const char* kSearchFooter =
     "  ackboard search scenarios/mini-board.json --quiet --report junit=search.xml";
 
 }  // namespace
+
+void add_fault_options(CLI::App& app, SearchArguments& settings) {
+  app.add_option("--faults", settings.most_faults, "Maximum number of faults in one run (default: 2)")
+      ->check(CLI::Range(1U, kMostFaults).description(""))
+      ->type_name("N");
+  app.add_option_function<std::string>(
+         "--kinds",
+         [&settings](const std::string& text) {
+           settings.kinds = read_kinds(text);
+           settings.kinds_together.clear();
+         },
+         "Fault kinds to try (default: every kind alone, and combinations of " + std::string(kUsualTogether) +
+             ")")
+      ->type_name("KIND,...");
+}
+
+void add_budget_option(CLI::App& app, std::optional<Duration>& budget) {
+  app.add_option_function<std::string>(
+         "--budget", [&budget](const std::string& text) { budget = read_duration("--budget", text); },
+         "Stop after this much real time, such as 30s")
+      ->type_name("TIME");
+}
 
 SearchArguments::SearchArguments()
     : kinds(searched_fault_kinds().begin(), searched_fault_kinds().end()),

@@ -31,12 +31,7 @@ ScenarioSearch started_search(const Scenario& scenario, const SearchArguments& s
   search.may_skip_pairs = settings.most_faults == 2 && !settings.kinds_together.empty() &&
                           !settings.baseline && !settings.most_schedules && settings.parts == 0 &&
                           settings.merged == nullptr;
-  search.options.seed = scenario.seed;
-  search.options.most_faults = settings.most_faults;
-  search.options.kinds = settings.kinds;
-  search.options.kinds_together = settings.kinds_together;
-  search.options.threads = useful_threads(settings.threads);
-  search.options.restart_after = settings.restart_after.value_or(kUsualRestart);
+  search.options = search_options_of(scenario, settings);
   return search;
 }
 
@@ -95,6 +90,17 @@ std::vector<Problem> problems_of(const std::vector<Variant>& variants, const std
 }
 
 }  // namespace
+
+SearchOptions search_options_of(const Scenario& scenario, const SearchArguments& arguments) {
+  SearchOptions options;
+  options.seed = scenario.seed;
+  options.most_faults = arguments.most_faults;
+  options.kinds = arguments.kinds;
+  options.kinds_together = arguments.kinds_together;
+  options.threads = useful_threads(arguments.threads);
+  options.restart_after = arguments.restart_after.value_or(kUsualRestart);
+  return options;
+}
 
 FileSearch::FileSearch(const ScenarioFile& file, const SearchArguments& arguments)
     : arguments_(arguments),

@@ -10,6 +10,8 @@
 
 namespace ackboard {
 
+SearchOptions search_options_of(const Scenario& scenario, const SearchArguments& arguments);
+
 class FileSearch {
  public:
   // Precondition: `file` has a scenario. `arguments` must outlive this object.

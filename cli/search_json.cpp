@@ -97,24 +97,6 @@ Json assumptions_json(const Assumptions& assumed) {
           {"redrive_within", seconds_json(assumed.redrive_within)}};
 }
 
-Json margins_json(const VariantSearch& search, const SearchOptions& options) {
-  Json margins = Json::array();
-  for (const ExplainedMargin& margin : search.margins) {
-    const std::vector<Injection>& beyond = margin.limit.faults;
-    Json faults = Json::array();
-    for (std::size_t at = 0; at < beyond.size(); ++at)
-      faults.push_back(Json::parse(document_text(exact_fault(search.variant->board, options, beyond, at))));
-    margins.push_back({{"assumption", assumption_name(margin.assumption)},
-                       {"where", margin.where.empty() ? Json() : Json(margin.where)},
-                       {"safe_up_to", seconds_json(margin.safe_up_to)},
-                       {"breaks_at", beyond.empty() ? Json() : seconds_json(beyond.back().amount)},
-                       {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
-                       {"text", margin_sentence(margin)},
-                       {"faults", std::move(faults)}});
-  }
-  return margins;
-}
-
 Json variant_json(const VariantSearch& search, const SearchOptions& options) {
   const bool is_known = search.result.exhausted || !search.broken.empty();
   Json breaks = Json::array();
@@ -134,7 +116,7 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
        {{"schedules", search.result.timings.safe + search.result.timings.broken},
         {"broken", search.result.timings.broken}}},
       {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
-      {"margins", margins_json(search, options)}};
+      {"margins", margins_json(search.margins, search.variant->board, options)}};
   if (search.with_more_jobs != nullptr) json["jobs_at_once"] = search.with_more_jobs->board.jobs;
   if (search.skipped_pairs) json["skipped_pairs"] = true;
   if (search.result.endless) json["endless"] = true;
@@ -151,6 +133,25 @@ Json written_json(const ScenarioSearch& search) {
 }
 
 }  // namespace
+
+Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
+                  const SearchOptions& options) {
+  Json margins = Json::array();
+  for (const ExplainedMargin& margin : found) {
+    const std::vector<Injection>& beyond = margin.limit.faults;
+    Json faults = Json::array();
+    for (std::size_t at = 0; at < beyond.size(); ++at)
+      faults.push_back(Json::parse(document_text(exact_fault(board, options, beyond, at))));
+    margins.push_back({{"assumption", assumption_name(margin.assumption)},
+                       {"where", margin.where.empty() ? Json() : Json(margin.where)},
+                       {"safe_up_to", seconds_json(margin.safe_up_to)},
+                       {"breaks_at", beyond.empty() ? Json() : seconds_json(beyond.back().amount)},
+                       {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
+                       {"text", margin_sentence(margin)},
+                       {"faults", std::move(faults)}});
+  }
+  return margins;
+}
 
 Json search_json(const std::string& file, const ScenarioSearch& search) {
   Json variants = Json::array();

@@ -11,4 +11,7 @@ namespace ackboard {
 // `file` as it was given, "-" for standard input.
 Json search_json(const std::string& file, const ScenarioSearch& search);
 
+Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
+                  const SearchOptions& options);
+
 }  // namespace ackboard

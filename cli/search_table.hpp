@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/product_terms.hpp"
 #include "cli/terminal.hpp"
 #include "sim/search/search.hpp"
+#include "verdict/product_terms.hpp"
 
 namespace ackboard {
 

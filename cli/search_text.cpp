@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "cli/measure_terms.hpp"
-#include "cli/product_terms.hpp"
 #include "cli/result_text.hpp"
 #include "cli/search_limits.hpp"
 #include "cli/search_margins.hpp"
@@ -15,6 +14,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "sim/search/search.hpp"
+#include "verdict/product_terms.hpp"
 
 namespace ackboard {
 namespace {

@@ -2,7 +2,7 @@
 // translations. Slots such as <lease> are filled in by in_terms().
 #include <span>
 
-#include "cli/product_terms.hpp"
+#include "cli/product_wording.hpp"
 
 namespace ackboard {
 namespace {

@@ -1,4 +1,4 @@
-// Finds a change to a board that removes its goal violations, and checks that change by simulation.
+// The fix that `run`, `search` and `explain` suggest beside a violation. `ackboard fix` searches further.
 #pragma once
 
 #include <cstdint>
@@ -30,6 +30,9 @@ std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t see
 // The same for every schedule of up to options.most_faults faults. The work is bounded by a number of events,
 // so the result is the same on every machine unless options.stop ends it.
 std::optional<VerifiedFix> fix_for_search(const Variant& variant, const SearchOptions& options);
+
+// "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
+std::string goal_labels(const std::vector<const MeasureKind*>& measures);
 
 // The advice, one "Set PATH to VALUE." for each setting, and the evidence.
 std::vector<std::string> fix_sentences(const VerifiedFix& fix);

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/measure_terms.hpp"
-#include "cli/product_terms.hpp"
+#include "cli/product_wording.hpp"
 #include "io/scenario/scenario.hpp"
 #include "io/text/say.hpp"
 #include "sim/queues/products.hpp"

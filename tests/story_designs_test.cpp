@@ -1,5 +1,5 @@
 // The explanations of webhooks, claims, timeouts, event order and load, as the command words them.
-#include "cli/product_terms.hpp"
+#include "cli/product_wording.hpp"
 #include "explain/story/story.hpp"
 #include "tests/catch.hpp"
 #include "tests/told.hpp"

@@ -1,12 +1,10 @@
-#include "cli/product_terms.hpp"
+#include "verdict/product_terms.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <map>
 #include <utility>
 
-#include "io/text/say.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/queues/products.hpp"
 
@@ -102,29 +100,6 @@ std::string with_indefinite_article(std::string_view noun) {
   return (vowel_sound ? "an " : "a ") + std::string(noun);
 }
 
-using PhraseTable = std::map<std::string_view, std::string>;
-
-const PhraseTable& phrase_table_of(const ProductTerms& terms) {
-  static const auto tables = [] {
-    std::map<const ProductTerms*, PhraseTable> all;
-    for (const ProductTerms& row : kProductTerms) {
-      for (const StoryPhrase& phrase : story_phrases())
-        all[&row][phrase.story] = in_terms(phrase.command, row);
-    }
-    return all;
-  }();
-  return tables.at(&terms);
-}
-
-thread_local const ProductTerms* active_terms = nullptr;
-
-const char* phrase_in_active_terms(const char* english, int /*number*/) {
-  if (active_terms == nullptr) return nullptr;
-  const PhraseTable& table = phrase_table_of(*active_terms);
-  const auto found = table.find(english);
-  return found != table.end() ? found->second.c_str() : nullptr;
-}
-
 }  // namespace
 
 const ProductTerms& terms_of(const Board& board) {
@@ -167,10 +142,6 @@ std::string in_terms(std::string_view text, const ProductTerms& terms) {
   return filled;
 }
 
-ProductWording::ProductWording(const Board& board) : before_(std::exchange(active_terms, &terms_of(board))) {
-  translate_by(phrase_in_active_terms);
-}
-
-ProductWording::~ProductWording() { active_terms = before_; }
+std::span<const ProductTerms> all_product_terms() { return kProductTerms; }
 
 }  // namespace ackboard

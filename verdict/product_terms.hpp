@@ -35,24 +35,6 @@ const ProductTerms& webhook_terms();
 // Fills in slots such as <ack>, <an ack> and <lease>. Call it before putting a user's names into the text.
 std::string in_terms(std::string_view text, const ProductTerms& terms);
 
-// A phrase of explain/story, and how the command words it.
-struct StoryPhrase {
-  std::string_view story, command;
-};
-std::span<const StoryPhrase> story_phrases();
-
-// While it lives, this thread words its explanations in the terms of the board's product. Only whole phrases
-// are replaced, before names are put into them, so a part called "lease" keeps its name. It takes the place
-// of the process's translator, which the command does not use otherwise.
-class ProductWording {
- public:
-  explicit ProductWording(const Board& board);
-  ~ProductWording();
-  ProductWording(const ProductWording&) = delete;
-  ProductWording& operator=(const ProductWording&) = delete;
-
- private:
-  const ProductTerms* before_;
-};
+std::span<const ProductTerms> all_product_terms();
 
 }  // namespace ackboard

@@ -1,0 +1,15 @@
+// The options that `search` and `fix` share.
+#pragma once
+
+#include <optional>
+
+#include "cli/command.hpp"
+#include "cli/commands.hpp"
+
+namespace ackboard {
+
+// --faults and --kinds. `settings` must outlive the parsing.
+void add_fault_options(CLI::App& app, SearchArguments& settings);
+void add_budget_option(CLI::App& app, std::optional<Duration>& budget);
+
+}  // namespace ackboard

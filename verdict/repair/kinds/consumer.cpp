@@ -1,0 +1,125 @@
+// Candidate changes to the settings of a consumer.
+#include "sim/parts/consumer.hpp"
+
+#include <variant>
+
+#include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/parts/broker.hpp"
+#include "sim/queues/products.hpp"
+#include "verdict/repair/kinds/all.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr Symptoms kAnyHarm = kDuplicated | kUnapplied | kReordered;
+constexpr const char* kSmallerBatch = later("reduce the batch to {1}, so that it finishes in time.");
+constexpr const char* kLongerTimeout =
+    later("raise the timeout to {1}, so that a full batch finishes within it.");
+
+constexpr Tuning kOfEveryConsumer[] = {
+    {"auto_ack", "false", kUnapplied,
+     later("let the handler send the <ack> instead of the client library, so that a message that was only "
+           "received is redelivered.")},
+    {"batch", kLower, kAnyHarm | kTooSlow, kSmallerBatch},
+    {"timeout", kHigher, kAnyHarm | kTooSlow, kLongerTimeout},
+    {"lists_failures", "true", kDuplicated | kUnapplied,
+     later("report which messages of a batch failed, so that only those are redelivered.")},
+    {"blocks_connection", "false", kAnyHarm | kTooSlow,
+     later("send heartbeats from another thread, so that a long handler keeps its connection.")},
+    {"resubscribes", "true", kUnapplied,
+     later("subscribe again after the broker cancels the consumer, so that deliveries continue.")},
+    {"ack_every", "1", kAnyHarm,
+     later("send <an ack> for each message, so that it never covers one that is in progress.")},
+    {"prefetch", "1", kAnyHarm | kTooSlow,
+     later("set the prefetch count to 1, so that no message waits in the client's buffer.")},
+    {"workers", "1", kReordered, later("handle one message at a time, so that none overtakes another.")},
+    {"replicas", "1", kReordered, later("run one process, so that no message overtakes another.")},
+    {"workers", kHigher, kTooSlow | kUnapplied,
+     later("handle {1} messages at once, so that fewer of them wait.")},
+    {"replicas", kHigher, kTooSlow, later("run {1} processes, so that fewer messages wait.")},
+    {"prefetch", kHigher, kTooSlow, later("raise the prefetch count to {1}, so that no worker stands idle.")},
+    {"requeue_after", kLower, kTooSlow,
+     later("retry a failed message after {1}, so that it finishes sooner.")},
+    {"replicas", kLower, kTooCostly, later("lower the number of processes to {1}, which costs less.")},
+};
+
+constexpr Tuning kWithLeases[] = {
+    {"renews", "held", kAnyHarm,
+     later("renew the <lease> of buffered messages too, so that they are not redelivered while they wait.")},
+};
+
+constexpr Tuning kWithOffsets[] = {
+    {"commits", "lowest_open", kUnapplied,
+     later(
+         "never commit an offset past a message that is still in progress, so that a crash cannot skip it.")},
+    {"commit_every", "null", kAnyHarm,
+     later("commit offsets from the handler instead of on a timer, so that each commit follows its work.")},
+    {"gives_up_after", kHigher, kUnapplied,
+     later("allow {1} delivery attempts, so that a message outlasts a short outage.")},
+    {"poll_timeout", kHigher, kAnyHarm,
+     later("raise the <poll timeout> to {1}, so that a slow handler keeps its partitions.")},
+};
+
+void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, const Part& broker) {
+  const auto& queue = std::any_cast<const BrokerParams&>(broker.params);
+  const OnFailure on_failure = params.states_on_failure || !queue.product
+                                   ? params.on_failure
+                                   : usual_on_failure(*queue.product).value_or(params.on_failure);
+  if (on_failure != OnFailure::requeue) {
+    const char* reason = broker.queue_kind->is_sender
+                             ? later("answer 5xx when the handler fails, so that the sender retries.")
+                             : later("requeue a message when its handler fails, so that it is retried.");
+    proposals.add("on_failure", kUnapplied | kTooSlow, reason).settings = {{"on_failure", "requeue"}};
+  }
+  if (broker.queue_kind->is_sender) return;
+  for (const Duration pause : {Duration{2s}, Duration{15s}, Duration{2min}, Duration{15min}}) {
+    if (pause <= params.requeue_after) continue;
+    proposals.set("requeue_after", exact_text(pause), kUnapplied,
+                  later("wait {1} before retrying a failed message, so that an outage does not use up every "
+                        "<attempt>."));
+  }
+}
+
+void propose_renewal(Proposals& proposals, const ConsumerParams& params, const BrokerParams& queue) {
+  if (params.renew_every.value_or(kEndless) >= queue.lease) {
+    proposals.set("renew_every", exact_text(queue.lease / 2), kAnyHarm | kTooSlow,
+                  later("extend the <lease> with <renewal> every {1}, so that a slow handler keeps its "
+                        "message."));
+  } else {
+    proposals.tune(kWithLeases);
+    proposals.set("max_renewal", "never", kAnyHarm,
+                  later("renew the <lease> for as long as the handler runs, so that it keeps its message."));
+  }
+}
+
+}  // namespace
+
+void propose_for_consumer(Proposals& proposals) {
+  const auto& params = std::any_cast<const ConsumerParams&>(proposals.part().params);
+  const Part& broker = proposals.server_of(proposals.part().links.front());
+  propose_failure_policy(proposals, params, broker);
+  if (broker.queue_kind->has_positions) proposals.tune(kWithOffsets);
+  if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender)
+    propose_renewal(proposals, params, std::any_cast<const BrokerParams&>(broker.params));
+  proposals.tune(kOfEveryConsumer);
+}
+
+// No change to the handler helps a batch that cannot finish, so these candidates come first.
+void propose_for_full_batch(Proposals& proposals) {
+  const auto& params = std::any_cast<const ConsumerParams&>(proposals.part().params);
+  Duration each{};
+  for (const BoardStep& step : proposals.part().steps) {
+    each = sum_of(each, step.takes.mean);
+    if (step.role != StepRole::calls) continue;
+    const Part& called = proposals.server_of(step.link);
+    each = sum_of(each, std::get<Delay>(find_param(called, "handling_time")->get(called.params)).mean);
+  }
+  if (!params.timeout || each < *params.timeout / params.batch || each == Duration::zero()) return;
+  if (const std::int64_t batch = *params.timeout / each / 2; batch > 0)
+    proposals.set("batch", std::to_string(batch), kAnyHarm | kTooSlow, kSmallerBatch);
+  if (each <= 1h)
+    proposals.set("timeout", exact_text(each * params.batch * 2), kAnyHarm | kTooSlow, kLongerTimeout);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,108 @@
+// Candidate changes to the order and the keys of a handler's steps.
+#include <algorithm>
+
+#include "io/text/say.hpp"
+#include "verdict/repair/kinds/all.hpp"
+#include "verdict/repair/kinds/steps.hpp"
+
+namespace ackboard {
+namespace {
+
+void acknowledge_last(Handler& handler) { move_to_end(handler, "ack"); }
+
+void deduplicate_by_business_id(Handler& handler) {
+  for (HandlerStep& step : handler.steps) {
+    if (step.kind->role != StepRole::calls && step.key != KeyOf::business_id) step.key.reset();
+  }
+}
+
+void separate_subscribers(Handler& handler) {
+  for (HandlerStep& step : handler.steps) step.is_shared = false;
+}
+
+// Leaves the order of the other steps as it is.
+void use_one_transaction(Handler& handler) {
+  if (!has_step(handler, StepRole::records) || has_step(handler, StepRole::custom)) return;
+  const HandlerStep begin = extract_step(handler, "begin");
+  const auto first_write = std::find_if(handler.steps.begin(), handler.steps.end(), [](const auto& step) {
+    return step.kind->joins_transaction && step.kind->role != StepRole::looks_up;
+  });
+  handler.steps.insert(first_write, begin);
+  move_to_end(handler, "commit");
+  move_to_end(handler, "ack");
+}
+
+void record_after_work(Handler& handler) {
+  if (!has_step(handler, StepRole::records) || has_step(handler, StepRole::opens)) return;
+  move_to_end(handler, "record");
+  move_to_end(handler, "ack");
+}
+
+void write_only_if_newer(Handler& handler) {
+  for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets;
+}
+
+void retry_if_missing(Handler& handler) {
+  for (HandlerStep& step : handler.steps) {
+    if (!step.required.empty()) step.if_missing = IfMissing::requeue;
+  }
+}
+
+}  // namespace
+
+void propose_for_handler(Proposals& proposals) {
+  const Part& part = proposals.part();
+  std::vector<std::string> with_keys;
+  for (const BoardStep& step : part.steps) {
+    if (step.role == StepRole::calls &&
+        param_text(proposals.server_of(step.link), "idempotency_keys") == "true")
+      with_keys.push_back(proposals.server_of(step.link).drafted);
+  }
+  const auto send_keys = [with_keys](Handler& handler) {
+    for (HandlerStep& step : handler.steps) {
+      if (step.kind->role != StepRole::calls || with_keys.empty()) continue;
+      if (step.to.empty() || std::count(with_keys.begin(), with_keys.end(), step.to) > 0)
+        step.key = KeyOf::business_id;
+    }
+  };
+  proposals.change_handler("idempotency key", kDuplicated | kUnapplied, send_keys,
+                           later("send an idempotency key derived from the job's business ID with every "
+                                 "call, so that the service recognizes a retry."));
+  proposals.change_handler("ack", kUnapplied | kReordered, acknowledge_last,
+                           later("send the <ack> last, so that unfinished work is redelivered."));
+  proposals.change_handler("deduplication key", kDuplicated | kUnapplied, deduplicate_by_business_id,
+                           later("deduplicate by the job's business ID, because only that ID is the same in "
+                                 "every copy of a job and different between jobs."));
+  const Handler& handler = proposals.handler();
+  if (has_step(handler, StepRole::applies) || has_step(handler, StepRole::records)) {
+    proposals.change_handler(
+        "transaction", kDuplicated | kUnapplied,
+        [database = database_to_name(proposals)](Handler& changed) {
+          if (!has_step(changed, StepRole::custom)) deduplicate_in_transaction(changed, database);
+        },
+        later("insert the job's business ID into a deduplication table in the same transaction as the "
+              "effect, and send the <ack> after the commit, so that a redelivery finds both or neither."));
+    proposals.change_handler("transaction", kDuplicated | kUnapplied, use_one_transaction,
+                             later("commit the deduplication key and the work in one transaction, and send "
+                                   "the <ack> after it, so that a redelivery finds both or neither."));
+  }
+  proposals.change_handler("record", kUnapplied, record_after_work,
+                           later("record the deduplication key after the work, so that the retry of an "
+                                 "unfinished job is not skipped."));
+  proposals.change_handler("subscriber", kUnapplied, separate_subscribers,
+                           later("include the subscriber in the deduplication key, so that one service does "
+                                 "not skip a job that only another has done."));
+}
+
+void propose_for_event_order(Proposals& proposals) {
+  if (proposals.board().has_entities) {
+    proposals.change_handler("version", kReordered, write_only_if_newer,
+                             later("store each event's version with the value, and write only if the event "
+                                   "is newer, in one statement, so that a late event changes nothing."));
+  }
+  proposals.change_handler(
+      "if_missing", kUnapplied, retry_if_missing,
+      later("fail the delivery while the record that it requires is missing, so that it is retried."));
+}
+
+}  // namespace ackboard

@@ -1,0 +1,100 @@
+// Candidate changes that add parts: a shared database, and a transactional outbox with its relay.
+#include <algorithm>
+#include <utility>
+
+#include "io/document/patch.hpp"
+#include "io/text/say.hpp"
+#include "verdict/repair/kinds/all.hpp"
+#include "verdict/repair/kinds/steps.hpp"
+
+namespace ackboard {
+namespace {
+
+std::string unused_part_name(const Board& board, const std::string& wanted) {
+  std::string name = wanted;
+  for (int number = 2; board.find_part(name); ++number) name = wanted + std::to_string(number);
+  return name;
+}
+
+Node object_of_strings(std::initializer_list<std::pair<const char*, std::string_view>> members) {
+  Node node = empty_node(Node::Kind::object);
+  for (const auto& [name, value] : members) node.members.push_back({name, {}, string_node(value)});
+  return node;
+}
+
+void add_new_part(Node& document, const std::string& name, std::string_view kind) {
+  document.find("board")->members.push_back({name, {}, object_of_strings({{"kind", kind}})});
+}
+
+void add_new_link(Node& document, const std::string& from, const std::string& to, std::string_view protocol) {
+  document.find("links")->items.push_back(
+      object_of_strings({{"from", from}, {"to", to}, {"protocol", protocol}}));
+}
+
+void propose_database(Proposals& proposals) {
+  const std::string worker = proposals.part().drafted, name = unused_part_name(proposals.board(), "database");
+  Remedy& change =
+      proposals.add("database", kDuplicated | kUnapplied,
+                    later("keep a deduplication table in a new database, and commit it with the work, so "
+                          "that every replica finds the key, also after a crash."));
+  change.change_structure = [worker, name](Node& document) {
+    add_new_part(document, name, "database");
+    add_new_link(document, worker, name, "sql");
+  };
+  change.change_handler = [](Handler& handler) {
+    for (const std::string_view step : {"claim", "complete"}) extract_step(handler, step);
+    deduplicate_in_transaction(handler, {});
+  };
+}
+
+void propose_outbox(Proposals& proposals, const Part& database, const Link& publishing) {
+  const Board& board = proposals.board();
+  const std::string broker = board.parts[index(publishing.server)].drafted;
+  const auto relays_to_broker = [&](LinkId id) {
+    const Part& relay = board.parts[index(board.links[index(id)].client)];
+    return relay.role == Role::relay && proposals.server_of(relay.links.front()).drafted == broker;
+  };
+  Remedy& change =
+      proposals.add("outbox", kDuplicated | kUnapplied,
+                    later("write the outgoing message to an outbox in the same transaction as "
+                          "the work, and let a relay publish it, so that both happen or neither."));
+  change.change_handler = [broker, name = database.drafted,
+                           to = database_to_name(proposals)](Handler& handler) {
+    for (HandlerStep& step : handler.steps) {
+      if (step.kind->role == StepRole::publishes && (step.to.empty() || step.to == broker)) step.to = name;
+    }
+    deduplicate_in_transaction(handler, to);
+  };
+  if (std::any_of(database.links.begin(), database.links.end(), relays_to_broker)) return;
+  // The worker's own link to the broker stays, because a fault of the scenario may name it.
+  change.change_structure = [broker, name = database.drafted, relay = unused_part_name(board, "relay"),
+                             protocol = publishing.protocol->name](Node& document) {
+    add_new_part(document, relay, "relay");
+    add_new_link(document, relay, name, "sql");
+    add_new_link(document, relay, broker, protocol);
+  };
+}
+
+}  // namespace
+
+void propose_new_parts(Proposals& proposals) {
+  const Part& part = proposals.part();
+  const auto database = std::find_if(part.links.begin(), part.links.end(), [&](LinkId link) {
+    return proposals.server_of(link).kind->is_transactional;
+  });
+  if (database == part.links.end()) return propose_database(proposals);
+  for (const BoardStep& step : part.steps) {
+    if (step.role != StepRole::publishes || step.link == kNoLink) continue;
+    const Link& link = proposals.board().links[index(step.link)];
+    if (link.talk == Talk::publishing) propose_outbox(proposals, proposals.server_of(*database), link);
+  }
+}
+
+void propose_for_relay(Proposals& proposals) {
+  static constexpr Tuning kTunings[] = {
+      {"every", kLower, kTooSlow, later("poll the outbox every {1}, so that its messages leave sooner.")},
+  };
+  proposals.tune(kTunings);
+}
+
+}  // namespace ackboard

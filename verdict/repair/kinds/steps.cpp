@@ -1,0 +1,63 @@
+#include "verdict/repair/kinds/steps.hpp"
+
+#include <algorithm>
+
+namespace ackboard {
+
+bool has_step(const Handler& handler, StepRole role) {
+  return std::any_of(handler.steps.begin(), handler.steps.end(),
+                     [role](const HandlerStep& step) { return step.kind->role == role; });
+}
+
+HandlerStep extract_step(Handler& handler, std::string_view name) {
+  const StepKind* kind = find_step_kind(name);
+  const auto is_it = [kind](const HandlerStep& step) { return step.kind == kind; };
+  const auto first = std::find_if(handler.steps.begin(), handler.steps.end(), is_it);
+  HandlerStep step = first != handler.steps.end() ? *first : HandlerStep{kind, std::nullopt};
+  std::erase_if(handler.steps, is_it);
+  return step;
+}
+
+void move_to_end(Handler& handler, std::string_view name) {
+  handler.steps.push_back(extract_step(handler, name));
+}
+
+void key_every_call(Handler& handler) {
+  for (HandlerStep& step : handler.steps) {
+    if (step.kind->role == StepRole::calls) step.key = KeyOf::business_id;
+  }
+}
+
+void deduplicate_in_transaction(Handler& handler, const std::string& database) {
+  HandlerStep begin = extract_step(handler, "begin"), record = extract_step(handler, "record");
+  HandlerStep commit = extract_step(handler, "commit");
+  if (!database.empty()) begin.to = commit.to = database;
+  if (record.key != KeyOf::business_id) record.key.reset();
+  record.to = begin.to;  // a record in a cache would be outside the transaction
+  for (HandlerStep& step : handler.steps) {
+    if (step.kind->role != StepRole::saves && step.kind->role != StepRole::looks_up) continue;
+    step.key = record.key;
+    step.to = record.to;
+  }
+  // A check before the transaction only saves work, so it may stay.
+  const bool checks_first = !handler.steps.empty() && handler.steps.front().kind->role == StepRole::looks_up;
+  if (!checks_first) extract_step(handler, "check");
+  handler.steps.insert(handler.steps.begin() + (checks_first ? 1 : 0), {begin, record});
+  handler.steps.push_back(commit);
+  move_to_end(handler, "ack");
+}
+
+std::string database_to_name(const Proposals& proposals) {
+  const Part& part = proposals.part();
+  const auto is_database = [&](LinkId link) {
+    return link != kNoLink && proposals.server_of(link).kind->is_transactional;
+  };
+  if (std::count_if(part.links.begin(), part.links.end(), is_database) < 2) return {};
+  for (const BoardStep& step : part.steps) {
+    if (step.role == StepRole::applies && is_database(step.link))
+      return proposals.server_of(step.link).drafted;
+  }
+  return proposals.server_of(*std::find_if(part.links.begin(), part.links.end(), is_database)).drafted;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,28 @@
+// Edits of a handler's steps that several candidate changes share.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "verdict/repair/proposals.hpp"
+
+namespace ackboard {
+
+bool has_step(const Handler& handler, StepRole role);
+
+// Removes every step of that name. Returns the first one, or a new one if there was none.
+HandlerStep extract_step(Handler& handler, std::string_view name);
+
+// Moves the step to the end of the handler, or adds it there.
+void move_to_end(Handler& handler, std::string_view name);
+
+void key_every_call(Handler& handler);
+
+// Puts all steps into one transaction, which a deduplication record opens, and acknowledges after it.
+// `database` is the `to` of the transaction; it is empty unless the consumer has several databases.
+void deduplicate_in_transaction(Handler& handler, const std::string& database);
+
+// The `database` argument of deduplicate_in_transaction() for this consumer.
+std::string database_to_name(const Proposals& proposals);
+
+}  // namespace ackboard

@@ -1,0 +1,56 @@
+// Finds the smallest changes after which a variant passes, or explains why there are none.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "verdict/repair/repair_search.hpp"
+
+namespace ackboard {
+
+enum class RepairOutcome : std::uint8_t {
+  passes,  // the variant needs no repair
+  repaired,
+  impossible,  // no handler can meet the goals
+  not_found,
+  inconclusive,  // the variant itself cannot be judged; see RepairReport::doubts
+  stopped,       // by SearchOptions::stop, before a repair was confirmed
+  error,         // a bug in Ackboard, or too little memory
+};
+
+// A design that passes once a goal is relaxed. It is a decision for people, and never a repair.
+struct DeliveryChoice {
+  bool is_at_most_once = false;  // otherwise it is at least once
+  Repair repair;                 // its document has the relaxed goals
+};
+
+struct RepairReport {
+  RepairOutcome outcome = RepairOutcome::not_found;
+  MeasureList violated{};         // by the variant, in the first run or search that failed
+  std::vector<Repair> repairs{};  // smallest first; judge_search() has passed each
+  std::vector<std::string> doubts{};
+  std::vector<std::string> obstacles{};          // sentences about other people's systems
+  std::vector<std::string> uncertain_effects{};  // that the choices are about
+  std::vector<DeliveryChoice> choices{};
+  // Goals that the repairs still violate under the variant's own faults, which a search leaves out.
+  MeasureList violated_by_own_faults{};
+  std::size_t designs_tried = 0, unconfirmed = 0;
+};
+
+// `variant` is as the file has it. The result does not depend on options.search.threads.
+RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, bool is_thorough);
+
+// Takes about a second at most, and returns the most general remedy that passes Screener::examine(). If there
+// is none, it settles for one that fixes a goal and breaks no other; screening.violated then lists the rest.
+// `allows` is as in RepairLimits.
+struct QuickRepair {
+  Repair repair;
+  MeasureList fixed;
+};
+std::optional<QuickRepair> quick_repair(const Variant& variant, ScreenOptions options,
+                                        bool (*allows)(const Remedy&) = nullptr);
+
+}  // namespace ackboard

@@ -1,0 +1,174 @@
+#include "verdict/repair/repair_search.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "verdict/repair/proposals.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::size_t kMostChanges = 12;
+constexpr std::size_t kMostConfirmations = 8;
+// Work that goes into alternatives after the first promising repair, and that any search may spend on them.
+constexpr std::uint64_t kWorkForAlternatives = 2'000'000;
+constexpr std::uint64_t kThoroughFactor = 10;
+
+bool has_topics_of(const std::vector<Remedy>& changes, const std::vector<Remedy>& others) {
+  return std::all_of(others.begin(), others.end(), [&changes](const Remedy& other) {
+    return std::any_of(changes.begin(), changes.end(),
+                       [&other](const Remedy& change) { return change.has_topic_of(other); });
+  });
+}
+
+bool is_smaller(const Repair& one, const Repair& other) { return one.size < other.size; }
+
+}  // namespace
+
+void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& changes,
+                          const Violation& failure, bool is_idle) {
+  if (changes.size() >= kMostChanges) return;
+  for (Remedy& change : candidate_changes(design.variant.board)) {
+    if ((change.helps & symptoms_of(failure.measure)) == 0) continue;
+    if (limits_.allows != nullptr ? !limits_.allows(change) : change.is_foreign) continue;
+    Extension attempt{changes, failure, is_idle, queued_++};
+    // A later value of a parameter replaces the earlier one.
+    const auto replaced =
+        std::erase_if(attempt.changes, [&change](const Remedy& each) { return each.has_topic_of(change); });
+    if (replaced > 0 && is_idle) continue;
+    attempt.changes.push_back(std::move(change));
+    queue_.push_back(std::move(attempt));
+  }
+}
+
+RepairSearch::Extension RepairSearch::take_next() {
+  const bool dives = promising_.empty() && confirmed_.empty();
+  const auto rank = [dives](const Extension& attempt) {
+    const std::size_t depth = attempt.changes.size(), penalty = attempt.follows_idle_change ? 2 : 0;
+    const bool is_single = depth == 1 && penalty == 0;
+    return std::tuple(!is_single, dives ? kMostChanges - depth + penalty : depth + penalty,
+                      attempt.follows_idle_change, attempt.order);
+  };
+  const auto next = std::min_element(
+      queue_.begin(), queue_.end(),
+      [&rank](const Extension& one, const Extension& other) { return rank(one) < rank(other); });
+  std::iter_swap(next, queue_.end() - 1);
+  Extension attempt = std::move(queue_.back());
+  queue_.pop_back();
+  return attempt;
+}
+
+// A known repair covers the changes if they include its own, unless they are a smaller form of it.
+bool RepairSearch::is_covered(const std::vector<Remedy>& changes, std::size_t size) const {
+  const auto includes_it = [&changes](const Repair& repair) {
+    return has_topics_of(changes, repair.changes);
+  };
+  return std::any_of(confirmed_.begin(), confirmed_.end(), includes_it) ||
+         std::any_of(promising_.begin(), promising_.end(), [&](const Repair& repair) {
+           return includes_it(repair) && (changes.size() > repair.changes.size() || size >= repair.size);
+         });
+}
+
+void RepairSearch::try_attempt(const Extension& attempt) {
+  const bool has_repair = !promising_.empty() || !confirmed_.empty();
+  if (is_covered(attempt.changes, 0) || (has_repair && attempt.follows_idle_change && !limits_.is_thorough))
+    return covered_.push_back(attempt);
+  const Node document = changed_document(screen_.original(), attempt.changes);
+  const std::string text = document_text(document);
+  if (!seen_.insert(text).second) return;
+  std::optional<TriedDesign> design = screen_.read(document, attempt.changes);
+  if (!design) return;
+  const std::size_t size = edit_count(screen_.original(), design->variant);
+  if (is_covered(attempt.changes, size)) {
+    seen_.erase(text);
+    return covered_.push_back(attempt);
+  }
+  if (!screen_.improves_on(*design, attempt.parent_failure)) {
+    // Some changes work only together, such as a transaction and its unique constraint.
+    if (!attempt.follows_idle_change) extend(*design, attempt.changes, attempt.parent_failure, true);
+    return;
+  }
+  Screening screening = screen_.examine(*design);
+  if (screening.failure) extend(*design, attempt.changes, *screening.failure, false);
+  if (screening.passes) add_promising({attempt.changes, std::move(*design), size, std::move(screening)});
+}
+
+void RepairSearch::add_promising(Repair repair) {
+  // Without its last change, the design is known to fail.
+  for (std::size_t at = repair.changes.size() - 1; at-- > 0;) {
+    std::vector<Remedy> fewer = repair.changes;
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
+    std::optional<TriedDesign> design = screen_.read(changed_document(screen_.original(), fewer), fewer);
+    Screening screening = design ? screen_.examine(*design) : Screening{};
+    if (!design || !screening.passes) continue;
+    const std::size_t size = edit_count(screen_.original(), design->variant);
+    repair = {std::move(fewer), std::move(*design), size, std::move(screening)};
+  }
+  if (is_covered(repair.changes, repair.size)) return;
+  if (promising_.empty() && confirmed_.empty())
+    explore_until_ = screen_.work() + kWorkForAlternatives * (limits_.is_thorough ? 2 * kThoroughFactor : 1);
+  std::erase_if(promising_,
+                [&repair](const Repair& each) { return has_topics_of(each.changes, repair.changes); });
+  promising_.insert(std::upper_bound(promising_.begin(), promising_.end(), repair, is_smaller),
+                    std::move(repair));
+}
+
+void RepairSearch::explore() {
+  while (!queue_.empty() && !screen_.is_stopped() && (limits_.confirms || promising_.empty())) {
+    if (seen_.size() > limits_.designs) return;
+    const auto is_single = [](const Extension& each) { return each.changes.size() == 1; };
+    // A single change is the likeliest to be the smallest repair, so all of those are tried.
+    const bool has_singles =
+        screen_.work() < limits_.work && std::any_of(queue_.begin(), queue_.end(), is_single);
+    if (screen_.work() >= explore_until_ && !has_singles) return;
+    try_attempt(take_next());
+  }
+}
+
+void RepairSearch::confirm_smallest() {
+  Repair repair = std::move(promising_.front());
+  promising_.erase(promising_.begin());
+  const std::uint64_t before = screen_.work();
+  const std::optional<Violation> known = screen_.replay_all(repair.design);
+  repair.screening = known ? Screening{known} : screen_.confirm(repair.design);
+  if (repair.screening.passes) {
+    // The next confirmation is likely to cost as much, and has to end within three times that.
+    if (confirmed_.empty() && !limits_.is_thorough)
+      confirm_until_ = std::max((screen_.work() - before) * 7 / 4, 2 * kWorkForAlternatives);
+    return confirmed_.push_back(std::move(repair));
+  }
+  if (repair.screening.failure) extend(repair.design, repair.changes, *repair.screening.failure, false);
+  queue_.insert(queue_.end(), covered_.begin(), covered_.end());
+  covered_.clear();
+  if (confirmed_.empty())
+    explore_until_ = screen_.work() + (promising_.empty() ? limits_.work : kWorkForAlternatives);
+}
+
+std::vector<Repair> RepairSearch::run() {
+  const std::optional<TriedDesign> design = screen_.read(screen_.original().document, {});
+  if (!design) return {};
+  seen_.insert(document_text(design->variant.document));
+  original_ = screen_.examine(*design);
+  // The screen gives up on runs that the complete search follows to their end.
+  if (limits_.confirms && !original_.failure) original_ = screen_.confirm(*design);
+  if (!original_.failure) return {};
+  if (limits_.is_thorough) {
+    limits_.work *= kThoroughFactor;
+    limits_.designs *= kThoroughFactor;
+  }
+  explore_until_ = screen_.work() + limits_.work;
+  extend(*design, {}, *original_.failure, false);
+  const std::size_t most_confirmations = kMostConfirmations * (limits_.is_thorough ? kThoroughFactor : 1);
+  for (std::size_t count = 0; count < most_confirmations && confirmed_.size() < limits_.repairs; ++count) {
+    explore();
+    if (!limits_.confirms) return std::move(promising_);
+    if (promising_.empty() || screen_.is_stopped() || screen_.work() > confirm_until_) break;
+    confirm_smallest();
+  }
+  std::stable_sort(confirmed_.begin(), confirmed_.end(), is_smaller);
+  if (confirmed_.size() == limits_.repairs) promising_.clear();
+  return std::move(confirmed_);
+}
+
+}  // namespace ackboard

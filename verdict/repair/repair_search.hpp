@@ -1,0 +1,81 @@
+// Combines candidate changes until the design passes.
+//
+// Every failing design has a counterexample, and any repair of that design must remove it. So a design is
+// extended only by the changes that its symptom calls for, and an extension that still fails the same
+// counterexample costs one run and is set aside. The search tries every single change, then goes depth first
+// until something passes, drops the changes that were not needed, and then looks for smaller and different
+// repairs breadth first.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "verdict/repair/screener.hpp"
+
+namespace ackboard {
+
+struct RepairLimits {
+  std::size_t repairs = 3;
+  // False: the first design that passes the screen is the result, without the complete search.
+  bool confirms = true;
+  bool is_thorough = false;         // it goes on although the work exceeds three confirmations
+  std::uint64_t work = 30'000'000;  // see Screener::work(); until something passes the screen
+  std::size_t designs = 1500;
+  bool (*allows)(const Remedy&) = nullptr;  // null allows every change that is not foreign
+};
+
+struct Repair {
+  std::vector<Remedy> changes;
+  TriedDesign design;
+  std::size_t size = 0;  // see edit_count()
+  Screening screening;
+};
+
+class RepairSearch {
+ public:
+  RepairSearch(const Variant& original, ScreenOptions options, const RepairLimits& limits)
+      : screen_(original, std::move(options)), limits_(limits) {}
+
+  // Returns the repairs, smallest first. It returns none if the original passes or cannot be judged.
+  std::vector<Repair> run();
+
+  // What run() found out about the original.
+  [[nodiscard]] const Screening& original() const { return original_; }
+  [[nodiscard]] std::size_t designs_tried() const { return seen_.size(); }
+  // Designs that passed the screen, but for whose confirmation no budget was left.
+  [[nodiscard]] std::size_t unconfirmed() const { return promising_.size(); }
+
+ private:
+  struct Extension {
+    std::vector<Remedy> changes;
+    Violation parent_failure;
+    bool follows_idle_change;  // an earlier change did not help by itself
+    std::size_t order;         // in which it was queued
+  };
+
+  void extend(const TriedDesign& design, const std::vector<Remedy>& changes, const Violation& failure,
+              bool is_idle);
+  void explore();
+  Extension take_next();
+  void try_attempt(const Extension& attempt);
+  void add_promising(Repair repair);
+  [[nodiscard]] bool is_covered(const std::vector<Remedy>& changes, std::size_t size) const;
+  void confirm_smallest();
+
+  Screener screen_;
+  RepairLimits limits_;
+  Screening original_;
+  std::vector<Extension> queue_;
+  std::vector<Extension> covered_;  // set aside because of a promising repair, until that one fails
+  std::set<std::string> seen_;      // documents
+  std::vector<Repair> promising_, confirmed_;
+  std::size_t queued_ = 0;
+  std::uint64_t explore_until_ = 0, confirm_until_ = UINT64_MAX;  // in Screener::work()
+};
+
+}  // namespace ackboard

@@ -1,0 +1,276 @@
+#include "verdict/repair/screener.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "io/counterexample/counterexample.hpp"
+#include "sim/report.hpp"
+#include "sim/search/run_judge.hpp"
+#include "verdict/enough_jobs.hpp"
+#include "verdict/search_doubts.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::uint64_t kEventsOfOneSearch = 8'000'000;
+constexpr std::uint64_t kEventsOfOneRun = 2'000'000;
+constexpr std::uint64_t kEventsOfReading = 10'000;
+constexpr std::uint64_t kEventsPerProgress = 65'536;  // of run_and_judge()
+
+bool includes(const MeasureList& measures, const MeasureKind* measure) {
+  return std::find(measures.begin(), measures.end(), measure) != measures.end();
+}
+
+// A search passes only if the duplicates that no goal covers do not occur either.
+std::vector<Goal> goals_of_pass(const Variant& variant) {
+  std::vector<Goal> goals = variant.goals;
+  for (Goal& goal : goals_on_uncovered_duplicates(variant)) {
+    if (goals.size() < kMostSearchedGoals) goals.push_back(std::move(goal));
+  }
+  return goals;
+}
+
+// Harm explains a violation better than a time that the harm has made undefined.
+bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
+  const auto rank = [](const MeasureKind* measure) { return measure != nullptr && counts_harm(*measure); };
+  return rank(one) && !rank(other);
+}
+
+const std::vector<BoardStep>& steps_at_queue(const Board& board, std::uint8_t queue) {
+  static const std::vector<BoardStep> kNoSteps;
+  if (queue >= board.queues.size() || board.queues[queue].consumers.empty()) return kNoSteps;
+  return board.parts[index(board.links[index(board.queues[queue].consumers.front())].client)].steps;
+}
+
+// Finds the point's place and step on a changed board. Returns false if one of them is gone.
+bool carry_over(FaultPoint& point, const Board& from, const Board& to) {
+  const bool is_at_link =
+      point.question == Question::moment ? kind_of(from, point).is_of_link : is_of_link(point.question);
+  const auto link = is_at_link ? to.find_link(from.links[point.place].name) : std::nullopt;
+  const auto part = is_at_link ? std::nullopt : to.find_part(from.parts[point.place].name);
+  if (!link && !part) return false;
+  point.place = static_cast<std::uint16_t>(link ? index(*link) : index(*part));
+  const bool is_at_step = point.request > 0 || point.question == Question::step_boundary ||
+                          point.question == Question::pausing || point.question == Question::working ||
+                          point.question == Question::answering;
+  const std::vector<BoardStep>&before = steps_at_queue(from, point.queue),
+        &after = steps_at_queue(to, point.queue);
+  if (!is_at_step || point.step >= before.size()) return true;
+  const StepKind* kind = before[point.step].kind;
+  auto earlier = std::count_if(before.begin(), before.begin() + point.step,
+                               [kind](const BoardStep& step) { return step.kind == kind; });
+  for (std::size_t at = 0; at < after.size(); ++at) {
+    if (after[at].kind != kind || earlier-- > 0) continue;
+    point.step = static_cast<std::uint8_t>(at);
+    return true;
+  }
+  return false;
+}
+
+std::optional<std::vector<Injection>> carried_over(std::vector<Injection> faults, const Board& from,
+                                                   const Board& to) {
+  for (Injection& fault : faults) {
+    if (!carry_over(fault.point, from, to)) return std::nullopt;
+  }
+  return faults;
+}
+
+}  // namespace
+
+Screener::Screener(const Variant& original, ScreenOptions options)
+    : original_(original), options_(std::move(options)) {
+  SearchOptions& search = options_.search;
+  search.parts = 1;
+  search.part = 0;
+  search.given = nullptr;
+  search.learned = nullptr;
+  search.most_schedules = UINT64_MAX;
+}
+
+std::optional<TriedDesign> Screener::read(const Node& document, const std::vector<Remedy>& changes) {
+  work_ += kEventsOfReading;
+  Variant variant = original_;
+  variant.document = document;
+  if (!changes.empty()) {
+    ReadResult result = read_scenario(document_text(variant_file(variant, "repair", "", 1)), {});
+    if (!result.scenario) return std::nullopt;
+    for (const Remedy& change : changes) {
+      for (const ParamSetting& setting : change.settings) {
+        const std::string path = "board." + change.part + "." + setting.name;
+        const auto is_noted = [&path](const Problem& note) { return note.path == path; };
+        if (std::any_of(result.scenario->notes.begin(), result.scenario->notes.end(), is_noted))
+          return std::nullopt;
+      }
+    }
+    variant.board = std::move(result.scenario->variants.front().board);
+    const std::vector<std::string_view> before = effect_names(original_.board),
+                                        after = effect_names(variant.board);
+    if (!std::is_permutation(before.begin(), before.end(), after.begin(), after.end())) return std::nullopt;
+  }
+  Variant searched = variant_to_search(variant, options_.keeps_faults);
+  return TriedDesign{std::move(variant), std::move(searched)};
+}
+
+Screening Screener::run_with_own_faults(const TriedDesign& design) {
+  std::uint64_t polled = 0;
+  const Variant& variant = design.variant;
+  const RunReport report = run_and_judge(
+      variant.board, options_.search.seed, variant.goals,
+      [&](const RunProgress&) { return (polled += kEventsPerProgress) < kEventsOfOneRun && !is_stopped(); });
+  work_ += std::max(report.outcome.events, polled);
+  Screening screening;
+  if (report.interrupted) return screening;
+  if (run_length_ == 0) {
+    // A run that goes on for ever says nothing about the length of the others.
+    run_length_ = std::clamp<std::uint64_t>(report.outcome.events, 1, usual_run_length(variant.board));
+    original_hits_ = report.faults;
+  }
+  for (const GoalResult& result : report.goals) {
+    const MeasureKind* measure = result.goal.measure;
+    if (result.met) continue;
+    screening.violated.push_back(measure);
+    if (!includes(options_.tolerated_in_run, measure) &&
+        (!screening.failure || is_more_telling(measure, screening.failure->measure)))
+      screening.failure = Violation{Violation::kOwnFaults, measure, result.value};
+  }
+  for (std::size_t at = 0; at < original_hits_.size(); ++at) {
+    if (original_hits_[at] > 0 && report.faults.at(at) == 0) return screening;  // it only dodges the fault
+  }
+  screening.passes = !screening.failure;
+  return screening;
+}
+
+Duration Screener::assumed_pause(const Variant& variant) const {
+  return options_for(variant, options_.search).assumed(variant.board).pause.value_or(0s);
+}
+
+// A large board gets only its first schedules.
+SearchOptions Screener::limited_options(const Variant& variant) const {
+  SearchOptions options = options_for(variant, options_.search);
+  options.most_faults = 1;
+  options.timings = Timings::until_violation;
+  options.most_schedules = std::max<std::uint64_t>(kEventsOfOneSearch / run_length_, 1);
+  options.event_limit = run_length_ * 20 + 100'000;
+  // The default pause follows the longest lease, and a shorter lease must not weaken that assumption.
+  options.assume.pause = std::max(assumed_pause(variant), assumed_pause(original_));
+  return options;
+}
+
+bool Screener::fails(const Variant& variant, const Counterexample& known) {
+  const SearchOptions options = limited_options(variant);
+  const auto faults = carried_over(known.faults, *known.board, variant.board);
+  if (!faults || known.pause > options.assume.pause) return false;
+  std::vector<Goal> goals = goals_of_pass(variant);
+  std::erase_if(goals, [&known](const Goal& goal) { return goal.measure != known.measure; });
+  work_ += 2 * run_length_;
+  const MissedGoals missed = judge_schedule(variant.board, goals, options, *faults);
+  return (missed & (known.measure == nullptr ? kUnsettled : 1)) != 0;
+}
+
+bool Screener::fails(const TriedDesign& design, std::size_t counterexample, std::optional<Variant>& burst) {
+  const Counterexample& known = known_[counterexample];
+  if (!known.needs_burst) return fails(design.searched, known);
+  if (!burst) {
+    work_ += kEventsOfReading;
+    burst = with_enough_jobs(design.searched, options_.search.seed);
+  }
+  return burst && fails(*burst, known);
+}
+
+bool Screener::improves_on(const TriedDesign& design, const Violation& failure) {
+  std::optional<Variant> burst;
+  if (failure.counterexample != Violation::kOwnFaults) return !fails(design, failure.counterexample, burst);
+  const Screening run = run_with_own_faults(design);
+  if (!run.failure) return run.passes;
+  if (!includes(run.violated, failure.measure)) return true;
+  if (run.failure->measure != failure.measure || !run.failure->value || !failure.value) return false;
+  const auto is_violated = [&failure](const Goal& goal) { return goal.measure == failure.measure; };
+  const Goal& goal = *std::find_if(original_.goals.begin(), original_.goals.end(), is_violated);
+  const bool was_too_high = goal.most && *failure.value >= *goal.most;
+  return was_too_high ? run.failure->value < failure.value : run.failure->value > failure.value;
+}
+
+std::optional<Violation> Screener::replay_all(const TriedDesign& design) {
+  std::optional<Variant> burst;
+  for (std::size_t at = 0; at < known_.size(); ++at) {
+    if (fails(design, at, burst)) return Violation{at, known_[at].measure};
+  }
+  return std::nullopt;
+}
+
+Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals, JudgedSearch search,
+                          bool is_burst) {
+  Screening screening{.search = std::move(search)};
+  const SearchResult& result = screening.search.result;
+  std::uint64_t runs = result.timings.safe + result.timings.broken;
+  for (const SearchDepth& depth : result.depths) runs += depth.states;
+  work_ += runs * run_length_ / 2;
+  std::shared_ptr<const Board> board;
+  for (const Break& found : result.breaks) {
+    const auto at = static_cast<std::size_t>(std::countr_zero(found.bit));
+    const MeasureKind* measure = at < goals.size() ? goals[at].measure : nullptr;
+    screening.violated.push_back(measure);
+    if (includes(options_.tolerated_in_search, measure)) continue;
+    if (!screening.failure || is_more_telling(measure, screening.failure->measure))
+      screening.failure = Violation{known_.size(), measure};
+    if (board == nullptr) board = std::make_shared<const Board>(variant.board);
+    known_.push_back(
+        {board, found.faults, measure, assumed_pause(variant), is_burst, found.fault_count() > 1});
+  }
+  screening.passes = !screening.failure && result.fault.empty() && (result.exhausted || result.reached_limit);
+  return screening;
+}
+
+Screening Screener::search_variant(const Variant& variant, const SearchOptions& options, bool is_burst) {
+  const std::vector<Goal> goals = goals_of_pass(variant);
+  return learn(variant, goals, {search(variant.board, goals, options)}, is_burst);
+}
+
+Screening Screener::examine(const TriedDesign& design) {
+  Screening screening = run_with_own_faults(design);
+  const Variant& variant = design.searched;
+  if (!screening.passes || options_.search.most_faults == 0) return screening;
+  if (variant.goals.size() > kMostSearchedGoals) return {};
+  if (const std::optional<Violation> failure = replay_all(design)) return {failure};
+  // A change often only moves a counterexample to another job or moment, so its places are searched first.
+  for (std::size_t at = 0, count = known_.size(); at < count; ++at) {
+    const auto faults = carried_over(known_[at].faults, *known_[at].board, variant.board);
+    if (!known_[at].is_set || known_[at].needs_burst || !faults) continue;
+    SearchOptions alike = limited_options(variant);
+    alike.most_faults = std::min(options_.search.most_faults, static_cast<std::uint32_t>(faults->size()));
+    alike.timings = Timings::none;
+    for (const Injection& fault : *faults) alike.only_alike.push_back(fault.point);
+    if (screening = search_variant(variant, alike, false); screening.failure) return screening;
+  }
+  screening = search_variant(variant, limited_options(variant), false);
+  if (!screening.passes) return screening;
+  if (const std::optional<Variant> burst = with_enough_jobs(variant, options_.search.seed)) {
+    if (Screening more = search_variant(*burst, limited_options(*burst), true); !more.passes) return more;
+  }
+  if (!options_.samples_sets || options_.search.most_faults < 2) return screening;
+  SearchOptions sets = limited_options(variant);
+  sets.most_faults = options_.search.most_faults;
+  sets.timings = Timings::none;
+  const SafeAndBroken timings = screening.search.result.timings;
+  screening = search_variant(variant, sets, false);
+  screening.search.result.timings = timings;
+  return screening;
+}
+
+Screening Screener::confirm(const TriedDesign& design) {
+  JudgedSearch judged = judge_search(design.searched, options_.search);
+  const Conclusion conclusion = conclusion_of(judged);
+  const std::shared_ptr<const Variant> burst = judged.with_more_jobs;
+  const Variant& variant = searched_variant(judged, design.searched);
+  Screening screening = learn(variant, variant.goals, std::move(judged), &variant == burst.get());
+  screening.passes = conclusion == Conclusion::pass;
+  if (conclusion != Conclusion::inconclusive || goals_on_uncovered_duplicates(variant).empty())
+    return screening;
+  // The doubt may be a duplicate that no goal covers, which gives a counterexample to work with.
+  Screening duplicates =
+      search_variant(variant, options_for(variant, options_.search), &variant == burst.get());
+  return duplicates.failure ? std::move(duplicates) : std::move(screening);
+}
+
+}  // namespace ackboard
