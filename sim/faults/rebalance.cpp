@@ -6,6 +6,7 @@
 
 #include "sim/board.hpp"
 #include "sim/fault.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/selector_params.hpp"
 
 namespace ackboard {
@@ -46,8 +47,10 @@ void compile_rebalance(const Board& board, Fault& fault, std::vector<FaultKind::
   if (!board.place_at_part(fault, params.part))
     return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
-  const bool reads_topic =
-      part.role == Role::consumer && board.links[index(part.links.front())].has_positions;
+  // A board with other errors is not laid out, and the part may have no link.
+  const Link* link = part.links.empty() ? nullptr : &board.links[index(part.links.front())];
+  const bool reads_topic = part.role == Role::consumer && link != nullptr && link->talk == Talk::consuming &&
+                           kind_of_queues(board.params<BrokerParams>(link->server)).has_positions;
   if (!reads_topic)
     return complaints.push_back(
         {"part",
