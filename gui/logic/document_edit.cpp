@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/logic/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/scenario/variants.hpp"
 
@@ -11,16 +12,6 @@ namespace {
 
 constexpr std::string_view kVariants = "variants";
 constexpr std::string_view kFaults = "faults";
-
-Node& found_or_added(Node& object, const std::string& name) {
-  if (Node* found = object.find(name)) return *found;
-  if (object.kind != Node::Kind::object) object = empty_node(Node::Kind::object);
-  return object.members.own().emplace_back(Member{name, {}, empty_node(Node::Kind::object)}).value;
-}
-
-void remove_member(Node& object, const std::string& name) {
-  std::erase_if(object.members.own(), [&](const Member& member) { return member.name == name; });
-}
 
 Node faults_of(const Node& document, std::string_view variant) {
   const Node seen = seen_by(document, variant);
@@ -34,7 +25,7 @@ Node with_faults(Node document, std::string_view variant, Node faults) {
   const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
   if (patch != nullptr && patch->find(kFaults) != nullptr)
     return with_value(std::move(document), variant, {std::string(kFaults)}, std::move(faults));
-  found_or_added(document, std::string(kFaults)) = std::move(faults);
+  object_at(document, std::string(kFaults)) = std::move(faults);
   return document;
 }
 
@@ -50,7 +41,7 @@ std::vector<std::string> variant_names(const Node& document) {
 
 Node seen_by(const Node& document, std::string_view variant) {
   Node seen = document;
-  remove_member(seen, std::string(kVariants));
+  set_member(seen, kVariants, {});
   const Node* variants = document.find(kVariants);
   const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
   if (patch == nullptr) return seen;
@@ -65,14 +56,14 @@ Node with_value(Node document, std::string_view variant, const std::vector<std::
   const bool in_patch = !variant_names(document).empty();
   Node* at = &document;
   if (in_patch) {
-    at = &found_or_added(found_or_added(document, std::string(kVariants)), std::string(variant));
+    at = &object_at(object_at(document, std::string(kVariants)), std::string(variant));
   }
-  for (std::size_t step = 0; step + 1 < path.size(); ++step) at = &found_or_added(*at, path[step]);
+  for (std::size_t step = 0; step + 1 < path.size(); ++step) at = &object_at(*at, path[step]);
   // In a patch a null takes the member of the file away; elsewhere the member itself goes.
   if (value.kind == Node::Kind::null && !in_patch) {
-    remove_member(*at, path.back());
+    set_member(*at, path.back(), {});
   } else {
-    found_or_added(*at, path.back()) = std::move(value);
+    object_at(*at, path.back()) = std::move(value);
   }
   return document;
 }

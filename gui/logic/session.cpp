@@ -5,8 +5,11 @@
 
 #include "gui/logic/break_moment.hpp"
 #include "gui/logic/document_edit.hpp"
+#include "gui/logic/node_edit.hpp"
+#include "gui/logic/sketch.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/logic/variant_edit.hpp"
 #include "io/document/document.hpp"
 #include "io/document/patch.hpp"
 #include "io/files/whole_file.hpp"
@@ -16,20 +19,15 @@
 namespace ackboard {
 namespace {
 
-std::string text_of(const Node& document, std::string_view member) {
-  const Node* node = document.find(member);
-  return node != nullptr && node->kind == Node::Kind::string ? node->text : std::string();
-}
-
 std::string first_consumer(const Node& seen) {
   const Node* board = seen.find("board");
   if (board == nullptr) return {};
   for (const Member& part : board->members) {
-    const PartKind* kind = find_part_kind(text_of(part.value, "kind"));
+    const PartKind* kind = find_part_kind(text_at(part.value, "kind"));
     if (kind != nullptr && kind->role == Role::consumer && !kind->can_be_called) return part.name;
   }
   for (const Member& part : board->members) {
-    const PartKind* kind = find_part_kind(text_of(part.value, "kind"));
+    const PartKind* kind = find_part_kind(text_at(part.value, "kind"));
     if (kind != nullptr && kind->role == Role::consumer) return part.name;
   }
   return {};
@@ -51,9 +49,12 @@ std::vector<Problem> problems_of_size(const Scenario& scenario) {
 
 std::vector<Problem> Session::open(std::string_view text, std::filesystem::path file) {
   ReadResult read = read_scenario_or_level(text, {});
-  if (!read.scenario) return std::move(read.problems);
-  if (auto problems = problems_of_size(*read.scenario); !problems.empty()) return problems;
   ParsedDocument parsed = parse_scenario_document(text);
+  if (read.scenario) {
+    if (auto problems = problems_of_size(*read.scenario); !problems.empty()) return problems;
+  } else if (!parsed.root || !parsed.problems.empty() || !is_only_unfinished(*parsed.root, read.problems)) {
+    return std::move(read.problems);
+  }
   edits_.emplace(std::move(*parsed.root));
   file_ = std::move(file);
   has_comments_ = ackboard::has_comments(text);
@@ -62,16 +63,24 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
   compares_ = variants_.size() > 1;
   both_ways_.reset();
   cursor_ = Cursor();
+  scenario_.reset();
+  runs_.clear();
   document_changed();
   cursor_.restart();
   return {};
 }
 
-std::string Session::name() const { return is_open() ? text_of(edits_->document(), "name") : ""; }
+std::string Session::name() const { return is_open() ? text_at(edits_->document(), "name") : ""; }
 
 void Session::change(Node document, std::string name) {
   edits_->change(std::move(document), std::move(name));
   document_changed();
+}
+
+Node Session::scenario() const { return scenario_of(edits_->document(), variant()); }
+
+void Session::change_variant(const Node& scenario, std::string name) {
+  change(with_scenario(edits_->document(), variant(), scenario), std::move(name));
 }
 
 std::string Session::note_of(const std::string& path) const {
@@ -167,6 +176,7 @@ std::optional<Switch> Session::both_ways() const {
 }
 
 void Session::document_changed() {
+  ++revision_;
   variants_ = variant_names(edits_->document());
   in_hand_ = std::min(in_hand_, variants_.empty() ? 0 : variants_.size() - 1);
   seen_ = seen_by(edits_->document(), variant());
@@ -205,7 +215,7 @@ std::optional<Variant> Session::twin(Switch which) const {
 }
 
 void Session::run() {
-  if (!scenario_) return;
+  if (!scenario_ || !problems_.empty()) return;
   seed_ = scenario_->seed;
   Variant first = scenario_->variants[std::min(in_hand_, scenario_->variants.size() - 1)];
   std::optional<Variant> second = compares_ ? other_variant(*scenario_) : std::nullopt;

@@ -23,7 +23,8 @@ namespace ackboard {
 
 class Session {
  public:
-  // Opens a document. Without problems it is open; with problems all is as it was.
+  // Opens a document, even an unfinished one, which has no boards yet. If it returns problems, all is as it
+  // was.
   std::vector<Problem> open(std::string_view text, std::filesystem::path file);
   [[nodiscard]] bool is_open() const { return edits_.has_value(); }
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
@@ -40,6 +41,11 @@ class Session {
   void add_faults(const std::vector<Node>& faults, std::string name);  // as one step of undo
   void remove_fault(std::size_t fault, std::string name);
   void change(Node document, std::string name);
+  // The variant in hand for the functions of board_edit.hpp, and the way to store their result.
+  [[nodiscard]] Node scenario() const;
+  void change_variant(const Node& scenario, std::string name);
+  // Counts the changes of the document and of the variant in hand.
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
   void undo();
   void redo();
   void undo_all();
@@ -116,6 +122,7 @@ class Session {
   Cursor cursor_;
   std::uint64_t seed_ = 1;
   std::uint64_t generation_ = 0;
+  std::uint64_t revision_ = 0;
 };
 
 }  // namespace ackboard

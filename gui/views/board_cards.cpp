@@ -242,9 +242,9 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
   ImGui::PushID(static_cast<int>(index(id)));
   const bool clicked = invisible_button("card", drawing.layout.card);
   player.ui.note("card " + part.name + (drawing.at == 0 ? "" : " 2"));
-  if (clicked) player.selection.part = part.name;
+  if (clicked) player.selection.part = part.drafted;
   const bool hovered = ImGui::IsItemHovered();
-  const bool selected = drawing.at == 0 && player.selection.part == part.name;
+  const bool selected = drawing.at == 0 && player.selection.part == part.drafted;
   const PartCounts& counts = player.counts(drawing.at)[index(id)];
   const float rounding = drawing.size(9);
   drawing.list.AddRectFilled(from, to, hovered ? theme.card_hovered : theme.card, rounding);

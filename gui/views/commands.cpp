@@ -6,6 +6,7 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/editor_view.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
@@ -135,6 +136,21 @@ const std::array kStageCommands{
     KeyCommand{"", "", "", control(Key::down), kNoKey, [](Player& p) { change_chosen_step(p, 1); }},
 };
 
+void remove_step_or_part(Player& player) {
+  if (player.focused_step) return change_step(player, 0);
+  remove_part(player, player.selection.part);
+}
+
+// The cheat sheet describes these keys in kCommands.
+const std::array kEditorCommands{
+    KeyCommand{"", "", "", plain('E'), plain(Key::space), toggle_editor},
+    KeyCommand{"", "", "", plain(Key::remove), kNoKey, remove_step_or_part},
+    KeyCommand{"", "", "", plain('P'), kNoKey, next_part},
+    KeyCommand{"", "", "", plain('V'), kNoKey, [](Player& p) { p.next_variant(); }},
+    KeyCommand{"", "", "", plain('X'), kNoKey, [](Player& p) { p.show(Drawer::faults); }},
+    KeyCommand{"", "", "", plain('F'), kNoKey, [](Player& p) { p.try_every_fault(); }},
+};
+
 const std::array kCommands{
     KeyCommand{"Time", "Space", later("play or pause"), plain(Key::space), kNoKey,
                [](Player& p) { p.play_or_pause(); }},
@@ -159,6 +175,8 @@ const std::array kCommands{
                [](Player& p) { p.session.cursor().clock().faster(); }},
     KeyCommand{"Time", "-", later("slower; below 0.1x time waits for each message"), plain(Key::minus),
                kNoKey, [](Player& p) { p.session.cursor().clock().slower(); }},
+    KeyCommand{"Boards", "E", later("free play: edit the board, or watch it run"), plain('E'), kNoKey,
+               toggle_editor},
     KeyCommand{"Boards", "I", later("switch the ID check"), plain('I'), kNoKey,
                [](Player& p) { p.session.flip(Switch::id_check); }},
     KeyCommand{"Boards", "U", later("switch the key of the call"), plain('U'), kNoKey,
@@ -238,5 +256,6 @@ const std::array kCommands{
 
 std::span<const KeyCommand> commands() { return kCommands; }
 std::span<const KeyCommand> stage_commands() { return kStageCommands; }
+std::span<const KeyCommand> editor_commands() { return kEditorCommands; }
 
 }  // namespace ackboard

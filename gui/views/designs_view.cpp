@@ -5,7 +5,10 @@
 #include <string_view>
 #include <utility>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/editor_view.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/document.hpp"
@@ -32,20 +35,23 @@ std::string design_title(std::string_view name) {
 
 void draw_designs(Player& player) {
   wrapped(player.ui.theme.faint, player.ui.fonts.body,
-          say("Every part and every setting is yours here. Save your board, and the command ackboard judges "
-              "it in your pipeline."));
-  ImGui::Dummy({0, player.ui.px(6)});
+          "Build a board of your own, then try to break it. You can share it as a link, or save it and check "
+          "it with `ackboard run`.");
+  if (button(player.ui, "Empty board", ButtonLook::accent)) return start_editing(player, kEmptyBoard);
+  if (flowing_button(player.ui, say("Open a file"), "Open a scenario file", false))
+    player.overlay = Overlay::open_file;
+  ImGui::Dummy({0, player.ui.px(2)});
+  heading(player.ui, "Templates");
   for (const EmbeddedFile& file : design_files()) {
     const ParsedDocument parsed = parse_document(file.text);
     const Node* summary = parsed.root ? parsed.root->find("summary") : nullptr;
     if (button(player.ui, say(design_title(file.name)).c_str(), ButtonLook::plain, nullptr,
                "design " + std::string(file.name)))
-      return player.open_text(file.text, {});
+      return start_editing(player, file.text);
     if (summary != nullptr) wrapped(player.ui.theme.faint, player.ui.fonts.small, summary->text);
     ImGui::Dummy({0, player.ui.px(4)});
   }
-  if (button(player.ui, say("Open a file").c_str(), ButtonLook::plain, nullptr, "Open a scenario file"))
-    player.overlay = Overlay::open_file;
+  scroll_by_dragging();
 }
 
 }  // namespace ackboard

@@ -29,12 +29,25 @@ void draw_row(const Player& player, const Goal& goal) {
   ImGui::TableNextColumn();
   wrapped(ui.theme.text, ui.fonts.body, label_text(*goal.measure));
   if (ImGui::IsItemHovered()) tooltip(ui, goal.measure->meaning);
-  wrapped(ui.theme.faint, ui.fonts.small, goal_phrase(goal));
+  wrapped(ui.theme.faint, ui.fonts.small, say("needs: {1}", {goal_phrase(goal)}));
   for (std::size_t board = 0; board < player.session.boards(); ++board) {
     ImGui::TableNextColumn();
     for (const GoalResult& result : player.session.board(board).playback.report().goals) {
       if (result.goal.measure == goal.measure) draw_value(ui, result);
     }
+  }
+}
+
+void draw_cost_row(const Player& player) {
+  const Ui& ui = player.ui;
+  const MeasureKind& cost = *find_measure_kind("monthly_cost");
+  ImGui::TableNextRow();
+  ImGui::TableNextColumn();
+  wrapped(ui.theme.faint, ui.fonts.body, label_text(cost));
+  for (std::size_t board = 0; board < player.session.boards(); ++board) {
+    ImGui::TableNextColumn();
+    text(ui.theme.faint, ui.fonts.body,
+         measure_text(cost, player.session.board(board).playback.board().monthly_cost_micro_usd()));
   }
 }
 
@@ -44,8 +57,11 @@ void draw_columns(const Player& player) {
   ImGui::TableNextRow();
   ImGui::TableNextColumn();
   heading(ui, "Goals");
-  for (const char* place : {player.stands_side_by_side ? later("left") : later("above"),
-                            player.stands_side_by_side ? later("right") : later("below")}) {
+  // In the order of BoardsShown.
+  static constexpr const char* kPlaces[][2] = {{later("left"), later("right")},
+                                               {later("above"), later("below")},
+                                               {later("first tab"), later("second tab")}};
+  for (const char* place : kPlaces[static_cast<std::size_t>(player.boards_shown)]) {
     ImGui::TableNextColumn();
     text(ui.theme.faint, ui.fonts.small, place);
   }
@@ -95,6 +111,9 @@ void draw_goals(Player& player) {
     ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.0F);
   if (has_columns) draw_columns(player);
   for (const Goal& goal : goals) draw_row(player, goal);
+  const auto is_cost = [](const Goal& goal) { return goal.measure->unit == Unit::money; };
+  if (player.levels.level() == nullptr && std::none_of(goals.begin(), goals.end(), is_cost))
+    draw_cost_row(player);
   ImGui::EndTable();
 }
 

@@ -1,74 +1,71 @@
 // The handler as a list of step cards: add, remove, move, with the mouse and with the keyboard.
-#include <array>
 #include <string>
 #include <vector>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
+#include "gui/logic/node_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
-#include "io/document/patch.hpp"
-#include "io/values/value_text.hpp"
+#include "io/values/value_parts.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
 namespace {
 
 void change(Player& player, const std::string& part, Node handler, std::string name) {
-  player.session.set_value({"board", part, "handler"}, std::move(handler), std::move(name));
+  Session& session = player.session;
+  if (player.levels.level() != nullptr)
+    return session.set_value({"board", part, "handler"}, std::move(handler), std::move(name));
+  session.change_variant(with_part_value(session.scenario(), part, "handler", std::move(handler)),
+                         std::move(name));
 }
 
-// A list for each option that has choices, and a text field for each other one.
+// Draws a field for everything that the step can state, such as its key, its destination and its conditions.
 void draw_options(Player& player, const std::string& part, const Node& handler, const Node& step,
                   std::size_t at) {
-  for (const ParamSpec& spec : find_step_kind(step_name(step))->options()) {
-    const Node* written = step.find(spec.name);
-    const Parsed<Value> read =
-        read_value(spec, written != nullptr ? *written : value_node(spec, spec.standard));
-    const std::string now = read ? value_text(spec, *read.value) : "", name(spec.name);
-    const auto take = [&](const std::string& words) {
-      const Parsed<Value> typed = read_value(spec, value_from_text(words));
-      if (!typed && !words.empty()) return player.tell(name + ": " + typed.sentence, true);
-      change(player, part, with_step_member(handler, at, name, words), name + " " + words);
-    };
-    std::array<char, 32> buffer{};
-    now.copy(buffer.data(), buffer.size() - 1);
-    bool is_on = now == "true";
-    ImGui::SetNextItemWidth(player.ui.px(190));
-    if (spec.type == ParamType::boolean) {
-      if (ImGui::Checkbox(name.c_str(), &is_on)) take(is_on ? "true" : "");
-    } else if (spec.choices.empty()) {
-      if (ImGui::InputText(name.c_str(), buffer.data(), buffer.size(),
-                           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll))
-        take(buffer.data());
-    } else if (ImGui::BeginCombo(name.c_str(), now.c_str())) {
-      for (const std::string_view choice : spec.choices) {
-        if (ImGui::Selectable(std::string(choice).c_str(), choice == now)) take(std::string(choice));
-        player.ui.note(name + " " + std::string(choice));
-      }
-      ImGui::EndCombo();
-      continue;
-    }
-    player.ui.note("option " + name);
-    if (ImGui::IsItemHovered()) tooltip(player.ui, spec.meaning);
+  const StepKind& kind = *find_step_kind(step_name(step));
+  std::vector<std::string> linked;
+  for (const Node& link : node_at(player.session.seen(), "links").items) {
+    if (text_at(link, "from") == part) linked.push_back(text_at(link, "to"));
   }
+  if (kind.runs_in_worker) linked.push_back(part);
+  if (!begin_params()) return;
+  for (const ParamSpec& spec : step_params(kind)) {
+    if (spec.name == "key") continue;
+    const ParamField field{spec, std::string("option ").append(spec.name), node_at(step, spec.name),
+                           spec.standard, linked};
+    if (const std::optional<Node> value = draw_param(player, field))
+      change(player, part,
+             with_step_member(handler, at, spec.name,
+                              value->kind == Node::Kind::null ? "" : document_text(*value)),
+             (step_name(step) + ": ").append(with_words(spec.name)));
+  }
+  ImGui::EndTable();
 }
 
-// The options and the key of a step. A click on the step opens them, except in a level.
+// The key and the options of a step. A click on the step opens them, except in a level.
 void draw_keys(Player& player, const std::string& part, const Node& handler, const Node& step,
                std::size_t at) {
+  const ImVec2 screen = ImGui::GetIO().DisplaySize;
+  const float width = std::min(player.ui.px(360), screen.x - player.ui.px(16));
+  ImGui::SetNextWindowSizeConstraints({width, 0}, {width, screen.y * 0.8F});
   if (!ImGui::BeginPopup("keys")) return;
-  draw_options(player, part, handler, step, at);
   const std::string now = step_key(step);
-  if (!now.empty()) heading(player.ui, say("Key of {1}", {step_name(step)}));
+  const bool calls = find_step_kind(step_name(step))->role == StepRole::calls;
+  if (!now.empty()) heading(player.ui, calls ? later("Idempotency key") : later("Deduplication key"));
   for (const std::string_view key : key_names().first(now.empty() ? 0 : key_names().size())) {
-    const bool calls = find_step_kind(step_name(step))->role == StepRole::calls;
     if (key == "none" && !calls) continue;  // a record without one would remember nothing
     if (ImGui::Selectable(std::string(key).c_str(), key == now))
       change(player, part, with_step_key(handler, at, key), say("{1} with key {2}", {step_name(step), key}));
     player.ui.note("key " + std::string(key));
   }
+  draw_options(player, part, handler, step, at);
+  if (button(player.ui, "Done")) ImGui::CloseCurrentPopup();
+  scroll_by_dragging();
   ImGui::EndPopup();
 }
 
@@ -102,13 +99,10 @@ void draw_step(Player& player, const std::string& part, const Node& handler, con
   ImGui::PushStyleVar(ImGuiStyleVar_ButtonTextAlign, ImVec2(0.0F, 0.5F));
   const std::string label =
       shortened(ui.fonts.body, place + "   " + step_words(steps[at]), width - ui.px(12));
-  const bool has_key = player.levels.level() == nullptr && !step_key(steps[at]).empty();
   std::string meaning = say(kind != nullptr ? kind->meaning : "");
-  const bool has_options = player.levels.level() == nullptr && kind != nullptr && !kind->options().empty();
+  const bool has_options = player.levels.level() == nullptr && kind != nullptr;
   if (!label.ends_with(step_words(steps[at]))) meaning = step_words(steps[at]) + "\n" + meaning;
-  if (has_key || has_options)
-    meaning +=
-        "\n" + (has_options ? say("Click it to set its options.") : say("Click it to choose its key."));
+  if (has_options) meaning += "\n" + say("Click it to set its options.");
   const bool clicked =
       button(ui, label.c_str(), ButtonLook::plain, meaning.c_str(), "step " + place + " " + name, {width, 0});
   ImGui::PopStyleVar();
@@ -119,8 +113,8 @@ void draw_step(Player& player, const std::string& part, const Node& handler, con
   }
   if (ImGui::IsItemFocused()) player.focused_step = at;  // also by a click, which shows no focus
   drag(player, part, handler, at, name);
-  if (clicked && (has_key || has_options)) ImGui::OpenPopup("keys");
-  draw_keys(player, part, handler, steps[at], at);
+  if (clicked && has_options) ImGui::OpenPopup("keys");
+  if (has_options) draw_keys(player, part, handler, steps[at], at);
   const auto small = [&](const char* sign, const char* hint, const char* what) {
     ImGui::SameLine(0, ui.px(4));
     return button(ui, sign, ButtonLook::quiet, hint, what + (" " + place), {side, 0});
@@ -169,7 +163,7 @@ void draw_handler(Player& player) {
   const std::string part =
       player.levels.level() != nullptr ? player.session.consumer() : player.part_in_hand();
   const PartKind* kind = player.kind_of(part);
-  if (kind == nullptr || kind->role != Role::consumer) return;
+  if (kind == nullptr || kind->role != Role::consumer || is_called(player.session.seen(), part)) return;
   const Node handler = handler_in(player.session.seen(), part);
   const std::vector<Node> steps = handler_steps(handler);
   heading(player.ui, say("Handler of {1}", {part}));

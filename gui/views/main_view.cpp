@@ -7,6 +7,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/board_view.hpp"
 #include "gui/views/drawers.hpp"
+#include "gui/views/editor_view.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
@@ -33,6 +34,7 @@ float begin_choices(const Ui& ui, const char* window, ImVec2 from, float right, 
 // Where two would be too small to read: one of them, and a button for each.
 void draw_one_of_both(Player& player, ImVec2 from, ImVec2 to) {
   Ui& ui = player.ui;
+  player.boards_shown = BoardsShown::one_at_a_time;
   const float width = begin_choices(ui, "Which board", from, to.x, 2);
   for (std::size_t at = 0; at < player.session.boards(); ++at) {
     if (at > 0) ImGui::SameLine();
@@ -57,10 +59,10 @@ void draw_boards(Player& player, ImVec2 from, ImVec2 to) {
   const ImVec2 room(to.x - from.x, to.y - from.y);
   const float beside = fit_of(board, {room.x / 2, room.y - title});
   const float below = fit_of(board, {room.x, room.y / 2 - title});
-  player.stands_side_by_side = beside >= below;
+  player.boards_shown = beside >= below ? BoardsShown::side_by_side : BoardsShown::stacked;
   if (player.is_upright() || std::max(beside, below) < kLeastFit) return draw_one_of_both(player, from, to);
   ImGui::GetBackgroundDrawList()->AddRectFilled(from, to, player.ui.theme.border);
-  if (player.stands_side_by_side) {
+  if (beside >= below) {
     const float middle = (from.x + to.x) / 2;
     draw_board(player, 0, from, {middle - gap, to.y});
     draw_board(player, 1, {middle + gap, from.y}, to);
@@ -101,7 +103,9 @@ void draw_notice(const Player& player, ImVec2 room, float bottom, ImVec2 least =
 }
 
 void draw_in_hand(Player& player, ImVec2 from, ImVec2 to) {
-  const float width = begin_choices(player.ui, "Which page", from, to.x, 3);
+  const bool can_edit = player.levels.level() == nullptr;
+  const float width = begin_choices(player.ui, "Which page", from, to.x, can_edit ? 4 : 3);
+  player.boards_shown = BoardsShown::one_at_a_time;
   for (const auto& [page, label] : {std::pair{Page::boards, later("Board")},
                                     {Page::changes, later("Change it")},
                                     {Page::goals, later("Goals")}}) {
@@ -112,6 +116,9 @@ void draw_in_hand(Player& player, ImVec2 from, ImVec2 to) {
       player.drawer = Drawer::none;
     }
   }
+  if (can_edit) ImGui::SameLine();
+  if (can_edit && button(player.ui, "Edit", ButtonLook::plain, nullptr, {}, {width, 0}))
+    toggle_editor(player);
   ImGui::End();
   from.y += player.ui.px(kChoices);
   if (player.drawer != Drawer::none) return draw_drawer(player, from, to);
@@ -152,7 +159,10 @@ void draw_main(Player& player) {
   const bool upright = player.is_upright();
   if (upright) ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.px(8), ui.px(7)});  // for fingers
   draw_top(player, {0, 0}, {room.x, top});
-  if (player.session.is_open()) {
+  if (player.is_editing()) {
+    const ImVec2 corner = draw_editor(player, {0, top}, room);
+    draw_notice(player, {corner.x, room.y}, corner.y);
+  } else if (player.session.is_open()) {
     const float time = (player.session.boards() == 1 ? 100.0F : 113.0F) + (upright ? 32.0F : 0.0F);
     const float side = upright ? 0 : std::clamp(room.x * 0.3F, ui.px(310), ui.px(400));
     const ImVec2 stage(room.x - side, room.y - ui.px(time));

@@ -135,10 +135,10 @@ void Player::show(std::string_view view) {
 }
 
 void Player::try_every_fault() {
-  drawer = Drawer::search;
-  found.reset();
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return tell("This board cannot run yet.", true);
+  drawer = Drawer::search;
+  found.reset();
   SearchOptions options;
   options.seed = session.seed();
   options.most_faults = 1;
@@ -169,9 +169,9 @@ void Player::compare(bool both, std::optional<Switch> both_ways) {
 }
 
 bool Player::go_to_break() {
-  on_stage = false;
+  on_stage = editor.is_open = false;
   const std::optional<Goal> broken = session.go_to_break();
-  tell(broken ? say("From here on this goal is missed: {1}, {2}.",
+  tell(broken ? say("From here on this goal is missed: {1} (needs: {2}).",
                     {label_text(*broken->measure), goal_phrase(*broken)})
               : say("All goals are met: no event breaks one."));
   return broken.has_value();
@@ -235,8 +235,15 @@ void Player::press(const KeyPress& key) {
       if (is_of_key(command)) return command.act(*this);
     }
   }
+  if (is_editing() && overlay == Overlay::none && !is_menu_open()) {
+    for (const KeyCommand& command : editor_commands()) {
+      if (is_of_key(command)) return command.act(*this);
+    }
+  }
   for (const KeyCommand& command : commands()) {
     if (!is_of_key(command)) continue;
+    if (is_editing() && (command.group == "Time" || command.group == "Boards" || command.group == "Why"))
+      return;
     if (is_on_stage() && (command.group == "Time" || command.group == "Boards")) return;
     // What is shown is what ran: a board changes only where it is built.
     if (is_on_stage() && command.group == "Changes" && stage.act() != Act::build) {
@@ -272,18 +279,19 @@ void Player::keep_progress() {
 bool Player::moves() const {
   if (notice || search.is_running() || levels.search().is_running()) return true;
   if (is_on_stage()) return stage.is_playing() || (stage.to_lose() != nullptr && !ui.reduced_motion);
-  return session.is_open() && session.cursor().clock().is_playing();
+  return session.is_open() && !is_editing() && session.cursor().clock().is_playing();
 }
 
 void Player::frame(Duration passed) {
   ui.widgets.clear();
+  leave_once_saved();
   reserve_space_key();
   if (overlay == Overlay::none && !is_menu_open()) keep_focus_from_commands();
   message_menu_open = false;
   ui.seconds += static_cast<double>(passed.count()) / 1e9;
   if (is_on_stage()) {
     if (overlay == Overlay::none && stage.pass(passed)) end_run();
-  } else if (session.is_open()) {
+  } else if (session.is_open() && !is_editing()) {
     session.pass(passed);
   }
   const bool won = levels.watch(session, progress.progress);

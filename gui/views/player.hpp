@@ -12,6 +12,7 @@
 #include "explain/story/story.hpp"
 #include "gui/logic/background_search.hpp"
 #include "gui/logic/command_line.hpp"
+#include "gui/logic/editor.hpp"
 #include "gui/logic/level_play.hpp"
 #include "gui/logic/part_counts.hpp"
 #include "gui/logic/progress.hpp"
@@ -30,6 +31,8 @@ enum class Drawer : std::uint8_t { none, log, story, faults, search };
 // In a window for the hand there is room for one thing at a time: the boards, what changes them, or the
 // goals.
 enum class Page : std::uint8_t { boards, changes, goals };
+// How two boards share the window.
+enum class BoardsShown : std::uint8_t { side_by_side, stacked, one_at_a_time };
 // What lies over everything, one at a time.
 enum class Overlay : std::uint8_t {
   none,
@@ -92,6 +95,8 @@ class Player {
   void show(Drawer which) { drawer = drawer == which ? Drawer::none : which; }
   void show(Overlay which) { overlay = overlay == which ? Overlay::none : which; }
   void save();
+  // Does it, or asks first if that would drop edits of free play that were not saved.
+  void leave_for(std::function<void()> what);
   // What was asked for goes on now, after edits of a file that were not saved stood in its way.
   void save_and_leave();
   void leave_unsaved();
@@ -141,11 +146,11 @@ class Player {
   Overlay shown_overlay = Overlay::none;  // in the last frame
   std::array<Camera, 2> cameras;
   std::optional<PickedFlight> picked;
-  bool scrubs = false;              // the timeline is dragged
-  std::size_t front_board = 0;      // of two that have no room beside one another
-  bool stands_side_by_side = true;  // two boards, as they were drawn last; else one above the other
-  bool boards_wanted = false;       // in the next frame, also where the drawer has taken their place
-  bool menu_wanted = false;         // for the picked message, in the next frame
+  bool scrubs = false;                                   // the timeline is dragged
+  std::size_t front_board = 0;                           // of two that have no room beside one another
+  BoardsShown boards_shown = BoardsShown::side_by_side;  // as they were drawn last
+  bool boards_wanted = false;  // in the next frame, also where the drawer has taken their place
+  bool menu_wanted = false;    // for the picked message, in the next frame
   bool message_menu_open = false;
 
   // A level is played on the stage; the workbench, one step away, has all instruments and free play.
@@ -164,6 +169,12 @@ class Player {
   }
   void end_run();    // of the level: it was seen to its end
   void copy_code();  // of the board, to the clipboard
+
+  Editor editor;
+  // A board that has never run can be shown only in the editor.
+  [[nodiscard]] bool is_editing() const {
+    return session.is_open() && (editor.is_open || session.boards() == 0);
+  }
 
   LevelPlay levels;
   ProgressFile progress;
@@ -208,14 +219,14 @@ class Player {
 
  private:
   void opened();
-  // Does it, or asks first.
-  void leave_for(std::function<void()> what);
+  void leave_once_saved();
   void open_scenario_code(const std::string& code);
   void open_solution_code(const std::string& code);
   std::function<void()> left_for_;  // what waits for the answer
   bool only_reads_ = false;
   bool asked_about_comments_ = false;
-  bool leaves_unsaved_ = false;  // the answer was to go on without saving
+  bool leaves_once_saved_ = false;  // the answer was to save, and the file needs a name first
+  bool leaves_unsaved_ = false;     // the answer was to go on without saving
   void keep_progress();
   std::optional<double> keeps_board_at_;  // in the player's seconds
   std::string warning_;                   // for the next frame

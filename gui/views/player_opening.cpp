@@ -41,6 +41,7 @@ std::string Player::start(const CommandLine& line) {
     return names.empty() ? say("There is no variant named {1}; the file has none.", {line.variant})
                          : say("There is no variant named {1}; there are {2}.", {line.variant, names});
   }
+  if (session.boards() == 0) return {};
   if (line.at) session.cursor().go_to(*line.at);
   if (line.at_break && !go_to_break()) session.cursor().go_to(session.cursor().end());
   show(line.view);
@@ -48,8 +49,7 @@ std::string Player::start(const CommandLine& line) {
 }
 
 bool Player::has_unsaved_edits() const {
-  return !leaves_unsaved_ && session.is_open() && !levels.place() && !session.file().empty() &&
-         !session.edits().is_saved();
+  return !leaves_unsaved_ && session.is_open() && !levels.place() && !session.edits().is_saved();
 }
 
 void Player::leave_for(std::function<void()> what) {
@@ -67,6 +67,13 @@ void Player::leave_unsaved() {
 
 void Player::save_and_leave() {
   save();
+  leaves_once_saved_ = true;
+  leave_once_saved();
+}
+
+void Player::leave_once_saved() {
+  if (!leaves_once_saved_ || overlay == Overlay::save_file) return;
+  leaves_once_saved_ = false;
   if (!has_unsaved_edits()) leave_unsaved();
 }
 
@@ -109,6 +116,8 @@ void Player::open_level(std::size_t place) {
 }
 
 void Player::open_text(std::string_view text, const std::filesystem::path& file) {
+  if (has_unsaved_edits())
+    return leave_for([this, kept = std::string(text), file] { open_text(kept, file); });
   const std::vector<Problem> problems = session.open(text, file);
   if (!problems.empty()) {
     const Problem& first = problems.front();
@@ -130,6 +139,7 @@ void Player::open_text(std::string_view text, const std::filesystem::path& file)
 
 void Player::opened() {
   selection = {};
+  editor = {};
   notice.reset();  // it was about the board before
   asked_about_comments_ = false;
   picked.reset();
@@ -137,7 +147,7 @@ void Player::opened() {
   search.cancel();
   found.reset();
   session.cursor().clock().set_speed(settings.speed);
-  if (!settings.speed && session.board(0).playback.board().jobs > kMostWatchedJobs)
+  if (!settings.speed && session.boards() > 0 && session.board(0).playback.board().jobs > kMostWatchedJobs)
     session.cursor().clock().set_speed(1.0);
 }
 

@@ -6,6 +6,7 @@
 #include "gui/logic/search_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
 #include "io/text/unit_text.hpp"
@@ -35,7 +36,8 @@ void draw_running(Player& player) {
 std::string broken_words(const Variant& searched, const Break& broken) {
   for (std::size_t at = 0; at < searched.goals.size(); ++at) {
     const Goal& goal = searched.goals[at];
-    if (broken.bit == std::uint64_t{1} << at) return label_text(*goal.measure) + ": " + goal_phrase(goal);
+    if (broken.bit == std::uint64_t{1} << at)
+      return label_text(*goal.measure) + " (" + say("needs: {1}", {goal_phrase(goal)}) + ")";
   }
   return say("the run never settles");
 }
@@ -44,7 +46,7 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   const Break& broken = found.result.breaks[which];
   const Variant& searched = searched_variant(found, found.variant);
   ImGui::PushID(static_cast<int>(which));
-  text(player.ui.theme.bad, player.ui.fonts.bold, "✗ " + broken_words(searched, broken));
+  wrapped(player.ui.theme.bad, player.ui.fonts.bold, "✗ " + broken_words(searched, broken));
   if (broken.faults.empty())
     wrapped(player.ui.theme.text, player.ui.fonts.body,
             "Missed without any fault beyond those of the scenario.");
@@ -66,6 +68,10 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
              later("Adds it to the faults and goes to the event that breaks the goal."),
              "load break " + std::to_string(which + 1))) {
     player.load_counterexample(which);
+    // Where the drawer would hide the board, it gives way.
+    player.boards_wanted = true;
+    player.page = Page::boards;
+    if (player.is_upright()) player.drawer = Drawer::none;
   }
   ImGui::Dummy({0, player.ui.px(6)});
   ImGui::PopID();
@@ -125,6 +131,7 @@ void draw_search(Player& player) {
   } else if (button(player.ui, "Try every fault", ButtonLook::accent)) {
     player.try_every_fault();
   }
+  scroll_by_dragging();
   ImGui::EndChild();
 }
 

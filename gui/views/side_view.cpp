@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 
 namespace ackboard {
@@ -12,7 +13,7 @@ float height_of_goals(const Player& player) {
   const std::size_t rows = goals_shown(player.session).size();  // of two lines each
   const float row = ImGui::GetTextLineHeight() + font_size(player.ui.fonts.small) +
                     ImGui::GetStyle().ItemSpacing.y + 2 * ImGui::GetStyle().CellPadding.y;
-  return static_cast<float>(rows) * row + player.ui.px(52.0F);
+  return static_cast<float>(rows) * row + player.ui.px(player.levels.level() == nullptr ? 74.0F : 52.0F);
 }
 
 // Why the boards that are shown are not those of the document, whatever part they are about.
@@ -36,6 +37,7 @@ void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what) {
     draw_handler(player);
     draw_problems(player);
     draw_params(player);
+    scroll_by_dragging();
     ImGui::EndChild();
   }
   if (what == SideShows::all) thin_separator();

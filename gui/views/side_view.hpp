@@ -21,6 +21,9 @@ void draw_side(Player& player, ImVec2 from, ImVec2 to, SideShows what = SideShow
 void draw_switches(Player& player);
 void draw_handler(Player& player);
 void draw_params(Player& player);
+// `common` leaves out the rarely used parameters that the part does not state.
+enum class ParamsShown : std::uint8_t { common, all };
+void draw_param_table(Player& player, const std::string& part, ParamsShown shown);
 void draw_goals(Player& player);
 // Says that a run or a search is inconclusive, and why. `subject` names the board, or is empty.
 void draw_inconclusive(Player& player, const std::string& subject, const std::vector<std::string>& reasons);

@@ -61,6 +61,7 @@ void draw_menu(const StageDrawing& drawing) {
   static constexpr MenuLine kLines[] = {
       {later("Hint"), show_hints},
       {later("Levels"), [](Player& p) { p.show(Overlay::levels); }},
+      {later("Free play"), [](Player& p) { p.show(Overlay::designs); }},
       {later("Why"), [](Player& p) { open_workbench(p), p.show("story"); }},
       {later("Log"), [](Player& p) { open_workbench(p), p.show("log"); }},
       {later("Compare two boards"), [](Player& p) { open_workbench(p), p.compare(true); }},

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/editor_view.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stars.hpp"
@@ -19,11 +20,27 @@ struct Way {
   const char* hint;
   bool on;
   void (*go)(Player&);
+  const char* name = label;  // of the widget
 };
 
 std::vector<Way> ways(const Player& player) {
   std::vector<Way> all;
-  if (player.session.is_open()) {
+  const bool is_free_play = player.session.is_open() && player.levels.level() == nullptr;
+  if (is_free_play) {
+    // A narrow window has this button among its pages.
+    if (!player.is_upright())
+      all.push_back(
+          {later("Edit"), later("Add, link and size parts (E)"), player.is_editing(), toggle_editor});
+    all.push_back({later("Save"), "Ctrl+S", false, [](Player& p) { p.save(); }, "save board"});
+    all.push_back(
+        {later("Open"), "Ctrl+O", false, [](Player& p) { p.show(Overlay::open_file); }, "open board"});
+    all.push_back({later("Share"), later("Copy a link to this board"), false, [](Player& p) { p.share(); },
+                   "share board"});
+  }
+  if (player.is_editing()) {
+    all.push_back({later("Faults"), later("The faults of the scenario (X)"), player.drawer == Drawer::faults,
+                   [](Player& p) { p.show(Drawer::faults); }});
+  } else if (player.session.is_open()) {
     if (player.levels.level() != nullptr)
       all.push_back({later("Back to the level"), later("The stage (Y)"), false, back_to_stage});
     all.push_back({later("Compare"), later("Two boards on one clock (C)"), player.session.compares(),
@@ -37,6 +54,8 @@ std::vector<Way> ways(const Player& player) {
     all.push_back({later("Try every fault"), later("One after the other, in the background (F)"),
                    player.drawer == Drawer::search, [](Player& p) { p.try_every_fault(); }});
   }
+  all.push_back({later("Free play"), later("Start from an empty board or a template"),
+                 player.overlay == Overlay::designs, [](Player& p) { p.show(Overlay::designs); }});
   all.push_back({later("Levels"), later("All levels, and files (M)"), player.overlay == Overlay::levels,
                  [](Player& p) { p.show(Overlay::levels); }});
   all.push_back({later("Settings"), "S", player.overlay == Overlay::settings,
@@ -68,7 +87,7 @@ void draw_more(Player& player, const std::vector<Way>& all, std::size_t first) {
   if (!ImGui::BeginPopup("more")) return;
   for (std::size_t at = first; at < all.size(); ++at) {
     if (ImGui::Selectable(say(all[at].label).c_str(), all[at].on)) all[at].go(player);
-    player.ui.note(all[at].label);
+    player.ui.note(all[at].name);
   }
   ImGui::EndPopup();
 }
@@ -79,7 +98,7 @@ std::string title_of(const Player& player) {
     return player.levels.number_words() + "  " + say(level->lesson.title) + "  " +
            stars_text(player.progress.progress.stars_of(*level));
   }
-  return player.session.name() + (player.session.edits().is_saved() ? "" : " •");
+  return (player.session.edits().is_saved() ? "" : "• ") + player.session.name();
 }
 
 }  // namespace
@@ -95,7 +114,9 @@ void draw_top(Player& player, ImVec2 from, ImVec2 to) {
   const float room = ImGui::GetContentRegionAvail().x;
   const float title_width =
       std::min(text_size(ui.fonts.bold, font_size(ui.fonts.bold), title).x + ui.px(16), room * 0.34F);
-  const std::size_t shown = fitting(all, room - title_width);
+  // Save, Open and Share stay visible in a narrow window, at the cost of the title.
+  const std::size_t least = player.session.is_open() && player.levels.level() == nullptr ? 3 : 0;
+  const std::size_t shown = std::max(least, fitting(all, room - title_width));
   float width = shown < all.size() ? width_of(kMore) : 0;
   for (std::size_t way = 0; way < shown; ++way) width += width_of(all[way].label);
   const float left = room - width;
@@ -103,7 +124,7 @@ void draw_top(Player& player, ImVec2 from, ImVec2 to) {
             {at.x, at.y + ImGui::GetStyle().FramePadding.y}, ui.theme.text, title, left - ui.px(10));
   ImGui::SetCursorPosX(ImGui::GetCursorPosX() + left);
   for (std::size_t way = 0; way < shown; ++way) {
-    if (toggle(ui, all[way].label, all[way].on, all[way].hint)) all[way].go(player);
+    if (toggle(ui, all[way].label, all[way].on, all[way].hint, all[way].name)) all[way].go(player);
     ImGui::SameLine();
   }
   if (shown < all.size()) draw_more(player, all, shown);

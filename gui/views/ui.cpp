@@ -141,8 +141,10 @@ std::string in_lines(ImFont* font, std::string_view words, float width) {
 }
 
 void wrapped(ImU32 colour, ImFont* font, std::string_view words, float width) {
+  std::string said = say(words);
+  std::erase(said, '`');  // messages mark names as Markdown does
   ImGui::PushTextWrapPos(width > 0 ? ImGui::GetCursorPosX() + width : 0);  // for words that are wider
-  text(colour, font, in_lines(font, say(words), width > 0 ? width : ImGui::GetContentRegionAvail().x));
+  text(colour, font, in_lines(font, said, width > 0 ? width : ImGui::GetContentRegionAvail().x));
   ImGui::PopTextWrapPos();
 }
 

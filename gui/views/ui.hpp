@@ -30,8 +30,15 @@ struct Ui {
   bool records = false;
   std::vector<Widget> widgets;  // of this frame, if it records
   ImVec2 pressed_last{-1, -1};  // where the pointer was pressed or let go last
-  std::string focus_wanted;     // the step of this place gets the keyboard's focus
+  std::string focus_wanted;     // the step of this place, or the link of this name, gets the keyboard's focus
   std::string area_wanted;      // the window of this name gets it
+  // The text in the field that is being edited, as of that frame.
+  struct Typing {
+    ImGuiID field = 0;
+    int frame = 0;
+    std::string text;
+  };
+  Typing typing;
 
   [[nodiscard]] float px(float size) const { return size * scale; }
   // The item just drawn has this name.

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 
@@ -10,8 +11,9 @@ namespace ackboard {
 
 void draw_unsaved(Player& player) {
   Ui& ui = player.ui;
+  const std::string file = player.session.file().filename().string();
   wrapped(ui.theme.text, ui.fonts.body,
-          say("{1} was changed and not saved since.", {player.session.file().filename().string()}));
+          say("{1} was changed and not saved since.", {file.empty() ? player.session.name() : file}));
   ImGui::Dummy({0, ui.px(8)});
   const bool appears = ImGui::IsWindowAppearing();
   const int moves = std::exchange(player.tabs, 0);
@@ -26,11 +28,9 @@ void draw_unsaved(Player& player) {
     show_focus();  // Enter presses a button only while its focus is visible
   }
   note_focus(0);
-  ImGui::SameLine();
-  const bool drops = button(ui, "Go on without saving");
+  const bool drops = flowing_button(ui, say("Go on without saving"), "Go on without saving", false);
   note_focus(1);
-  ImGui::SameLine();
-  const bool stays = button(ui, "Stay", ButtonLook::quiet);
+  const bool stays = flowing_button(ui, say("Stay"), "Stay", false, ButtonLook::quiet);
   note_focus(2);
   player.unsaved_focus = moves != 0 && focused >= 0 ? (focused + moves + 3) % 3 : -1;
   if (saves) return player.save_and_leave();

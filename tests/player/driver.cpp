@@ -46,6 +46,7 @@ void Driver::open_bench() {
     "goals": {"duplicates": "none"}
   })",
                    {});
+  if (player.overlay == Overlay::unsaved) player.leave_unsaved();
 }
 
 void Driver::frame(Duration passed) {
@@ -89,6 +90,16 @@ const Widget& Driver::widget(std::string_view name) {
 void Driver::click(std::string_view name) {
   const Widget& found = widget(name);
   click_at({(found.from.x + found.to.x) / 2, (found.from.y + found.to.y) / 2});
+}
+
+void Driver::drag(std::string_view from, std::string_view to) {
+  for (const std::string_view name : {from, to}) {
+    const Widget found = widget(name);
+    feed_pointer({(found.from.x + found.to.x) / 2, (found.from.y + found.to.y) / 2});
+    frame();
+    feed_button(0, name == from);
+    frames(2);
+  }
 }
 
 void Driver::click_at(ImVec2 point) {

@@ -37,6 +37,8 @@ class Driver {
   [[nodiscard]] bool sees(std::string_view name);
   // Fails the test if there is no such widget.
   void click(std::string_view name);
+  // Presses on one widget, moves to the other and lets go.
+  void drag(std::string_view from, std::string_view to);
   void click_at(ImVec2 point);
   // Replaces what is in the field and presses Enter.
   void type_into(std::string_view name, const std::string& text);
@@ -66,9 +68,10 @@ class Driver {
 
  public:
   Player player;
+  // Fails the test if there is no such widget.
+  const Widget& widget(std::string_view name);
 
  private:
-  const Widget& widget(std::string_view name);
   void hold(Key key, bool down);
 };
 

@@ -11,7 +11,9 @@
 #include "gui/views/overlays.hpp"
 #include "gui/views/ui.hpp"
 #include "io/files/embedded.hpp"
+#include "io/scenario/board_reader.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/values/value_parts.hpp"
 #include "levels/level/level.hpp"
 #include "sim/measure_kind.hpp"
 #include "sim/part_kind.hpp"
@@ -153,7 +155,11 @@ void add_declarations(Texts& texts) {
   for (const KeyCommand& command : commands()) add(texts, command.group);
   add(texts, EffectWords{}.done);
   add(texts, EffectWords{}.noun);
-  for (const StepKind* kind : step_kinds()) add(texts, kind->meaning);
+  for (const StepKind* kind : step_kinds()) {
+    add(texts, kind->meaning);
+    add_params(texts, step_params(*kind));
+  }
+  add_params(texts, link_params().subspan(2));  // the editor has no field for the two ends
   for (const HandlerPreset& preset : handler_presets()) add(texts, preset.meaning);
   for (const MeasureKind* kind : measure_kinds()) {
     add(texts, kind->label);

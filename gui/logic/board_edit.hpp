@@ -1,0 +1,40 @@
+// Edits of the parts and links of a scenario. Unless a comment says otherwise, each function takes a scenario
+// without variants (see variant_edit.hpp) and returns the changed one, which need not be able to run.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "io/document/document.hpp"
+#include "sim/part_kind.hpp"
+
+namespace ackboard {
+
+// A scenario with the usual goals and no parts.
+extern const std::string_view kEmptyBoard;
+
+// Returns nullptr if the board has no such part.
+const PartKind* kind_of_part(const Node& scenario, std::string_view part);
+// True if a handler calls the part, so that it does not run a handler itself.
+bool is_called(const Node& scenario, std::string_view part);
+
+Node with_part(Node scenario, const PartKind& kind, const std::string& name);
+// Also removes the links, steps and faults that name the part.
+Node without_part(Node scenario, const std::string& name);
+// A null value restores the default. A link that had a broker's usual protocol follows its new product.
+Node with_part_value(Node scenario, const std::string& part, std::string_view parameter, Node value);
+
+// The link gets the usual protocol. A worker also gets the step that uses the link: a call or a publish.
+Node with_link(Node scenario, const std::string& from, const std::string& to);
+// Also removes the steps and faults that need the link.
+Node without_link(Node scenario, std::size_t link);
+Node with_link_value(Node scenario, std::size_t link, std::string_view parameter, Node value);
+
+// The remaining functions take a whole file, because all its variants share the names of the parts.
+std::string unused_part_name(const Node& document, const PartKind& kind);
+// Says why a part cannot have that name. Empty if it can.
+std::string why_not_part_name(const Node& document, const std::string& name);
+Node with_part_renamed(Node document, const std::string& name, const std::string& new_name);
+
+}  // namespace ackboard

@@ -1,0 +1,45 @@
+// The state of the board editor: what it shows, and what the user is in the middle of.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/logic/link_offers.hpp"
+#include "gui/logic/sketch.hpp"
+
+namespace ackboard {
+
+// `board` is a page of its own only in a narrow window.
+enum class EditorPage : std::uint8_t { board, part, goals, variants };
+enum class PartTab : std::uint8_t { settings, links, handler };
+
+class Editor {
+ public:
+  // Both results are kept until the document changes.
+  const Sketch& sketch(const Session& session);
+  const std::vector<LinkOffer>& offers(const Session& session, const std::string& part);
+
+  bool is_open = false;
+  EditorPage page = EditorPage::board;
+  PartTab tab = PartTab::settings;
+  bool shows_all_settings = false;
+  std::optional<std::size_t> open_link;  // the link whose settings are shown
+  float status_height = 0;               // in pixels, as of the last frame
+
+  struct Drag {
+    std::string from;
+    std::optional<std::size_t> over;  // the part under the pointer
+  };
+  std::optional<Drag> drag;
+
+ private:
+  std::uint64_t sketched_ = 0, offered_ = 0;  // revisions of the session
+  Sketch sketch_;
+  std::string offered_part_;
+  std::vector<LinkOffer> offers_;
+};
+
+}  // namespace ackboard

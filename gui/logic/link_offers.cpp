@@ -1,0 +1,81 @@
+#include "gui/logic/link_offers.hpp"
+
+#include <algorithm>
+
+#include "gui/logic/board_edit.hpp"
+#include "gui/logic/node_edit.hpp"
+#include "io/document/spot.hpp"
+#include "io/scenario/board_reader.hpp"
+#include "io/text/say.hpp"
+
+namespace ackboard {
+namespace {
+
+bool has_problem(const std::vector<BoardProblem>& problems, const BoardProblem& wanted) {
+  return std::any_of(problems.begin(), problems.end(), [&](const BoardProblem& each) {
+    return each.path == wanted.path && each.message.english == wanted.message.english &&
+           each.message.values == wanted.message.values;
+  });
+}
+
+// True if the problem goes away when `part` loses one of its older links. The last link then competes with
+// that one, as a second database does with the first. Other new problems only show that the board is
+// unfinished.
+bool comes_from_older_link(const BoardDraft& draft, const std::string& part, const BoardProblem& problem) {
+  for (std::size_t at = 0; at + 1 < draft.links.size(); ++at) {
+    if (draft.links[at].from != part && draft.links[at].to != part) continue;
+    BoardDraft without = draft;
+    without.links.erase(without.links.begin() + static_cast<std::ptrdiff_t>(at));
+    if (!has_problem(make_board(without).problems, problem)) return true;
+  }
+  return false;
+}
+
+std::string why_not_link(BoardDraft draft, const std::vector<BoardProblem>& before, const std::string& from,
+                         const std::string& to) {
+  const std::string path = "links." + std::to_string(draft.links.size());
+  draft.links.push_back({from, to, protocol_kinds().front()});
+  for (const BoardProblem& problem : make_board(draft).problems) {
+    if (problem.path == path) return say("The link {1}.", {said(problem.message)});
+    for (const std::string* end : {&from, &to}) {
+      if (problem.path == "board." + *end && !has_problem(before, problem) &&
+          comes_from_older_link(draft, *end, problem))
+        return say("With that link, {1} {2}.", {*end, said(problem.message)});
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<LinkOffer> link_offers(const Node& scenario, const std::string& part) {
+  std::vector<Problem> ignored;
+  BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
+  draft.faults.clear();
+  const std::vector<BoardProblem> before = make_board(draft).problems;
+  const auto why_not = [&](const std::string& from, const std::string& to) {
+    const std::string why = why_not_link(draft, before, from, to);
+    // The reader accepts a link from a provider that runs no handler, but nothing would use it.
+    return why.empty() && is_called(scenario, from)
+               ? say("{1} runs no handler, so it cannot use {2}.", {from, to})
+               : why;
+  };
+  std::vector<LinkOffer> offers;
+  for (const Member& member : node_at(scenario, "board").members) {
+    const std::string& other = member.name;
+    const bool is_linked = std::any_of(draft.links.begin(), draft.links.end(), [&](const LinkDraft& link) {
+      return (link.from == part && link.to == other) || (link.from == other && link.to == part);
+    });
+    LinkOffer offer{part, other, {}};
+    if (is_linked || other == part) {
+      offer.refusal = say("{1} and {2} are already linked.", {part, other});
+    } else {
+      offer.refusal = why_not(part, other);
+      if (!offer.refusal.empty() && why_not(other, part).empty()) offer = {other, part, {}};
+    }
+    offers.push_back(std::move(offer));
+  }
+  return offers;
+}
+
+}  // namespace ackboard

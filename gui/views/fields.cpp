@@ -1,0 +1,193 @@
+#include "gui/views/fields.hpp"
+
+#include <cmath>
+#include <utility>
+
+#include "gui/logic/step_words.hpp"
+#include "gui/logic/texts.hpp"
+#include "gui/views/player.hpp"
+#include "io/document/patch.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
+
+namespace ackboard {
+namespace {
+
+using Typed = std::optional<std::string>;
+
+std::string shown_value(const ParamField& field) {
+  if (field.written.kind == Node::Kind::string) return field.written.text;
+  if (field.written.kind == Node::Kind::null) return value_text(field.spec, field.usual);
+  const Parsed<Value> value = read_value(field.spec, field.written);
+  return value ? value_text(field.spec, *value.value) : field.written.text;
+}
+
+Typed draw_boolean(Ui& ui, const ParamField& field, const std::string& shown) {
+  bool on = (shown.empty() ? field.spec.unset : std::string_view(shown)) == "true";
+  const bool changed = ImGui::Checkbox("##value", &on);
+  ui.note(field.name);
+  return changed ? Typed(on ? "true" : "false") : std::nullopt;
+}
+
+Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
+  const bool of_parts = field.spec.type == ParamType::part;
+  const auto words = [of_parts](std::string_view choice) {
+    return choice.empty() ? say("default") : of_parts ? std::string(choice) : with_words(choice);
+  };
+  ImGui::SetNextItemWidth(-1);
+  const bool open = ImGui::BeginCombo("##value", words(shown).c_str(), ImGuiComboFlags_HeightLarge);
+  ui.note(field.name);
+  if (!open) return std::nullopt;
+  std::vector<std::string_view> choices(field.spec.choices.begin(), field.spec.choices.end());
+  if (of_parts) choices.assign(field.parts.begin(), field.parts.end());
+  if (!field.spec.required && field.written.kind != Node::Kind::null) choices.emplace_back();
+  Typed chosen;
+  for (const std::string_view choice : choices) {
+    if (ImGui::Selectable(words(choice).c_str(), choice == shown)) chosen = choice;
+    ui.note(std::string(field.name).append(" ").append(choice.empty() ? "default" : choice));
+  }
+  scroll_by_dragging();
+  ImGui::EndCombo();
+  return chosen;
+}
+
+Typed draw_count_buttons(Ui& ui, const ParamField& field, const std::string& shown) {
+  const Parsed<std::int64_t> count = parse_amount(Quantity::count, shown);
+  const auto small = [&](const char* sign, const char* what) {
+    ImGui::SameLine(0, ui.px(4));
+    return button(ui, sign, ButtonLook::plain, nullptr, field.name + what, {ImGui::GetFrameHeight(), 0});
+  };
+  const auto* bound = std::get_if<std::int64_t>(&field.spec.least);
+  const std::int64_t least = bound != nullptr ? *bound : 0;
+  Typed typed;
+  if (small("−", " less") && count && *count.value > least) typed = std::to_string(*count.value - 1);
+  if (small("+", " more")) typed = std::to_string(count ? *count.value + 1 : least);
+  return typed;
+}
+
+Typed draw_typed(Ui& ui, const ParamField& field, const std::string& shown) {
+  const bool counts = field.spec.type == ParamType::count;
+  const float width =
+      ImGui::GetContentRegionAvail().x - (counts ? 2 * (ImGui::GetFrameHeight() + ui.px(4)) : 0);
+  const std::string unset = say(field.spec.unset);
+  const bool fits = ImGui::CalcTextSize(unset.c_str()).x <= width - 2 * ImGui::GetStyle().FramePadding.x;
+  Typed typed = text_field(ui, field.name, shown, width, fits ? unset : "");
+  if (counts) {
+    if (Typed stepped = draw_count_buttons(ui, field, shown)) typed = std::move(stepped);
+  }
+  if (shown.empty() && !fits) wrapped(ui.theme.faint, ui.fonts.small, say("Default: {1}", {unset}));
+  return typed;
+}
+
+void draw_param_name(const Ui& ui, const ParamField& field) {
+  const ParamSpec& spec = field.spec;
+  ImGui::AlignTextToFramePadding();
+  wrapped(field.written.kind != Node::Kind::null ? ui.theme.text : ui.theme.faint, ui.fonts.body,
+          with_words(spec.name));
+  if (!ImGui::IsItemHovered()) return;
+  std::string words = say(spec.meaning);
+  const std::string bounds = bounds_text(spec);
+  if (!bounds.empty()) words += "\n" + bounds;
+  if (!spec.source.empty()) words += "\n" + say("Default: {1}", {say(spec.source)});
+  tooltip(ui, words);
+}
+
+}  // namespace
+
+std::optional<std::string> text_field(Ui& ui, const std::string& name, const std::string& shown, float width,
+                                      const std::string& hint) {
+  constexpr std::size_t kRoomToType = 256;
+  std::string buffer = shown;
+  buffer.resize(shown.size() + kRoomToType);
+  ImGui::PushID(name.c_str());
+  ImGui::SetNextItemWidth(width);
+  const bool entered =
+      ImGui::InputTextWithHint("##text", hint.c_str(), buffer.data(), buffer.size(),
+                               ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+  ImGui::PopID();
+  ui.note(name);
+  buffer.resize(buffer.find('\0'));
+  // ImGui does not return the text of a field that another widget took the focus from, so it is kept here.
+  Ui::Typing& typing = ui.typing;
+  const bool was_typing = typing.field == ImGui::GetItemID() && typing.frame + 1 == ImGui::GetFrameCount();
+  if (ImGui::IsItemActive() && !entered) {
+    if (was_typing || buffer != shown) typing = {ImGui::GetItemID(), ImGui::GetFrameCount(), buffer};
+    return std::nullopt;
+  }
+  if (!entered) buffer = was_typing && !is_key_down(ImGuiKey_Escape) ? typing.text : shown;
+  return buffer != shown ? Typed(buffer) : std::nullopt;
+}
+
+bool begin_params() {
+  if (!ImGui::BeginTable("parameters", 2)) return false;
+  ImGui::TableSetupColumn("name", ImGuiTableColumnFlags_WidthStretch, 1.0F);
+  ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.05F);
+  return true;
+}
+
+std::optional<Node> draw_param(Player& player, const ParamField& field) {
+  Ui& ui = player.ui;
+  const ParamSpec& spec = field.spec;
+  const std::string shown = shown_value(field);
+  ImGui::TableNextRow();
+  ImGui::TableNextColumn();
+  draw_param_name(ui, field);
+  ImGui::TableNextColumn();
+  const bool chooses = spec.type == ParamType::choice || spec.type == ParamType::part;
+  ImGui::PushID(field.name.c_str());
+  const Typed typed = (spec.type == ParamType::boolean ? draw_boolean
+                       : chooses                       ? draw_choice
+                                                       : draw_typed)(ui, field, shown);
+  ImGui::PopID();
+  if (!typed) return std::nullopt;
+  if (typed->empty()) return Node{};
+  Node value = value_from_text(*typed);
+  if (chooses || spec.type == ParamType::name ||
+      (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
+    value = string_node(*typed);
+  const Parsed<Value> read = read_value(spec, value);
+  if (read) return value;
+  player.tell(with_words(spec.name) + ": " + read.sentence, true);
+  return std::nullopt;
+}
+
+bool flowing_button(Ui& ui, const std::string& label, const std::string& name, bool is_first, ButtonLook look,
+                    const char* hint) {
+  if (!is_first) {
+    ImGui::SameLine();
+    const float width = ImGui::CalcTextSize(label.c_str()).x + 2 * ImGui::GetStyle().FramePadding.x;
+    if (width > ImGui::GetContentRegionAvail().x) ImGui::NewLine();
+  }
+  ImGui::PushID(name.c_str());
+  const bool pressed = button(ui, label.c_str(), look, hint, name);
+  ImGui::PopID();
+  return pressed;
+}
+
+bool remove_button(Ui& ui, const std::string& name) {
+  ImGui::SameLine(0, ui.px(4));
+  ImGui::PushID(name.c_str());
+  const bool pressed =
+      button(ui, "✗", ButtonLook::quiet, later("Remove"), name, {ImGui::GetFrameHeight(), 0});
+  ImGui::PopID();
+  return pressed;
+}
+
+float width_beside_remove_button(const Ui& ui) {
+  return ImGui::GetContentRegionAvail().x - ImGui::GetFrameHeight() - ui.px(4);
+}
+
+void scroll_by_dragging() {
+  const ImGuiIO& io = ImGui::GetIO();
+  const ImGuiContext& context = *ImGui::GetCurrentContext();
+  const ImGuiWindow& window = *ImGui::GetCurrentWindow();
+  const ImVec2 dragged = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left, ImGui::GetFontSize());
+  if (!io.MouseDown[0] || std::abs(dragged.y) <= std::abs(dragged.x) || context.DragDropActive ||
+      context.HoveredWindow != &window || window.ScrollMax.y <= 0 ||
+      !window.InnerRect.Contains(io.MouseClickedPos[0]))
+    return;
+  ImGui::ClearActiveID();  // the button under the finger is not pressed
+  ImGui::SetScrollY(ImGui::GetScrollY() - io.MouseDelta.y);
+}
+
+}  // namespace ackboard
