@@ -71,7 +71,10 @@ std::string allowed_words(const ChangeRule& rule) {
   }
   if (rule.is_range) return range_words(rule).empty() ? "any value" : range_words(rule);
   std::vector<std::string> values;
-  for (const Value& value : rule.one_of) values.push_back(value_text(*rule.spec, value));
+  for (const Value& value : rule.one_of) {
+    const std::string text = value_text(*rule.spec, value);
+    values.push_back(text.empty() ? "not set" : text);
+  }
   return alternatives(values);
 }
 
@@ -167,6 +170,7 @@ std::string level_text(const Level& level, const LevelParts& parts, const Style&
   text += "\n\n";
   if (!lesson.is_first_format) text += paragraph("", inked(style, Ink::bold, lesson.task), style.columns);
   text += paragraph("", lesson.story, style.columns);
+  if (!lesson.break_first.empty()) text += paragraph("", lesson.break_first, style.columns);
   text += heading("Board", style) + board_text(level) + rules_text(level, style) + stars_text(level, style);
   if (lesson.prediction)
     text += heading("Before you run it", style) +
@@ -260,6 +264,7 @@ Json level_json(const Level& level, const LevelParts& parts) {
   Json json = {{"schema_version", kSchemaVersion}};
   json.update(level_head_json(level));
   json["story"] = lesson.story;
+  if (!lesson.break_first.empty()) json["break_first"] = lesson.break_first;
   json["may_change"] = rules_json(level);
   json["fault_kinds"] = kinds_json(level);
   json["par"] = par_json(lesson.par);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <set>
 #include <string>
 
@@ -84,6 +85,22 @@ TEST_CASE("every level is in one chapter, in the order of play") {
     next = chapter.last + 1;
   }
   CHECK(next == level_files().size());
+}
+
+// Version a3dc9fe printed each line: a level's number, its name, and the code of its solution.
+TEST_CASE("published level numbers, names and codes still lead to the same boards") {
+  std::ifstream lines(ACKBOARD_SOURCE_DIR "/tests/data/level-codes.txt");
+  std::size_t count = 0;
+  for (std::string number, name, code; lines >> number >> name >> code; ++count) {
+    INFO(name);
+    CHECK(find_level(number) == count);
+    CHECK(find_level(name) == count);
+    const DecodedBoard decoded = decode_board(code);
+    REQUIRE(decoded.level);
+    CHECK(decoded.level->name == name);
+    CHECK(decoded.changes == changes_between(*decoded.level, decoded.level->solution.board));
+  }
+  CHECK(count == 23);
 }
 
 TEST_CASE("a level is found by its name and by its place") {

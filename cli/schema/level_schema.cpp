@@ -128,6 +128,7 @@ Json level_schema() {
        {"fault_kinds", list_of_names("The kinds of faults of the second star.", searched_fault_kinds())},
        {"hints", hints},
        {"prediction", prediction_schema()},
+       {"break_first", words_schema("Asks the player to break the starting board by hand before fixing it.")},
        {"debrief", debrief_schema()},
        {"concept", concept_schema()},
        {"par", par_schema()},

@@ -37,7 +37,7 @@ std::string Knob::name() const { return with_words(rule->spec->name); }
 
 std::string Knob::value() const {
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
-  return with_words(value_text(*rule->spec, values[now]));
+  return with_words(setting_text(*rule->spec, values[now]));
 }
 
 std::string Knob::means() const {
@@ -91,8 +91,10 @@ std::vector<Knob> knobs_of(const Level& level, const Session& session) {
 void turn(Session& session, const Knob& knob, std::size_t to) {
   Knob turned = knob;
   turned.now = to;
+  const bool unsets = std::holds_alternative<std::monostate>(knob.values[to]);
   session.set_value({"board", knob.rule->part, std::string(knob.rule->spec->name)},
-                    value_node(*knob.rule->spec, knob.values[to]), turned.name() + " " + turned.value());
+                    unsets ? Node{} : value_node(*knob.rule->spec, knob.values[to]),
+                    turned.name() + " " + turned.value());
 }
 
 }  // namespace ackboard

@@ -23,6 +23,24 @@ void Stage::open_arrival(Run run, const Travel& to_lose) {
   wanted_ = to_lose;
 }
 
+void Stage::open_challenge(Run run, JobId job) {
+  *this = Stage{};
+  play(run);
+  challenge_ = std::move(run);
+  for (const Beat& beat : film_->beats()) {
+    const Entry& entry = run_->playback.entry(beat.entry);
+    if (entry.what == What::attempt_started && entry.job == job) challenge_pause_ = beat.to();
+  }
+}
+
+void Stage::retry_challenge() {
+  const Run run = challenge_;
+  play(run);
+  challenge_ = run;
+  now_ = challenge_pause_;
+  set_playing(false);
+}
+
 void Stage::show(Run run, std::optional<LostByHand> lost) {
   run_ = std::move(run);
   film_.emplace(*run_, lost);
@@ -32,6 +50,7 @@ void Stage::show(Run run, std::optional<LostByHand> lost) {
 
 void Stage::play(Run run) {
   show(std::move(run), {});
+  challenge_.reset();
   now_ = {};
   disturbed_ = false;
   answers_guess_ = act_ == Act::guess;
@@ -61,6 +80,7 @@ void Stage::build() {
     last_scene_ = scene();
     last_is_over_ = now_ >= film_->lasts();
   }
+  challenge_.reset();
   set_act(Act::build);
 }
 
@@ -103,6 +123,7 @@ void Stage::step(bool forwards) {
 
 // In the arrival the clock waits twice: for the click, and when its harm was seen.
 Duration Stage::stops_at() const {
+  if (challenge_ && !disturbed_ && now_ < challenge_pause_) return challenge_pause_;
   if (act_ != Act::arrival) return film_->lasts();
   if (!disturbed_) return wanted_->from + (wanted_->to - wanted_->from) / 2;
   for (const Beat& beat : film_->beats()) {
@@ -118,7 +139,7 @@ bool Stage::pass(Duration passed) {
   now_ = std::min(now_ + moved, stop);
   if (now_ < stop) return false;
   playing_ = false;
-  if (act_ != Act::run) return false;
+  if (act_ != Act::run || now_ < film_->lasts()) return false;
   end();
   return true;
 }

@@ -2,6 +2,7 @@
 //
 //   build -> run -> verdict -> build ...     and before that, where a level has them:
 //   arrival: the person loses the message that the level is about, and sees what comes of it
+//   challenge: a run without faults, which the person is asked to break
 //   guess: the person says what the board will come to, and sees whether it does
 //
 // Knows of no window, and changes no board: whoever plays gives it the runs.
@@ -28,6 +29,10 @@ class Stage {
   // A level begins. `arrival`: the run without the level's fault, and the message that the person is to lose.
   void open(bool guesses);
   void open_arrival(Run run, const Travel& to_lose);
+  // Plays a run without faults, and pauses when the handler starts on that job. A retry begins at the pause.
+  void open_challenge(Run run, JobId job);
+  void retry_challenge();
+  [[nodiscard]] bool is_challenge() const { return challenge_ != nullptr; }
 
   // Shows the run from its start.
   void play(Run run);
@@ -88,6 +93,8 @@ class Stage {
   std::optional<Film> film_;
   std::optional<Voice> voice_;
   std::optional<Travel> wanted_;  // in the arrival
+  Run challenge_;                 // without the person's faults
+  Duration challenge_pause_{};
   Duration now_{};
   bool playing_ = false;
   bool disturbed_ = false;

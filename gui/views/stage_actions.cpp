@@ -57,6 +57,13 @@ bool begin_arrival(Player& player, const Level& level) {
   return true;
 }
 
+void begin_challenge(Player& player, Variant calm) {
+  const std::vector<Fault>& faults = calm.board.faults;
+  const auto number = static_cast<std::uint32_t>(faults.empty() ? 1 : faults.front().select.job.value_or(1));
+  remove_faults(calm);
+  player.stage.open_challenge(run_of(player, std::move(calm)), JobId{number - 1});
+}
+
 void run_level(Player& player) {
   if (!player.session.problems().empty())
     return player.tell(say("This cannot run yet: {1}", {player.session.problems().front().message}), true);
@@ -68,7 +75,7 @@ void run_level(Player& player) {
 }  // namespace
 
 bool is_harmless_mishap(const Stage& stage) {
-  return stage.is_disturbed() && stage.run().playback.report().met;
+  return (stage.is_disturbed() || stage.is_challenge()) && stage.run().playback.report().met;
 }
 
 void begin_level(Player& player) {
@@ -76,6 +83,8 @@ void begin_level(Player& player) {
   player.selected_step.reset();
   const Level& level = *player.levels.level();
   if (begins_with_sabotage(player, level) && begin_arrival(player, level)) return;
+  if (!level.lesson.break_first.empty() && !player.progress.progress.stars_of(level)[Star::goals])
+    return begin_challenge(player, level.untouched);
   player.stage.open(player.levels.asks_for_prediction(player.progress.progress));
 }
 
@@ -93,7 +102,8 @@ void press_next(Player& player) {
     case Act::run:
       return stage.set_playing(!stage.is_playing());
     case Act::verdict:
-      if (is_harmless_mishap(stage)) return run_level(player);
+      if (is_harmless_mishap(stage))
+        return stage.is_challenge() ? stage.retry_challenge() : run_level(player);
       if (stage.is_disturbed() || !player.levels.stars()[Star::goals]) return stage.build();
       if (*player.levels.place() + 1 < player.levels.levels().size())
         return player.open_level(*player.levels.place() + 1);

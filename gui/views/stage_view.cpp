@@ -107,13 +107,15 @@ std::optional<std::int64_t> guessed_in(const StageDrawing& drawing) {
 }
 
 Saying run_saying(const StageDrawing& drawing) {
+  const Level& level = *drawing.player.levels.level();
+  const bool is_to_break = drawing.stage.is_challenge() && !drawing.stage.is_disturbed();
   if (!drawing.stage.is_playing() && !drawing.stage.is_watching()) {
-    return {say("Paused. Break something!"),
+    return {is_to_break ? say(level.lesson.break_first) : say("Paused. Break something!"),
             drawing.layout.is_stacked
                 ? say("Tap a message to lose it, or a cross in the worker to crash there.")
                 : say("Click a message to lose it, or a cross in the worker to crash there.")};
   }
-  const Level& level = *drawing.player.levels.level();
+  if (is_to_break) return {say(level.lesson.break_first), say(level.lesson.story)};
   // The task would read like the answer to what was guessed.
   if (!drawing.stage.answers_guess()) return drawing.stage.saying({say(level.lesson.task), {}});
   const std::optional<std::int64_t> guessed = guessed_in(drawing);
@@ -209,6 +211,8 @@ Saying verdict_saying(const StageDrawing& drawing) {
   const BoardRun& run = drawing.stage.run();
   const Saying& outcome = drawing.stage.outcome();
   const LevelPlay& levels = drawing.player.levels;
+  if (drawing.stage.is_challenge() && run.playback.report().met)
+    return {say("The design held."), say("One fault does break it. Run it again and try another place.")};
   if (drawing.stage.is_disturbed()) {
     if (!run.playback.report().met)
       return {outcome.headline, say("One mishap did it. Build a worker that survives it.")};

@@ -126,7 +126,8 @@ std::vector<Value> read_one_of(const Spot& list, const ParamSpec& spec, std::vec
   if (!list.expect(Node::Kind::array, "a list of values")) return values;
   for (std::size_t item = 0; item < list.node.items.size(); ++item) {
     const Spot spot = list.at(item);
-    std::optional<Value> value = read_value(spec, spot);
+    const bool is_unset = spot.node.kind == Node::Kind::null && !spec.unset.empty();
+    std::optional<Value> value = is_unset ? Value{} : read_value(spec, spot);
     if (!value) continue;
     const bool is_amount = spec.type != ParamType::choice && amount_of(*value);
     const Spot style{spot.node, spot.path, advice};

@@ -26,7 +26,7 @@ Value presentable(Value value) {
 }
 
 std::string shown(const ParamSpec& spec, const Value& value) {
-  const std::string text = value_text(spec, presentable(value));
+  const std::string text = setting_text(spec, presentable(value));
   return text.empty() ? say("nothing") : text;
 }
 
@@ -75,6 +75,10 @@ bool operator==(const Change& left, const Change& right) {
 Value canonical(Value value) {
   if (auto* handler = std::get_if<Handler>(&value)) handler->preset = {};
   return value;
+}
+
+std::string setting_text(const ParamSpec& spec, const Value& value) {
+  return std::holds_alternative<std::monostate>(value) ? std::string(spec.unset) : value_text(spec, value);
 }
 
 std::string range_words(const ChangeRule& rule) {

@@ -27,6 +27,9 @@ bool operator==(const Change& left, const Change& right);
 // A value as it is compared and kept: a handler is its steps, whatever preset it was asked for by.
 Value canonical(Value value);
 
+// A setting's value as a player reads it. An unset parameter is shown by its effect, such as "never".
+std::string setting_text(const ParamSpec& spec, const Value& value);
+
 // What is wrong with a value under a rule: a sentence; empty if it is allowed.
 std::string refusal(const ChangeRule& rule, const Value& value);
 

@@ -18,7 +18,7 @@ Value found_value(const Level& level, const ChangeRule& rule) {
 }
 
 std::string setting_words(const ChangeRule& rule, const Value& value) {
-  return rule.path + ' ' + value_text(*rule.spec, value);
+  return rule.path + ' ' + setting_text(*rule.spec, value);
 }
 
 // The other values that a player may choose; `only_bigger`: the amounts above the one that is there.

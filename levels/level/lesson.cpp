@@ -44,9 +44,9 @@ bool is_in_range(const ChangeRule& rule, const Value& value) {
 
 namespace {
 
-constexpr std::string_view kMembers[] = {"title",      "task",        "story", "idea",
-                                         "may_change", "fault_kinds", "hints", "prediction",
-                                         "debrief",    "concept",     "par",   "answers"};
+constexpr std::string_view kMembers[] = {"title",       "task",    "story",      "idea",    "may_change",
+                                         "fault_kinds", "hints",   "prediction", "debrief", "concept",
+                                         "par",         "answers", "break_first"};
 constexpr std::string_view kConceptMembers[] = {"term", "meaning", "snippet_for", "snippet"};
 constexpr std::string_view kPredictionMembers[] = {"question", "measure", "choices", "because"};
 constexpr std::string_view kDebriefMembers[] = {"why", "where", "source"};
@@ -272,6 +272,9 @@ Lesson read_lesson(const Spot& document, const Spot& level) {
   lesson.story = read_short(level, "story", "the situation, in a sentence or two",
                             {{words_in, "words", 30}, {sentences_in, "sentences", 2}}, advice);
   lesson.idea = read_short(level, "idea", "the one idea that it teaches", {kOneSentence}, advice);
+  if (level.find("break_first"))
+    lesson.break_first = read_short(level, "break_first", "what the player is to break, in a sentence",
+                                    {{characters_in, "characters", 56}}, advice);
   const auto rules = needed(level, "may_change", "what a player may change");
   if (rules) lesson.may_change = read_change_rules(document, *rules, advice);
   const auto kinds = needed(level, "fault_kinds", "the kinds of faults of the second star");

@@ -103,6 +103,9 @@ struct Lesson {
   std::string task;   // what is to be reached, never how
   std::string story;  // the situation
   std::string idea;   // the one thing that it teaches; told once it is won
+  // If set, the level opens without its faults, and this text asks the player to inject one that breaks a
+  // goal.
+  std::string break_first;
   std::vector<ChangeRule> may_change;
   std::vector<const FaultKind*> fault_kinds;  // of the second star
   std::array<std::string, kHints> hints;

@@ -49,6 +49,7 @@ class Prover {
     const bool checks_design = !level_.lesson.is_first_format;
     if (checks_design) untouched_can_be_chosen();
     prediction_can_be_right();
+    can_be_broken_first();
     only_allowed_changes();
     solution_meets_on_seeds();
     solution_wins_all_stars();
@@ -119,6 +120,16 @@ class Prover {
           "The right answer, " + measure_text(*prediction.measure, right) + ", is not among the choices.";
     }
     claim("the question offers the right answer", std::move(objection));
+  }
+
+  void can_be_broken_first() {
+    if (level_.lesson.break_first.empty()) return;
+    Board board = level_.untouched.board;
+    board.faults.clear();
+    claim("without its faults the untouched board meets the goals, and one fault breaks it",
+          !run(board, level_.seed).met ? "It misses a goal without any fault."
+          : holds_under_faults(board)  ? "No single fault breaks it."
+                                       : "");
   }
 
   void only_allowed_changes() {

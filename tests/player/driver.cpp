@@ -175,6 +175,10 @@ void Driver::open_to_build(const std::string& level) {
     pass(30s);
     click("next");
   }
+  if (player.stage.is_challenge()) {
+    key(Key::end);
+    click("Change the steps");
+  }
   if (player.stage.act() == Act::guess) {
     click("No idea");
     key(Key::end);

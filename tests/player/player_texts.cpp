@@ -103,6 +103,7 @@ void add_levels(Texts& texts) {
          {lesson.title, lesson.task, lesson.story, lesson.idea, lesson.debrief.why, lesson.debrief.where})
       add(texts, text);
     if (lesson.at_work) add(texts, lesson.at_work->term), add(texts, lesson.at_work->meaning);
+    if (!lesson.break_first.empty()) add(texts, lesson.break_first);
     for (const std::string& hint : lesson.hints) add(texts, hint);
     if (lesson.prediction) add(texts, lesson.prediction->question), add(texts, lesson.prediction->because);
     for (const Part& part : read.level->untouched.board.parts) {
