@@ -59,7 +59,8 @@ TEST_CASE("level 23 leads to level 24, and the ending follows the last level", "
   const auto win = [&](std::size_t number) {
     driver.open_to_build(std::to_string(number));
     driver.build_solution();
-    driver.run_to_verdict();
+    driver.click("next");
+    driver.key(Key::end);  // the first star is enough, so the test does not wait for the search
     driver.click("next");
   };
   win(23);
