@@ -9,6 +9,7 @@
 
 #include "gui/logic/link_offers.hpp"
 #include "gui/logic/sketch.hpp"
+#include "gui/logic/suggested_fix.hpp"
 
 namespace ackboard {
 
@@ -34,6 +35,15 @@ class Editor {
     std::optional<std::size_t> over;  // the part under the pointer
   };
   std::optional<Drag> drag;
+
+  // The answer to "Suggest a fix".
+  struct Advice {
+    std::uint64_t revision = 0;  // of the session when it was asked for
+    int frames_to_wait = 0;      // the search blocks, so a frame first says that it runs
+    std::optional<SuggestedFix> fix;
+  };
+  Advice advice;
+  std::chrono::seconds time_for_fix{10};
 
  private:
   std::uint64_t sketched_ = 0, offered_ = 0;  // revisions of the session

@@ -138,7 +138,7 @@ const std::array kStageCommands{
 
 void remove_step_or_part(Player& player) {
   if (player.focused_step) return change_step(player, 0);
-  remove_part(player, player.selection.part);
+  remove_part(player, player.part_in_hand());
 }
 
 // The cheat sheet describes these keys in kCommands.

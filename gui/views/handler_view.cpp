@@ -33,8 +33,13 @@ void draw_options(Player& player, const std::string& part, const Node& handler, 
     if (text_at(link, "from") == part) linked.push_back(text_at(link, "to"));
   }
   if (kind.runs_in_worker) linked.push_back(part);
+  const std::vector<ParamSpec> specs = step_params(kind);
+  for (const ParamSpec& spec : specs) {
+    if (spec.name == "key" && !step_key(step).empty())
+      wrapped(player.ui.theme.faint, player.ui.fonts.small, spec.meaning);
+  }
   if (!begin_params()) return;
-  for (const ParamSpec& spec : step_params(kind)) {
+  for (const ParamSpec& spec : specs) {
     if (spec.name == "key") continue;
     const ParamField field{spec, std::string("option ").append(spec.name), node_at(step, spec.name),
                            spec.standard, linked};

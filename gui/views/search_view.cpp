@@ -95,7 +95,8 @@ void draw_pass(Player& player, const FinishedSearch& found, bool is_old) {
 
 void draw_found(Player& player, const FinishedSearch& found) {
   // Loading a break changes the board too, and the others are still worth a look.
-  const bool is_old = player.session.generation() != player.searched_generation;
+  const bool is_old =
+      player.session.generation() != player.searched_generation || !player.session.problems().empty();
   if (is_old)
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             "The board was changed since. This is what was found before:");
@@ -115,6 +116,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("No goal was violated by the {1} single faults that were tried.",
                        {count(single_faults_tried(found.result))}));
+  if (draw_fix_offer(player)) return player.try_every_fault();  // which discards `found`
   wrapped(player.ui.theme.text, player.ui.fonts.body, failure_summary(found.result));
   for (std::size_t at = 0; at < found.result.breaks.size(); ++at) draw_break(player, found, at);
 }

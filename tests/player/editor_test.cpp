@@ -180,6 +180,34 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(user.text() == board);
 }
 
+TEST_CASE("suggested fixes repair the shop, and each is one step of undo", "[player][editor]") {
+  User user(1280, 800);
+  user.start("Empty board");
+  build_shop(user);
+  user.player.editor.time_for_fix = std::chrono::hours(1);  // the result must not depend on the machine
+  const std::string broken = user.text();
+  user.search();
+  int fixes = 0;
+  bool was_warned = false;
+  for (; fixes < 3 && !user.driver.sees("holds"); ++fixes) {
+    user.press("Suggest a fix");
+    user.photograph("fix-" + std::to_string(fixes));
+    was_warned = was_warned || is_on_screen("Check that the real system can do that");
+    user.press("apply fix");
+    user.driver.wait_for_search();
+  }
+  CHECK(user.driver.sees("holds"));
+  CHECK(was_warned);  // the mail service must accept idempotency keys
+
+  user.select("mail", "links");
+  user.press("remove link worker->mail");
+  user.player.drawer = Drawer::search;
+  user.driver.frames(2);
+  CHECK(user.driver.sees("held before"));  // an unfinished board has not passed
+  for (int undone = 0; undone <= fixes; ++undone) user.press("undo");
+  CHECK(user.text() == broken);
+}
+
 TEST_CASE("a problem appears on its part, and an unfinished board can be saved and opened",
           "[player][editor]") {
   User user(1280, 720);

@@ -86,13 +86,13 @@ class Names {
     add_words(words_, "ns us ms s min h d B KB MB GB KiB MiB GiB vCPU USD mo x Ackboard ackboard json");
     add_words(words_, "Ctrl Shift Esc Enter Delete Home End Page Up Down Space Tab Backspace F");
     add_words(words_, "English Bahasa Indonesia");
-    add_words(words_, "run check");                         // of the command
-    add_words(words_, "at once every for ever unlimited");  // values, as one types them
+    add_words(words_, "run check");                              // of the command
+    add_words(words_, "at once every for ever unlimited none");  // values, as one types them
     for (const HandlerPreset& preset : handler_presets()) add_words(words_, preset.name);
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
     for (const ProtocolKind* kind : protocol_kinds()) add_words(words_, kind->name);
-    add_words(words_, "set true only_if newer");  // of a step, as a file has them
+    add_words(words_, "set true only_if newer handling_time");  // of a step, as a file has them
     for (const StepKind* kind : step_kinds()) {
       add_words(words_, kind->name);
       for (const ParamSpec& option : kind->options()) {
@@ -102,7 +102,11 @@ class Names {
     }
   }
   void add(const Player& player) {
-    if (!player.session.is_open()) return;
+    if (player.session.boards() == 0) return;
+    for (const Member& part : player.session.seen().find("board")->members) add_words(words_, part.name);
+    for (const std::string& variant :
+         player.is_editing() ? player.session.variants() : std::vector<std::string>())
+      add_words(words_, variant);
     for (const Part& part : player.session.board(0).playback.board().parts) {
       add_words(words_, part.name);
       for (const Effect& effect : part.effects) add_words(words_, effect.name);
@@ -284,6 +288,22 @@ TEST_CASE("nothing that a click leads to is drawn without being said", "[player]
     driver.key(command.key.key, command.key.control, command.key.shift);
     reader.look();
     driver.key(Key::escape);
+  }
+  reader.check();
+}
+
+TEST_CASE("no text of the editor is drawn without being said", "[player][language]") {
+  Driver driver(1280, 900);
+  driver.frame();
+  Reader reader(driver);
+  driver.open_bench();
+  driver.frames(2);
+  for (const char* name :
+       {"Edit", "tab links", "link broker->payments", "tab handler", "step 1 effect", "Done", "page goals",
+        "page variants", "+ Add a variant", "add part worker", "add part database"}) {
+    driver.click(name);
+    driver.frames(2);
+    reader.look();
   }
   reader.check();
 }
