@@ -65,7 +65,7 @@ TEST_CASE("search names the smallest set of faults, its causes and the map") {
   CHECK(says(answer.out, "  lose delivery  broker->payments  7  10\n"));
 }
 
-TEST_CASE("the bytes of a search depend neither on the threads nor on running it twice") {
+TEST_CASE("the bytes of a search depend neither on the threads nor on running it twice", "[large]") {
   for (const std::string format : {"text", "json"}) {
     const auto with_threads = [&](const std::string& threads) {
       return search_says({"--variant", "every-delivery", "--threads", threads, "--format", format}).out;

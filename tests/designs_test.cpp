@@ -226,7 +226,7 @@ TEST_CASE("a late statement of an attempt that is over touches no other transact
 
 // The file's five delivery attempts do not outlast a slow provider together with a crash, so the queue gets
 // more.
-TEST_CASE("a search takes on workers that share a connection to their database") {
+TEST_CASE("a search takes on workers that share a connection to their database", "[large]") {
   const auto answer =
       ackboard_says({"search", testing::source_path("scenarios/charge-at-a-provider.json"), "--variant",
                      "dies-payment-id", "--set", "board.worker.workers=2", "--set", "board.worker.prefetch=2",

@@ -219,7 +219,7 @@ class Follower {
 
 }  // namespace
 
-TEST_CASE("the commands of the documents print what stands below them", "[documents]") {
+TEST_CASE("the commands of the documents print what stands below them", "[documents][large]") {
   std::size_t commands = 0;
   for (const fs::path& file : documents()) {
     const std::string text = file_text(file.string());

@@ -235,7 +235,7 @@ TEST_CASE("a board that never acknowledges proves nothing, in a run and in a sea
 
 // Measured on RabbitMQ with pika: the handler of a lost connection commits, while another worker has its
 // message already.
-TEST_CASE("a search finds the duplicate of a handler that outlives its connection") {
+TEST_CASE("a search finds the duplicate of a handler that outlives its connection", "[large]") {
   const auto search_says = [](const std::string& handler, const std::string& client) {
     return ackboard_says({"search", "-", "--faults", "1"},
                          R"({"version": 1, "name": "pool", "board": {

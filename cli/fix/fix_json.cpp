@@ -11,18 +11,28 @@ Json measure_names_json(const MeasureList& measures) {
   return names;
 }
 
+Json changes_json(const Repair& repair) {
+  Json changes = Json::array();
+  for (const Remedy& change : repair.changes)
+    changes.push_back({{"part", change.part}, {"reason", change.reason}});
+  return changes;
+}
+
+Json closest_json(const std::optional<Repair>& closest) {
+  if (!closest) return nullptr;
+  return {{"changes", changes_json(*closest)}, {"violated", measure_names_json(closest->screening.violated)}};
+}
+
 Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
   const Repair& repair = *shown.repair;
   const JudgedSearch& search = repair.screening.search;
-  Json changes = Json::array(), costs = Json::object();
-  for (const Remedy& change : repair.changes)
-    changes.push_back({{"part", change.part}, {"reason", change.reason}});
+  Json costs = Json::object();
   for (const CostChange& cost : shown.costs) {
     costs[std::string(cost.measure->name)] = {{"before", amount_json(cost.measure->unit, cost.before)},
                                               {"after", amount_json(cost.measure->unit, cost.after)}};
   }
   return {{"edits", repair.size},
-          {"changes", std::move(changes)},
+          {"changes", changes_json(repair)},
           {"diff", shown.diff},
           {"schedules", search.result.schedules() + search.result.timings.safe},
           {"margins", margins_json(search.margins, repair.design.searched.board, options)},
@@ -46,6 +56,7 @@ Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
           {"still_violated_by_own_faults", measure_names_json(report.violated_by_own_faults)},
           {"obstacles", report.obstacles},
           {"choices", std::move(choices)},
+          {"closest", closest_json(report.closest)},
           {"doubts", report.doubts},
           {"designs_tried", report.designs_tried},
           {"unconfirmed", report.unconfirmed}};

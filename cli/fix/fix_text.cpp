@@ -142,10 +142,18 @@ std::string variant_fix_text(const VariantFix& fix, const std::string& scenario,
   }
   text += titled_list("The obstacle is in a system that is not yours:", report.obstacles, style) +
           choices_text(fix, style);
+  if (report.closest) {
+    std::vector<std::string> reasons;
+    for (const Remedy& change : report.closest->changes) reasons.push_back(change.reason);
+    text +=
+        titled_list("The closest design has no duplicate or loss under single faults, but still violates " +
+                        goal_labels(report.closest->screening.violated) + ":",
+                    reasons, style);
+  }
   std::string note;
   if (!report.violated_by_own_faults.empty()) {
-    note = "The file's own faults, which a search leaves out, still violate a goal: no change removed " +
-           goal_labels(report.violated_by_own_faults) + " from that run. ";
+    note = "The file's own faults, which a search leaves out, still violate " +
+           goal_labels(report.violated_by_own_faults) + " in ackboard run. ";
   }
   if (report.unconfirmed > 0 && !fix.repairs.empty())
     note += "There may be further repairs; --thorough confirms them.";
@@ -153,6 +161,8 @@ std::string variant_fix_text(const VariantFix& fix, const std::string& scenario,
     note =
         "The goals may be out of reach under these faults, or a repair may need a change that Ackboard does "
         "not know. ackboard search explains the counterexample, and --thorough tries more changes.";
+    if (!fix.variant->board.faults.empty())
+      note += " Goals that count on the file's own faults need --with-faults.";
   }
   return note.empty() ? text : text + "\n" + paragraph("", note, style.columns);
 }

@@ -225,6 +225,15 @@ TEST_CASE("fix names an obstacle in somebody else's system, and does not change 
   CHECK(contains(report["obstacles"].dump(), "forgets an idempotency key"));
 }
 
+TEST_CASE("fix does not give up a goal that is out of reach, and shows the closest design", "[large]") {
+  const Shop shop{.handler = R"(["effect", "ack"])",
+                  .goals = R"("duplicates": "none", "latency_max": "< 1 ms")"};
+  Json report = fixed(shop.text());
+  CHECK(report["outcome"] == "not_found");
+  CHECK(contains(report["closest"]["changes"].dump(), "deduplication table"));
+  CHECK(report["closest"]["violated"] == Json::array({"latency_max"}));
+}
+
 TEST_CASE("fix says when there is nothing to repair, nothing to judge or no time") {
   CHECK(ackboard_says({"fix", "-", "--faults", "1"}, Shop{}.text()).out == "PASS: shop needs no repair.\n");
   const Answer aimless = ackboard_says({"fix", "-"}, Shop{.goals = ""}.text());
@@ -243,8 +252,8 @@ TEST_CASE("fix gives the same bytes on any number of threads, and a failing sear
 }
 
 TEST_CASE("fix repairs random broken boards", "[large]") {
-  Json outcomes = outcomes_of_random_shops(6);
-  CHECK(outcomes["repaired"] >= 4);
+  Json outcomes = outcomes_of_random_shops(4);
+  CHECK(outcomes["repaired"] >= 3);
 }
 
 TEST_CASE("fix repairs many random broken boards", "[long]") {

@@ -34,7 +34,7 @@ std::string board(const std::string& name) { return source_path("scenarios/" + n
 
 }  // namespace
 
-TEST_CASE("the parts of a search, put together, give the bytes of one search") {
+TEST_CASE("the parts of a search, put together, give the bytes of one search", "[large]") {
   const std::vector<Words> searches{
       {board("mini-board")},
       {board("mini-board"), "--variant", "every-delivery", "--faults", "1"},

@@ -188,7 +188,7 @@ class Reader {
 
 }  // namespace
 
-TEST_CASE("no text of a level is drawn without being said", "[player][language]") {
+TEST_CASE("no text of a level is drawn without being said", "[player][language][large]") {
   for (std::size_t place = 0; place < level_files().size(); place += kOneIn) {
     Driver driver(1280, 720);
     driver.frame();
@@ -214,7 +214,7 @@ TEST_CASE("no text of a level is drawn without being said", "[player][language]"
   }
 }
 
-TEST_CASE("no text of the workbench is drawn without being said", "[player][language]") {
+TEST_CASE("no text of the workbench is drawn without being said", "[player][language][large]") {
   Driver driver(1280, 720);
   driver.frame();
   Reader reader(driver);

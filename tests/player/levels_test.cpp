@@ -24,7 +24,8 @@ std::uint64_t fingerprint_of_command(std::string_view text, std::string_view var
 
 }  // namespace
 
-TEST_CASE("every level has the fingerprints of the command, untouched and solved", "[player][levels]") {
+TEST_CASE("every level has the fingerprints of the command, untouched and solved",
+          "[player][levels][large]") {
   LevelPlay play;
   REQUIRE(play.levels().size() == level_files().size());
   Progress progress;

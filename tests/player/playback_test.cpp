@@ -97,7 +97,7 @@ TEST_CASE("the first goal of the mini board breaks at 0.758 s, when payment 4 is
 }
 
 TEST_CASE("a goal for a latency breaks where it is met no more, else where its value is what it stays",
-          "[player][playback]") {
+          "[player][playback][large]") {
   Playback playback(variant_of("waiting-line"), 1);
   const auto& goals = playback.report().goals;
   for (std::size_t goal = 0; goal < goals.size(); ++goal) {

@@ -116,7 +116,7 @@ TEST_CASE("a wrong scenario is not valid by the schema") {
   CHECK(wrong("{\"handler\": \"id_check\"}", "{\"handlers\": \"id_check\"}"));
 }
 
-TEST_CASE("what the reader takes, the schema takes") {
+TEST_CASE("what the reader takes, the schema takes", "[large]") {
   // In each place of each file in turn, a value that may well stand there, and some that do not.
   const std::vector<nlohmann::json> values = {nullptr,
                                               true,

@@ -98,7 +98,7 @@ TEST_CASE("a search of one job adds the second that reuses a delivery tag") {
   CHECK(contains(found.violated(), "lost_writes;"));
 }
 
-TEST_CASE("a deduplication table that is purged before the last retry fails a search") {
+TEST_CASE("a deduplication table that is purged before the last retry fails a search", "[large]") {
   const std::string purged = finding("search/gate-record-kept-a-minute");
   const Searched found = search_of(purged);
   CHECK(found.status == 1);
@@ -265,7 +265,7 @@ TEST_CASE("a dead-letter queue that receives expired messages does not expire th
   CHECK(search_of(finding("search/redrive-ttl-sb"), {"--faults", "1"}).status == 0);
 }
 
-TEST_CASE("costly pairs are skipped once a single fault fails") {
+TEST_CASE("costly pairs are skipped once a single fault fails", "[large]") {
   const Searched found = search_of(finding("search/outage"), {"--set", "search.assume.outage=40s"});
   CHECK(found.status == 1);
   CHECK(found.variant.at("skipped_pairs") == true);

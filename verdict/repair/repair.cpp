@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/report.hpp"
 #include "verdict/repair/delivery_choices.hpp"
 
 namespace ackboard {
@@ -43,7 +44,14 @@ RepairReport search_repairs_of_both(const Variant& variant, ScreenOptions option
     return report;
   RepairReport lenient = search_repairs(variant, options, limits);
   if (lenient.outcome != RepairOutcome::repaired) return report;
-  lenient.violated_by_own_faults = options.tolerated_in_run;
+  for (const Repair& repair : lenient.repairs) {
+    for (const GoalResult& result :
+         run_and_judge(repair.design.variant.board, options.search.seed, variant.goals).goals) {
+      MeasureList& violated = lenient.violated_by_own_faults;
+      if (!result.met && std::count(violated.begin(), violated.end(), result.goal.measure) == 0)
+        violated.push_back(result.goal.measure);
+    }
+  }
   return lenient;
 }
 
@@ -55,6 +63,21 @@ std::vector<Remedy> find_obstacles(const Variant& variant, const ScreenOptions& 
   if (repairs.empty()) return {};
   std::erase_if(repairs.front().changes, [](const Remedy& change) { return !change.is_foreign; });
   return std::move(repairs.front().changes);
+}
+
+// Goals on time, cost and counts can be out of reach although duplicates and losses are not.
+std::optional<Repair> find_repair_of_harm(const Variant& variant, ScreenOptions options) {
+  for (const Variant& each : {variant, variant_to_search(variant, options.keeps_faults)}) {
+    for (const Goal& goal : each.goals) {
+      if (!goal.is_implied && (!counts_harm(*goal.measure) || !goal.met_by(0)))
+        options.tolerated_in_run.push_back(goal.measure);
+    }
+  }
+  if (options.tolerated_in_run.empty()) return std::nullopt;
+  options.tolerated_in_search = options.tolerated_in_run;
+  std::vector<Repair> repairs = RepairSearch(variant, options, {.confirms = false, .designs = 400}).run();
+  if (repairs.empty() || repairs.front().screening.violated.empty()) return std::nullopt;
+  return std::move(repairs.front());
 }
 
 void add_choices(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
@@ -88,6 +111,7 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
     for (Remedy& change : find_obstacles(variant, options))
       report.obstacles.push_back(std::move(change.reason));
   }
+  if (report.obstacles.empty()) report.closest = find_repair_of_harm(variant, options);
   const auto is_uncertain_call = [&uncertain](const std::string& obstacle) {
     return std::count(uncertain.obstacles.begin(), uncertain.obstacles.end(), obstacle) > 0;
   };

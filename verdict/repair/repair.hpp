@@ -35,6 +35,8 @@ struct RepairReport {
   std::vector<std::string> obstacles{};          // sentences about other people's systems
   std::vector<std::string> uncertain_effects{};  // that the choices are about
   std::vector<DeliveryChoice> choices{};
+  // If there is no repair: changes that remove the duplicates and losses, but leave screening.violated.
+  std::optional<Repair> closest{};
   // Goals that the repairs still violate under the variant's own faults, which a search leaves out.
   MeasureList violated_by_own_faults{};
   std::size_t designs_tried = 0, unconfirmed = 0;

@@ -45,7 +45,7 @@ void propose_claim_replacement(Proposals& proposals) {
   if (!has_step(proposals.handler(), StepRole::custom) || !has_step(proposals.handler(), StepRole::applies))
     return;
   proposals.change_handler(
-      "claim", kDuplicated | kUnapplied,
+      "transaction", kDuplicated | kUnapplied,
       [database = database_to_name(proposals)](Handler& handler) {
         remove_claim(handler);
         deduplicate_in_transaction(handler, database);

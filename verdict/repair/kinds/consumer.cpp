@@ -55,6 +55,9 @@ constexpr Tuning kWithOffsets[] = {
          "never commit an offset past a message that is still in progress, so that a crash cannot skip it.")},
     {"commit_every", "null", kAnyHarm,
      later("commit offsets from the handler instead of on a timer, so that each commit follows its work.")},
+    {"gives_up_after", "5", kUnapplied,
+     later("skip a message after {1} delivery attempts, so that one that always fails does not block its "
+           "partition.")},
     {"gives_up_after", kHigher, kUnapplied,
      later("allow {1} delivery attempts, so that a message outlasts a short outage.")},
     {"poll_timeout", kHigher, kAnyHarm,

@@ -34,7 +34,7 @@ void add_new_link(Node& document, const std::string& from, const std::string& to
 void propose_database(Proposals& proposals) {
   const std::string worker = proposals.part().drafted, name = unused_part_name(proposals.board(), "database");
   Remedy& change =
-      proposals.add("database", kDuplicated | kUnapplied,
+      proposals.add("transaction", kDuplicated | kUnapplied,
                     later("keep a deduplication table in a new database, and commit it with the work, so "
                           "that every replica finds the key, also after a crash."));
   change.change_structure = [worker, name](Node& document) {
