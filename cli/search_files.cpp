@@ -56,19 +56,6 @@ std::string text_among_files(ScenarioSearch search, const ReportedFile& file, co
   return search_text(search, style) + "  " + command + "\n";
 }
 
-// The command that looks for repairs of the first variant that fails. Empty if none does.
-std::string fix_pointer(const ScenarioSearch& search, const ReportedFile& file,
-                        const SearchArguments& arguments) {
-  const auto failed = std::find_if(search.variants.begin(), search.variants.end(),
-                                   [](const VariantSearch& each) { return !each.broken.empty(); });
-  if (failed == search.variants.end()) return {};
-  const std::string command =
-      replay_command(file.file, failed->variant->name, search.options.seed, arguments.read.set, "fix");
-  return "Find repairs: " + (command.empty() ? "ackboard fix FILE" : command) +
-         (arguments.most_faults == 2 ? "" : " --faults " + std::to_string(arguments.most_faults)) +
-         (arguments.keeps_faults ? " --with-faults\n" : "\n");
-}
-
 // Runs the first counterexample as a scenario, which the HTML report illustrates.
 std::optional<PagedRun> counterexample_run(const ScenarioFile& file, const ScenarioSearch& search,
                                            Console& console) {
@@ -165,8 +152,7 @@ class SearchCheck {
       has_short_form_ = true;
       out << passed_search_lines(file, search, style);
     } else {
-      out << (gate_.is_single_file() ? search_text(search, style) : text_among_files(search, file, style))
-          << fix_pointer(search, file, arguments_);
+      out << (gate_.is_single_file() ? search_text(search, style) : text_among_files(search, file, style));
     }
   }
 

@@ -240,6 +240,13 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   text += counterexamples_text(search, whole, style);
   text += margins_text(search.margins, style);
   if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
+  if (!search.broken.empty()) {
+    const std::string& name = search.variant->name;
+    text += "\n" + paragraph("",
+                             printable("For repairs that pass the whole search, run ackboard fix FILE" +
+                                       (name == "default" ? "" : variant_words(name)) + "."),
+                             style.columns);
+  }
   for (const BrokenGoal& broken : search.broken) {
     if (!broken.goal) continue;
     for (const std::string& definition : measure_definitions({broken.goal->measure}))

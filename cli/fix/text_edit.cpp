@@ -230,6 +230,7 @@ class EditedText {
     std::size_t old_at = 0, at = 0;
     bool needs_new_line = false;
     bool spans_lines = false;  // the last entry does, so a new one would be hard to see behind it
+    bool has_changed = false;  // so far, in this container
     std::size_t entry_start = 0;
     const auto end_entry = [&](std::string_view trailer) {
       if (++at < count || container.has_trailing_comma) write(",");
@@ -254,12 +255,17 @@ class EditedText {
         begin_entry(entry_text(after, at).size());
         entry_start = out_.size();
         write_new_entry(after, at);
+        has_changed = true;
         end_entry({});
       }
       if (old_at == old_count) break;
       const WrittenEntry& entry = container.entries[old_at];
-      const bool keeps_place = (at == 0) == (old_at == 0) && (!needs_new_line || starts_new_line(entry.lead));
-      if (!keeps_place) begin_entry(entry.name.size() + entry.value.size());
+      const std::size_t width = entry.name.size() + entry.value.size();
+      const bool is_pushed_out = has_changed && line().size() + width > kWidestEditedLine;
+      const bool keeps_place =
+          (at == 0) == (old_at == 0) && (starts_new_line(entry.lead) || (!needs_new_line && !is_pushed_out));
+      if (!keeps_place) begin_entry(width);
+      has_changed = has_changed || !is_same_value(entry_value(before, old_at), entry_value(after, at));
       write_lead(entry.lead, keeps_place);
       entry_start = out_.size();
       write(entry.name);

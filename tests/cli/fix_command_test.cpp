@@ -213,8 +213,7 @@ TEST_CASE("mail without idempotency keys has no repair, only a choice") {
   const std::size_t at_most_once = answer.out.find("At most once");
   REQUIRE(at_most_once != std::string::npos);
   CHECK(says(answer.out.substr(0, at_most_once), R"("duplicates of effect": "none")"));
-  CHECK(says(answer.out.substr(at_most_once),
-             R"("commit", {"step": "call", "name": "mail", "requests": 1}, "ack"])"));
+  CHECK(says(answer.out.substr(at_most_once), R"({"step": "call", "name": "mail", "requests": 1}, "ack"])"));
 }
 
 TEST_CASE("fix names an obstacle in somebody else's system, and does not change it", "[large]") {
@@ -247,8 +246,8 @@ TEST_CASE("fix gives the same bytes on any number of threads, and a failing sear
   const std::string text = Shop{.handler = R"("check_then_act")"}.text();
   CHECK(ackboard_says({"fix", "-", "--faults", "1", "--threads", "1"}, text).out ==
         ackboard_says({"fix", "-", "--faults", "1", "--threads", "3"}, text).out);
-  CHECK(contains(ackboard_says({"search", mini_board(), "--variant", "every-delivery", "--faults", "1"}).out,
-                 "ackboard fix " + mini_board() + " --variant every-delivery --seed 1 --faults 1\n"));
+  CHECK(says(ackboard_says({"search", mini_board(), "--variant", "every-delivery", "--faults", "1"}).out,
+             "ackboard fix FILE --variant every-delivery."));
 }
 
 TEST_CASE("fix repairs random broken boards", "[large]") {
