@@ -1,4 +1,5 @@
 // ackboard check: reads and validates, runs nothing.
+#include <algorithm>
 #include <memory>
 #include <ostream>
 
@@ -8,6 +9,7 @@
 #include "cli/problems.hpp"
 #include "cli/result_text.hpp"
 #include "cli/terminal.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -40,6 +42,8 @@ void write_text(const ScenarioFile& file, Console& console) {
     console.out << ", with " << counted(variants, "variant") << ": " << listed(names);
   }
   console.out << ".\n";
+  if (std::any_of(file.scenario->variants.begin(), file.scenario->variants.end(), has_open_values))
+    console.out << "It has values that are \"open\", so its results are inconclusive.\n";
   if (file.scenario->notes.empty()) return;
   console.out.flush();
   console.error << notes_text(file.name, file.scenario->notes, console.error_style);

@@ -21,7 +21,8 @@ constexpr std::array<std::string_view, 3> kHeadlines{"duplicates", "completion_t
 
 const GoalResult* goal_of(const VariantResult& variant, const MeasureKind& measure) {
   for (const GoalResult& result : variant.report.goals) {
-    if (result.goal.measure == &measure) return &result;  // there is one at most
+    if (result.goal.is_implied && result.goal.is_any()) continue;  // suspended by an open value
+    if (result.goal.measure == &measure) return &result;           // there is one at most
   }
   return nullptr;
 }

@@ -1,4 +1,5 @@
 // ackboard explain: why there was a duplicate, a lost write or a dead letter, in sentences.
+#include <algorithm>
 #include <charconv>
 #include <memory>
 #include <ostream>
@@ -17,6 +18,7 @@
 #include "cli/terminal.hpp"
 #include "cli/trace/entry_json.hpp"
 #include "cli/verified_fix.hpp"
+#include "io/scenario/open_values.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 
@@ -154,6 +156,9 @@ ExitStatus write_text(const Scenario& scenario, const ExplainArguments& command,
   std::vector<std::string> limits{"This is one run of " + in_quotes(scenario.name) +
                                   ", with the file's faults and seed " + std::to_string(scenario.seed) + "."};
   add_once(limits, hosted_provider_line(scenario));
+  if (std::any_of(scenario.variants.begin(), scenario.variants.end(), has_open_values))
+    limits.emplace_back(
+        "Defaults stand in for the values that are \"open\", so this run says nothing about your system.");
   console.out << titled_list("Limits:", limits, style);
   return status;
 }

@@ -7,6 +7,7 @@
 #include "cli/run.hpp"
 #include "cli/search_extent.hpp"
 #include "explain/story/story.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -97,6 +98,7 @@ double announce(const std::vector<Variant>& variants, const SearchLimit& limit, 
   bool all_known = true;
   for (const Variant& variant : variants) {
     const std::string name = printable(variant.name);
+    if (has_open_values(variant)) continue;
     if (const auto single_faults = count_faults(variant.board, options_for(variant, options))) {
       console.error << paragraph("", announced_text(name, *single_faults, options.most_faults),
                                  console.error_style.columns);
@@ -127,7 +129,8 @@ bool fails_before_costly_pairs(const Variant& variant, SearchOptions options) {
 }
 
 VariantSearch search_variant(const Variant& variant, SearchOptions options, bool may_skip_pairs) {
-  const bool skips_pairs = may_skip_pairs && fails_before_costly_pairs(variant, options);
+  const bool skips_pairs =
+      may_skip_pairs && !has_open_values(variant) && fails_before_costly_pairs(variant, options);
   if (skips_pairs) options.most_faults = 1;
   VariantSearch one{judge_search(variant, options), &variant};
   one.skipped_pairs = skips_pairs;

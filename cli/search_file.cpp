@@ -9,6 +9,7 @@
 #include "cli/progress.hpp"
 #include "cli/search_json.hpp"
 #include "cli/search_out.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -41,6 +42,7 @@ constexpr std::int64_t kShareOfSearchAlone = 92;
 constexpr std::int64_t kShareOfSearch = 80;
 
 bool has_written_goal(const Variant& variant) {
+  if (has_open_values(variant)) return true;  // its goals are only suspended, and it must not be skipped
   return std::any_of(variant.goals.begin(), variant.goals.end(),
                      [](const Goal& goal) { return !goal.is_implied; });
 }

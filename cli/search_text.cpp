@@ -11,6 +11,7 @@
 #include "cli/search_table.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "sim/search/search.hpp"
@@ -116,6 +117,7 @@ std::string timings_text(const SearchResult& result) {
 std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& whole) {
   const SearchResult& result = search.result;
   if (!result.fault.empty()) return "internal error (please report this bug): " + result.fault + ".";
+  if (has_open_values(*search.variant)) return "no fault was tried, because values are still open.";
   if (!search.broken.empty()) {
     const std::size_t fewest = fewest_faults(search);
     if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
@@ -278,7 +280,7 @@ std::string variants_sentence(const ScenarioSearch& search) {
 }
 
 std::string goals_checked_text(const VariantSearch& search, const Style& style) {
-  if (!search.broken.empty()) return {};
+  if (!search.broken.empty() || has_open_values(*search.variant)) return {};
   std::vector<std::string> goals;
   for (const Goal& goal : search.variant->goals) {
     if (!goal.is_implied || goal.measure->told_by == ToldBy::stale)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
+#include "io/scenario/open_values.hpp"
 #include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/search_doubts.hpp"
@@ -75,6 +76,16 @@ JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options
   return judged;
 }
 
+// No fault is worth trying on a board whose values are only stand-ins.
+JudgedSearch judge_open(const Variant& variant, SearchOptions options) {
+  options.most_faults = 0;
+  options.timings = Timings::none;
+  JudgedSearch judged{search(variant.board, variant.goals, options)};
+  judged.result.breaks.clear();
+  judged.doubts = variant.doubts;
+  return judged;
+}
+
 // Pairs of faults are costly in a burst, so they are only tried in a small one whose single faults pass.
 JudgedSearch judge_burst(const Variant& burst, SearchOptions options) {
   constexpr std::uint32_t kMostJobsWithPairs = 16;
@@ -93,6 +104,7 @@ JudgedSearch judge_burst(const Variant& burst, SearchOptions options) {
 
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
   const SearchOptions options = options_for(variant, given);
+  if (has_open_values(variant)) return judge_open(variant, options);
   JudgedSearch judged = judge_as_it_is(variant, options);
   if (conclusion_of(judged) != Conclusion::pass || options.parts > 1) return judged;
   if (std::optional<Variant> burst = with_enough_jobs(variant, options.seed)) {

@@ -8,6 +8,7 @@
 #include "cli/search_text.hpp"
 #include "cli/shell_words.hpp"
 #include "explain/story/story.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -107,6 +108,7 @@ std::string unsearched_html(const std::string& why, const std::string& command) 
 }
 
 std::string variant_search_html(const Variant& stated, std::uint64_t seed, const std::string& command) {
+  if (has_open_values(stated)) return search_paragraph("No search ran, because values are still open.");
   const Variant variant = variant_to_search(stated, false);
   if (std::all_of(variant.goals.begin(), variant.goals.end(),
                   [](const Goal& goal) { return goal.is_implied; }))

@@ -1,6 +1,7 @@
 #include "cli/schema/scenario_schema.hpp"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -8,6 +9,7 @@
 
 #include "cli/schema/value_schema.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/values/value_parts.hpp"
@@ -78,14 +80,17 @@ Json or_null(const Json& schema) { return {{"anyOf", {schema, {{"type", "null"}}
 Json changed_part_schema() {
   std::map<std::string_view, std::vector<Json>> forms;
   std::vector<std::string_view> order;
+  std::set<std::string_view> may_be_open;
   for (const PartKind* kind : part_kinds()) {
     for (const ParamSpec& spec : kind->params()) {
       if (forms[spec.name].empty()) order.push_back(spec.name);
       forms[spec.name].push_back(param_schema(spec));
+      if (can_be_open(spec)) may_be_open.insert(spec.name);
     }
   }
   Json properties = {{"kind", choice_schema(names_of(part_kinds()))}};
   for (const std::string_view name : order) {
+    if (may_be_open.contains(name)) forms[name].push_back(reference_to("open"));
     forms[name].push_back({{"type", "null"}});
     properties[std::string(name)] = any_of(std::move(forms[name]));
   }
@@ -226,6 +231,24 @@ void define_kinds(Json& definitions, const std::string& prefix, const Kinds& kin
   definitions[prefix] = chosen_kind_schema("kind", prefix, names_and_meanings(kinds));
 }
 
+void allow_open_values(Json& definitions) {
+  definitions["open"] = {{"description", "Not stated yet. Every result is inconclusive until it is."},
+                         {"const", kOpenValue}};
+  for (const PartKind* kind : part_kinds()) {
+    for (const ParamSpec& spec : kind->params()) {
+      if (!can_be_open(spec)) continue;
+      Json& stated = definitions["part_" + std::string(kind->name)]["properties"][std::string(spec.name)];
+      Json either = Json::object();
+      for (const char* annotation : {"description", "default"}) {
+        if (stated.contains(annotation)) either[annotation] = stated[annotation];
+        stated.erase(annotation);
+      }
+      either["anyOf"] = Json::array({stated, reference_to("open")});
+      stated = std::move(either);
+    }
+  }
+}
+
 Json link_schema() {
   Json schema = kind_schema("kind", "link", "Joins two parts.", link_params());
   schema["properties"].erase("kind");
@@ -236,6 +259,7 @@ Json link_schema() {
 Json definitions_of_schema() {
   Json definitions = value_definitions();
   define_kinds(definitions, "part", part_kinds());
+  allow_open_values(definitions);
   define_kinds(definitions, "fault", fault_kinds());
   definitions["link"] = link_schema();
   for (const StepKind* kind : step_kinds()) {

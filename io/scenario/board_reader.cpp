@@ -6,6 +6,7 @@
 #include <string>
 
 #include "io/document/error_limit.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -247,7 +248,8 @@ class DraftReader {
       return;
     }
     PartDraft part{name, kind, kind->defaults()};
-    read_params(spot, kind->params(), part.params, kKindMember, known_);
+    const Node stated = without_open_values(spot.node, *kind);
+    read_params({stated, spot.path, spot.problems}, kind->params(), part.params, kKindMember, known_);
     draft_.parts.push_back(std::move(part));
   }
 

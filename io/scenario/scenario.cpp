@@ -6,6 +6,7 @@
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/scenario/scenario_notes.hpp"
 #include "io/scenario/search_settings.hpp"
@@ -171,6 +172,7 @@ class ScenarioReader {
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
       notes_.add(*variant);
+      suspend_if_open(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
     }
     return variants;
@@ -283,6 +285,7 @@ Variant for_search(Variant variant) {
   const std::optional<Spot> goals = Spot{variant.document, {}, none}.find(kGoals);
   variant.goals = goals ? read_goals(*goals) : std::vector<Goal>();
   add_implied_goals(variant.goals, variant.board);
+  suspend_if_open(variant);
   return variant;
 }
 
