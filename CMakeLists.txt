@@ -229,13 +229,14 @@ set(for_browsers OFF)
 if(EMSCRIPTEN AND NOT ACKBOARD_FOR_NODE)
   set(for_browsers ON)
   list(FILTER cli_sources EXCLUDE REGEX
-       "/cli/((fix|new|page|schema|sweep)/.*|catalog.*|(check|page|parts/merge|trace/.*)_command|command_line|help_layout|without_try|report/html_report)[.]cpp$")
+       "/cli/((fix|import|new|page|schema|sweep)/.*|catalog.*|(check|page|parts/merge|trace/.*)_command|command_line|help_layout|without_try|report/html_report)[.]cpp$")
 endif()
 
 ackboard_library(ackboard_cli QUICK $<IF:$<BOOL:${ackboard_is_sanitized}>,-Og,-O0> SOURCES ${cli_sources}
                  LINK ackboard_levels ${try_libraries} CLI11::CLI11)
 target_compile_definitions(ackboard_cli PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
 if(NOT for_browsers)
+  target_link_libraries(ackboard_cli PRIVATE yaml::yaml)
   file(GLOB page_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/page/*")
   ackboard_embed(ackboard_cli page_files ${page_files})
   ackboard_embed(ackboard_cli starter_files "${PROJECT_SOURCE_DIR}/cli/new/starter.json")

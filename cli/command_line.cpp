@@ -22,6 +22,7 @@
 namespace ackboard {
 
 extern const Command run_command;
+extern const Command import_command;
 extern const Command new_command;
 extern const Command check_command;
 extern const Command search_command;
@@ -41,9 +42,9 @@ namespace {
 // In the order of the help.
 std::span<const Command* const> commands() {
   static constexpr std::array list{
-      &new_command,   &run_command,   &check_command,   &search_command,  &fix_command,
-      &sweep_command, &merge_command, &explain_command, &compare_command, &trace_command,
-      &try_command,   &page_command,  &levels_command,  &catalog_command,
+      &new_command,   &import_command, &run_command,   &check_command,   &search_command,
+      &fix_command,   &sweep_command,  &merge_command, &explain_command, &compare_command,
+      &trace_command, &try_command,    &page_command,  &levels_command,  &catalog_command,
   };
   return list;
 }

@@ -9,7 +9,7 @@ set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 prefix=$PWD/build/current-libraries
 tree=$PWD/build/current
-packages=('catch2>=3' 'cli11>=2.5' 'imgui>=1.92' 'libboost-devel>=1.83' 'nlohmann_json>=3.12' 'glfw>=3.4')
+packages=('catch2>=3' 'cli11>=2.5' 'imgui>=1.92' 'libboost-devel>=1.83' 'nlohmann_json>=3.12' 'glfw>=3.4' 'yaml>=0.2.5')
 
 die() {
   echo "current_libraries.sh: $*" >&2
@@ -32,7 +32,7 @@ cmake --build "$tree" --parallel "$(nproc)"
 # Ninja records every header that the compiler read. A pass proves nothing if one of these came from the system.
 headers=$(ninja -C "$tree" -t deps | sed -n 's/^ \+//p' | sort -u | (cd "$tree" && xargs -d '\n' realpath -m))
 for header in CLI/CLI.hpp nlohmann/json.hpp catch2/catch_test_macros.hpp boost/asio.hpp boost/locale/message.hpp \
-  imgui.h GLFW/glfw3.h; do
+  imgui.h GLFW/glfw3.h yaml.h; do
   used=$(grep "/$header\$" <<<"$headers" | sort -u) || die "nothing was compiled with $header"
   [[ $used == "$(realpath "$prefix/include/$header")" ]] || die "$header did not come from $prefix alone: $used"
 done
@@ -41,5 +41,5 @@ for program in ackboard ackboard-player ackboard_tests ackboard_try_tests ackboa
 done
 
 echo "Built with:"
-(cd "$prefix/conda-meta" && printf '  %s\n' {catch2,cli11,imgui,libboost,nlohmann_json,glfw}-[0-9]*) | sed 's/-[^-]*$//'
+(cd "$prefix/conda-meta" && printf '  %s\n' {catch2,cli11,imgui,libboost,nlohmann_json,glfw,yaml}-[0-9]*) | sed 's/-[^-]*$//'
 ctest --test-dir "$tree" --output-on-failure --no-tests=error --label-exclude '^long$' --parallel "$(nproc)" "$@"

@@ -37,6 +37,19 @@ function(web_package name)
   add_library(${name} ALIAS ${target})
 endfunction()
 
+# Only the command reads YAML. The sources of LibYAML expect their version from their own build system.
+if(ACKBOARD_FOR_NODE)
+  set(YAML_SOURCE "${web_packages}/libyaml" CACHE PATH "LibYAML: the folder that has src/parser.c")
+  if(NOT EXISTS "${YAML_SOURCE}/src/parser.c")
+    message(FATAL_ERROR "The sources of LibYAML are not in ${YAML_SOURCE}. `./dev package` fetches them.")
+  endif()
+  enable_language(C)
+  web_package(yaml::yaml INCLUDE "${YAML_SOURCE}/include" SOURCES "${YAML_SOURCE}/src/api.c"
+              "${YAML_SOURCE}/src/reader.c" "${YAML_SOURCE}/src/scanner.c" "${YAML_SOURCE}/src/parser.c")
+  target_compile_definitions(web_yaml_yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=2 YAML_VERSION_PATCH=0
+                                                   YAML_VERSION_STRING="0.2")
+endif()
+
 set(ackboard_has_player OFF)
 if(IMGUI_SOURCE AND BOOST_SOURCE)
   include("${PROJECT_SOURCE_DIR}/cmake/supported_versions.cmake")

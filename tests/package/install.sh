@@ -36,6 +36,22 @@ for words in "run $board" "run $board --format json" "search $board --variant id
   cmp "$folder/by-npm" "$folder/native"
 done
 
+# The importer's YAML library is built from source for npm, and linked statically for Linux.
+for kind in npm static; do
+  program=$folder/static/bin/ackboard
+  if [[ $kind == npm ]]; then program=$folder/npm/node_modules/.bin/ackboard; fi
+  imported=$folder/$kind/imported
+  "$program" import examples/orders-template.yaml --out "$imported" | grep 'above 300 ms per message' >/dev/null
+  "$program" import examples/orders-template.yaml --check "$imported" >/dev/null
+  "$program" sweep "$imported/OrdersQueue.json" --set board.ChargeOrder.handler=id_check \
+    --vary board.ChargeOrder.handling_time=100ms,400ms --format json | grep -v '"file"' >"$imported.txt"
+  status=0
+  "$program" import - <<<'Resources: [' 2>/dev/null || status=$?
+  ((status == 2))
+done
+diff -r "$folder/npm/imported" "$folder/static/imported"
+cmp "$folder/npm/imported.txt" "$folder/static/imported.txt"
+
 # What a workflow of GitHub and a hook of pre-commit run.
 export ACKBOARD_PACKAGE="$PWD/$(echo build/packages/ackboard-*.tgz)"
 : >"$folder/summary"

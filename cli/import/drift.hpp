@@ -1,0 +1,42 @@
+// Compares a scenario with what an import would write today.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/exit_status.hpp"
+#include "cli/import/imported_queue.hpp"
+#include "cli/input.hpp"
+
+namespace ackboard::infra {
+
+struct Difference {
+  enum class Kind : std::uint8_t {
+    drift,
+    unverified,  // the scenario states a value that the infrastructure leaves unresolved
+    open,        // neither knows the value
+    ignored,     // the user asked not to compare it
+  };
+
+  Kind kind;
+  std::string path;                      // "board.Orders.lease"
+  Place place;                           // in the scenario
+  std::string scenario, infrastructure;  // the two values; empty if there is none
+  std::string message;
+};
+
+struct Drift {
+  std::string file;                 // of the scenario
+  std::vector<std::string> queues;  // the names of the imported queues that it models
+  std::size_t compared = 0;         // values
+  std::vector<Difference> differences{};
+
+  [[nodiscard]] ExitStatus status() const;
+};
+
+// The file's own board must agree, and so must one of its variants, since only variants are ever run.
+// `ignored` has paths of parts or parameters. Precondition: the file has a scenario.
+Drift find_drift(const Import& imported, const ScenarioFile& file, const std::vector<std::string>& ignored);
+
+}  // namespace ackboard::infra

@@ -1,0 +1,113 @@
+// What an infrastructure file says about SQS queues and their Lambda consumers, in the same terms for every
+// format. Only the settings that are named here are ever read, so nothing else can be copied.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "io/document/document.hpp"
+
+namespace ackboard::infra {
+
+// The readers throw this at the first error. Its message never repeats a value of the file.
+struct InputError {
+  Problem problem;
+};
+[[noreturn]] void reject(Place place, std::string path, std::string message, std::string nearest = {});
+
+// One setting of a resource.
+struct Property {
+  enum class State : std::uint8_t { absent, stated, unresolved };
+
+  State state = State::absent;
+  std::string text;    // the stated value, or "true" for a block whose presence is all that matters
+  std::string path;    // "OrdersQueue.VisibilityTimeout"
+  Place place;         // where the property stands, or its resource if the file omits it
+  std::string remark;  // where a stated value came from, or why the value is unresolved
+
+  [[nodiscard]] bool is_stated() const { return state == State::stated; }
+  [[nodiscard]] bool is_unresolved() const { return state == State::unresolved; }
+};
+
+struct Resource {
+  std::string id;    // a logical ID or a Terraform address; a description if the file does not define it
+  std::string name;  // the same without resource types, to name a part and a file
+  Place place;
+};
+
+struct Queue : Resource {
+  Property fifo, visibility, retention, delay, redrive, max_receives, deduplicates_content,
+      deduplication_scope;
+};
+
+struct Function : Resource {
+  Property timeout, reserved_concurrency, async_dead_letters;
+};
+
+// An event source mapping.
+struct Mapping : Resource {
+  Queue queue;
+  Function function;
+  Property enabled, batch, window, reports_failures, max_concurrency, filter, pollers;
+  std::vector<std::string> caveats;  // sentences about what the reader could not confirm
+};
+
+// Something that the file has and no scenario covers.
+struct Skipped {
+  std::string id;
+  Place place;
+  std::string reason;
+};
+
+struct Infrastructure {
+  std::string format;  // "cloudformation", "terraform-plan" or "terraform-state"
+  std::vector<Mapping> mappings;
+  std::vector<Resource> queues;  // all that the file defines
+  std::vector<Skipped> skipped;
+};
+
+using Parameters = std::map<std::string, std::string>;
+
+// Recognizes the format of the text and reads it.
+Infrastructure read_infrastructure(std::string_view text, const Parameters& parameters);
+Infrastructure read_cloudformation(const Node& root, const Parameters& parameters);
+Infrastructure read_terraform(const Node& root);
+
+// ---- for the readers
+
+// The member of that name. Null if there is none, if its value is null, or if `object` is null.
+const Node* child(const Node* object, std::string_view name);
+
+// A string, number or boolean as text. Empty for anything else, and for null.
+std::string scalar_text(const Node* node);
+
+std::vector<std::string> split_text(std::string_view text, std::string_view separator);
+
+// The parts of an ARN. Both are empty if the text is not an ARN.
+struct Arn {
+  std::string service, name;
+};
+Arn parse_arn(std::string_view text);
+
+// Lambda takes a function's name, ARN or partial ARN, each with or without an alias or version.
+struct FunctionName {
+  std::string name;
+  bool is_qualified = false;
+};
+FunctionName parse_function_name(std::string_view text);
+
+// Sets `redrive` and `max_receives` from a redrive policy that is JSON in a string.
+void read_redrive_text(const Property& policy, Queue& queue);
+
+// A queue or function that the file does not define. `link` is the mapping's property that points to it, and
+// every setting is unresolved for the reason in its `remark`.
+Queue foreign_queue(const Resource& resource, const Property& link);
+Function foreign_function(const Resource& resource, const Property& link);
+
+// The caveat for a mapping that invokes an alias or a version.
+std::string published_version_caveat(const Function& function);
+
+}  // namespace ackboard::infra
