@@ -95,7 +95,9 @@ struct TerraformGraph::Scope {
 struct TerraformGraph::Trail {
   const std::set<std::string>& types;
   std::set<const Instance*> found{};
-  std::string obstacle{};
+  std::string local{};            // the first local value on the way
+  std::vector<Address> opaque{};  // the modules whose local values are on the way
+  bool is_too_deep = false;
   bool is_by_key = false;
   int depth = 0;
   std::size_t steps = 0;
@@ -226,7 +228,7 @@ void TerraformGraph::walk(const Node* expression, const Scope& scope, std::set<s
   const std::vector<Address> references = references_of(expression);
   trail.steps += references.size();
   if (trail.depth > kDeepestReference || trail.steps > kMostReferences) {
-    trail.obstacle = "its references are too deep to follow";
+    trail.is_too_deep = true;
     return;
   }
   ++trail.depth;
@@ -234,7 +236,9 @@ void TerraformGraph::walk(const Node* expression, const Scope& scope, std::set<s
   for (const Address& reference : references) {
     const std::string& first = reference[0].name;
     if (first == "local") {
-      trail.obstacle = "it passes through local." + reference[1].name + ", and a plan omits local values";
+      if (trail.local.empty()) trail.local = reference[1].name;
+      if (std::find(trail.opaque.begin(), trail.opaque.end(), scope.module) == trail.opaque.end())
+        trail.opaque.push_back(scope.module);
     } else if (first == "var" && !scope.module.empty()) {
       const Scope caller = caller_of(scope.module);
       walk(child(child(caller.block, "expressions"), reference[1].name), caller, keys, trail);
@@ -300,12 +304,32 @@ void TerraformGraph::walk_resource(const Address& reference, const Scope& scope,
   trail.found.insert(chosen.begin(), chosen.end());
 }
 
+// A local value can hold only what its module defines or is given, so this adds all of that.
+void TerraformGraph::walk_local_values(Trail& trail) const {
+  for (std::size_t at = 0; at < trail.opaque.size(); ++at) {
+    const Address module = trail.opaque[at];
+    for (const Instance& each : instances_) {
+      if (trail.types.contains(each.type) && each.module.size() >= module.size() &&
+          std::equal(module.begin(), module.end(), each.module.begin()))
+        trail.found.insert(&each);
+    }
+    if (module.empty()) continue;
+    const Scope caller = caller_of(module);
+    const Node* variables = child(caller.block, "expressions");
+    if (variables == nullptr) continue;
+    for (const Member& variable : variables->members) walk(&variable.value, caller, {}, trail);
+  }
+}
+
 Target TerraformGraph::follow(const Instance& from, std::string_view attribute,
                               const std::set<std::string>& types) const {
   Trail trail{types};
   walk(child(child(from.configuration, "expressions"), attribute),
        {from.module, from.configuration, from.own.key}, {}, trail);
-  if (!trail.obstacle.empty()) return {nullptr, trail.obstacle};
+  if (trail.found.size() == 1) walk_local_values(trail);
+  if (trail.is_too_deep) return {nullptr, "its references are too deep to follow"};
+  if (trail.found.size() != 1 && !trail.local.empty())
+    return {nullptr, "it passes through local." + trail.local + ", and a plan omits local values"};
   if (trail.found.size() == 1) return {*trail.found.begin(), "", trail.is_by_key};
   if (trail.found.empty()) return {nullptr, "the plan has no reference that leads to it"};
   return {nullptr, "the plan's references lead to " + std::to_string(trail.found.size()) + " candidates"};

@@ -68,6 +68,7 @@ class TerraformGraph {
                    Trail& trail) const;
   void walk_resource(const Address& reference, const Scope& scope, const std::set<std::string>& keys,
                      Trail& trail) const;
+  void walk_local_values(Trail& trail) const;
 
   const Node& root_;
   std::deque<Instance> instances_;
