@@ -171,7 +171,7 @@ class ScenarioReader {
       variant->replaces_faults =
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
-      notes_.add(*variant);
+      if (!has_open_values(*variant)) notes_.add(*variant);  // a note could be about a stand-in
       suspend_if_open(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
     }

@@ -4,7 +4,6 @@
 
 #include "io/document/document.hpp"
 #include "io/scenario/board_reader.hpp"
-#include "io/scenario/open_values.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
@@ -105,8 +104,7 @@ void NoteCollector::add(const Variant& variant) {
     for (std::size_t at = 0; at < board.parts.size() && at < parts->members.size(); ++at) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
-      add_params(board, at, kind.params(), without_open_values(member.value, kind), "board." + member.name,
-                 kind.lacks);
+      add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
     }
   }
   if (const Node* links = variant.document.find("links")) {
