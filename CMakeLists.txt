@@ -16,7 +16,7 @@ option(ACKBOARD_PROGRAMS "Build the programs, and not only the library" ${PROJEC
 option(ACKBOARD_TESTS "Build the tests" ${ACKBOARD_PROGRAMS})
 option(ACKBOARD_BENCHMARKS "Build the benchmarks" OFF)
 option(ACKBOARD_FUZZERS "Build the fuzzers, which need clang++ and flags of their own: see the preset `fuzz`" OFF)
-option(ACKBOARD_FAST_BUILD "Compile small files many at a time" ON)
+option(ACKBOARD_FAST_BUILD "Compile each library as one translation unit" ON)
 option(ACKBOARD_OPTIMIZE_ALL "Optimize everything fully; OFF compiles much faster and keeps only the engine at full speed" ON)
 option(ACKBOARD_STATIC "Link ackboard so that it needs no library of the system" OFF)
 option(ACKBOARD_WERROR "Treat warnings as errors" OFF)

@@ -4,6 +4,7 @@
 The usual builds compile a library as one unit, which hides a missing include. This takes the commands of a build that
 is configured without unity files and runs them with -fsyntax-only. Most of that time would go into headers, so groups
 of files share a precompiled header. It contains only headers that every file of its group includes anyway.
+The tests are checked in the units in which `./dev test` compiles them.
 """
 import functools
 import json
@@ -86,7 +87,8 @@ def main() -> int:
     build = Path(sys.argv[1]).resolve()
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
     commands = {Path(each["file"]): each["command"] for each in entries if build not in Path(each["file"]).parents}
-    compiler = common_command(list(commands.values()))
+    units = [each["file"] for each in entries if Path(each["file"]).parent.name == "Unity"]
+    compiler = common_command([each["command"] for each in entries if each["file"] in units] + list(commands.values()))
 
     def succeeds(arguments: list[str]) -> bool:
         done = subprocess.run([*compiler, *arguments], capture_output=True, text=True, check=False)
@@ -103,9 +105,10 @@ def main() -> int:
 
     largest_first = sorted(groups_of(sorted(commands)).items(), key=lambda group: -len(group[1]))
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        passed = sum(pool.map(count_passes, largest_first))
-    print(f"{passed} of {len(commands)} files compile alone")
-    return 0 if 0 < passed == len(commands) else 1
+        unit_results = pool.map(lambda unit: succeeds(["-fsyntax-only", unit]), units)
+        passed, passed_units = sum(pool.map(count_passes, largest_first)), sum(unit_results)
+    print(f"{passed} of {len(commands)} files compile alone, and {passed_units} of {len(units)} units of tests")
+    return 0 if 0 < passed == len(commands) and 0 < passed_units == len(units) else 1
 
 
 if __name__ == "__main__":
