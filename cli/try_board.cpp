@@ -97,6 +97,8 @@ std::string inferred_board_text(const trial::TrialAnswer& answer, const TrialBoa
   const Difference difference = difference_of(answer);
   if (difference.compared == 0) return "The board models none of these faults, so nothing was compared.";
   std::string text = "Inferred handler: " + trial::design_text(*board.design) + ". ";
+  if (board.design->has_database)
+    text += "Ackboard saw your commits, and chose the database steps in them to fit the results. ";
   if (difference.differ > 0)
     text += "This model differs from your consumer on " + std::to_string(difference.differ) + " of " +
             counted(difference.compared, "fault") + "; trust the real results. ";

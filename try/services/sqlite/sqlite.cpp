@@ -123,6 +123,8 @@ class SqliteWatcher : public Service, private ServiceContext {
     if (consumer.is_dead || server.port() == consumer.port ||
         std::ranges::any_of(consumer.acceptors, is_ours))
       return;
+    // Some libraries wake their event loop through a connection to a listening socket of their own.
+    if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return;
     const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
     traits.other_servers.insert(host + ":" + std::to_string(server.port()));
   }
