@@ -181,7 +181,9 @@ TEST_CASE("a relay that is slow after an error holds, and one that needs a new s
     return names_of(answer, Outcome::lost);
   };
   CHECK(lost_with_rest("5000").empty());
-  CHECK(lost_with_rest("999999") == Names{"cut before the charge", "fail before the charge"});
+  // After a cut that follows the first payment's charge, the relay never takes the second payment.
+  CHECK(lost_with_rest("999999") ==
+        Names{"cut before the charge", "fail before the charge", "cut after the charge"});
 }
 
 TEST_CASE("a first copy is held until its lease has ended", "[real]") {
