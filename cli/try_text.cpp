@@ -157,7 +157,9 @@ std::string safe_faults_text(const TrialAnswer& answer, const std::vector<TableL
   std::size_t safe = answer.rows.size();
   for (const TableLine& line : lines) safe -= line.runs.size();
   if (safe == 0 || answer.rows.size() < 2) return "";
-  if (!lines.empty()) return "The other " + counted(safe, "fault") + " caused no duplicate or loss.\n";
+  if (!lines.empty())
+    return "The other " + counted(safe, "fault") + " caused no " +
+           (answer.repeats_mails ? "failure" : "duplicate or loss") + ".\n";
   std::map<trial::FaultAction, std::size_t> counts;
   std::vector<std::string> actions, points;
   for (const TrialRow& row : answer.rows) {

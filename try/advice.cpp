@@ -147,6 +147,10 @@ constexpr std::array kAdviceRules{
     AdviceRule{[](const Symptoms& seen) { return seen.first_has(FaultAction::kill_child); },
                "Requeue the message when the child process that handles it dies. In Celery, set "
                "task_reject_on_worker_lost."},
+    AdviceRule{
+        [](const Symptoms& seen) { return seen.first_has(FaultAction::outage); },
+        "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
+        "the retry delay for the trial, allow more attempts too."},
     AdviceRule{[](const Symptoms& seen) { return seen.first_has(FaultAction::busy); },
                "After a 409 from the provider, retry later with the same key. A 409 means neither that the "
                "charge succeeded nor that it failed."},
@@ -173,9 +177,10 @@ constexpr std::array kAdviceRules{
                "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there "
                "is no lease, treat this as a failure: your consumer will never accept the payment. Respond "
                "to a duplicate with 2xx."},
-    AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits) && seen.uses_enqueue(); },
-               "Shorten the queue's timers for the trial (BullMQ: lockDuration and stalledInterval; pg-boss: "
-               "expireInSeconds and maintenanceIntervalSeconds), or outlast them with --wait."},
+    AdviceRule{
+        [](const Symptoms& seen) { return seen.doubts(Doubt::still_waits) && seen.uses_enqueue(); },
+        "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait 3min. "
+        "For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the locks itself."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::still_waits) && !seen.uses_enqueue(); },
                "Shorten the retry delay to less than 30 s for the trial."},
     AdviceRule{[](const Symptoms& seen) { return seen.doubts(Doubt::other_call); },
@@ -190,7 +195,8 @@ std::string advice_on_unseen_effects(const TrialAnswer& answer) {
           : " Your consumer connected to " + listed(answer.other_servers) + " without a proxy.";
   return "Let Ackboard see the write, so that it can inject faults around it: add --database for PostgreSQL, "
          "--smtp for mail, or --proxy NAME=HOST:PORT for any other server." +
-         servers + " Ackboard sees SQLite only on Linux 5.8 or later, and never a plain file.";
+         servers +
+         " Ackboard sees SQLite only on Linux 5.8 or later and without sudo, and never a plain file.";
 }
 
 }  // namespace

@@ -46,6 +46,11 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{
         "setup", "COMMAND", "Shell command that creates the rows for payment {id} before it is sent",
         "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
+    OptionSpec{"listen", "NAME=PORT",
+               "Fix the port of database, queue, provider, smtp, smtps or a --proxy (repeatable)",
+               "Fixed ports, for a consumer that cannot read them from variables. A name is database, queue, "
+               "provider, smtp, smtps or the name of a proxy.",
+               OptionSpec::Scope::local, OptionSpec::Form::pairs},
     OptionSpec{"skip", "FAULTS", "Leave out faults whose names start with one of these, separated by commas",
                "The beginnings of fault names to leave out, separated by commas."}};
 

@@ -174,6 +174,7 @@ struct TrialAnswer : Ending {
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are
+  bool compares_states = false;                      // a final status is among them
   std::uint32_t jobs = 1;                            // in each run
   bool sees_commits = false;
   bool shares_transactions = false;         // two handlers were in one; what that breaks was left to chance

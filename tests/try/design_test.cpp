@@ -91,6 +91,24 @@ TEST_CASE("a key that changes with a redelivery is no business ID, even if no fa
   CHECK_FALSE(design_of(answer).has_value());
 }
 
+TEST_CASE("a key that names no payment is not guessed unless a kill has shown whether it changes") {
+  TrialAnswer answer = answer_with(charge_and_acknowledge("8f14e45f"));
+  CHECK(design_text(design_of(answer).value()) == "call with key business_id, ack");
+  std::erase_if(answer.rows, [](const TrialRow& row) { return row.name.starts_with("kill"); });
+  CHECK_FALSE(design_of(answer).has_value());
+}
+
+TEST_CASE("a consumer that only sets a status or sends a mail has no handler") {
+  TrialAnswer answer =
+      answer_with({{MomentKind::delivered}, {MomentKind::written}, {MomentKind::acknowledged}});
+  answer.counts_charges = false;
+  CHECK_FALSE(design_of(answer).has_value());
+  answer.counts_rows = true;
+  CHECK(design_of(answer).has_value());
+  answer.compares_states = true;
+  CHECK_FALSE(design_of(answer).has_value());
+}
+
 TEST_CASE("an effect without an observed commit has no handler") {
   TrialAnswer answer = answer_with({{MomentKind::delivered}, {MomentKind::acknowledged}});
   answer.counts_rows = true;

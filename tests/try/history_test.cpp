@@ -209,6 +209,18 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
               "cut before the acknowledgment of job 8"});
   CHECK(verdict_line(trial.answer()) ==
         "PASS: each payment was processed exactly once under all 13 single faults and 1 pair.");
+  SECTION("and --skip applies to the concurrent runs too") {
+    trial.options.settings["skip"] = "kill";
+    CHECK(trial.planned(Stage::concurrent_faults, 15) ==
+          Names{"cut after the charge of job 8", "cut before the acknowledgment of job 8"});
+  }
+  SECTION("but not with exactly one mail if a concurrent run repeats it") {
+    trial.history.baseline.effects = {{Effect::Kind::mail, "mail"}};
+    for (Run& run : trial.history.runs) {
+      for (Job& job : run.jobs) job.mails = run.is_serial() ? 1 : 2;
+    }
+    CHECK(verdict_line(trial.answer()).starts_with("PASS: each mail was sent at least once"));
+  }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
     CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 14 faults could not be injected.");
@@ -251,6 +263,16 @@ TEST_CASE("history: a payment that is never accepted is lost, unless the endpoin
   trial.only_run().jobs.at(0).is_wanted_later = true;
   CHECK(trial.only_row().outcome == Outcome::inconclusive);
   CHECK(trial.only_row().doubt == Doubt::put_off);
+  CHECK(verdict_line(trial.answer())
+            .ends_with("the payment is done once, but your consumer never accepts the retry."));
+}
+
+TEST_CASE("history: a worker with auto-ack meets no duplicate, because the broker has no second copy") {
+  SavedTrial trial("queue-auto-ack");
+  trial.options.fault.clear();
+  const Names faults = trial.planned(Stage::singles, 0);
+  CHECK(faults.size() == 21);
+  for (const std::string& fault : faults) CHECK_FALSE(fault.starts_with("twin"));
 }
 
 TEST_CASE("history: each kind of effect has its finding") {

@@ -1,13 +1,8 @@
 // The sources --sqs and --enqueue with real clients and servers, and the addresses that no source supports.
-#include <fcntl.h>
-#include <sys/wait.h>
-
-#include <thread>
-
 #include "tests/this_build.hpp"
+#include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/sdk.hpp"
-#include "try/process/processes.hpp"
 #include "try/sources/unsupported.hpp"
 
 using namespace ackboard::trial;
@@ -17,34 +12,8 @@ namespace {
 const Names kNoFailures;
 const std::string kMoto = ACKBOARD_SOURCE_DIR "/build/moto/bin/moto_server";
 
-// A server on a free loopback port, which is appended to its command.
-class LocalServer {
- public:
-  explicit LocalServer(Names command) {
-    command.push_back(port);
-    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    group_ = launch({std::move(command), {{"AWS_EC2_METADATA_DISABLED", "true"}}, nowhere}, guard_).group;
-    close(nowhere);
-    for (int attempt = 0; attempt < 600 && !works("bash -c ': </dev/tcp/127.0.0.1/" + port + "'"); ++attempt)
-      std::this_thread::sleep_for(std::chrono::milliseconds(100));
-  }
-  ~LocalServer() {
-    kill_group(group_);
-    waitpid(group_, nullptr, 0);
-    guard_.forget(group_);
-  }
-  LocalServer(const LocalServer&) = delete;
-  LocalServer& operator=(const LocalServer&) = delete;
-
-  const std::string port = std::to_string(free_port());
-
- private:
-  ProcessGuard guard_;
-  pid_t group_ = -1;
-};
-
 struct Emulator : LocalServer {
-  Emulator() : LocalServer({kMoto, "-H", "127.0.0.1", "-p"}) {}
+  Emulator() : LocalServer("exec " + kMoto + " -H 127.0.0.1 -p $PORT") {}
 
   [[nodiscard]] TrialOptions trial(const std::string& design, const std::string& fault,
                                    const std::string& queue = "payments") const {
@@ -53,18 +22,15 @@ struct Emulator : LocalServer {
   }
 };
 
-struct Redis : LocalServer {
-  Redis() : LocalServer({"redis-server", "--bind", "127.0.0.1", "--save", "", "--port"}) {}
+struct Redis : OwnRedis {
+  [[nodiscard]] std::string add_job() const {
+    return "node " + guest_program("sdk/job_worker.js") + " bullmq add redis://127.0.0.1:" + port;
+  }
 
   [[nodiscard]] TrialOptions trial(const std::string& design, const std::string& fault,
                                    const std::string& job_settings = "") const {
-    const std::string add =
-        "node " + guest_program("sdk/job_worker.js") + " bullmq add redis://127.0.0.1:" + port;
-    TrialOptions options =
-        one_fault(fault, {"node", "job_worker.js", "bullmq", design},
-                  {{"enqueue", job_settings + " " + add},
-                   {"unfinished", "redis-cli -p " + port + " --eval " + example("bullmq_unfinished.lua") +
-                                      " , bull:payments"}});
+    TrialOptions options = one_fault(fault, {"node", "job_worker.js", "bullmq", design},
+                                     {{"enqueue", job_settings + " " + add_job()}});
     options.add_pair("proxy", "redis=127.0.0.1:" + port);
     return options;
   }
@@ -114,8 +80,11 @@ TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
   CHECK(mentions(error_with({{"sqs", "payments"}, {"emulator", closed}}), "needs a running emulator"));
   CHECK(mentions(error_with({{"sqs", "http://" + closed + "/1/payments"}}), "takes the name of a queue"));
   CHECK(mentions(error_with({{"enqueue", "true {id}"}}), "needs the store"));
+  TrialOptions other_store = one_fault("", {"true", ""}, {{"enqueue", "true {id}"}});
+  other_store.add_pair("proxy", "mysql=" + closed);
+  CHECK(mentions(result_of(other_store), "a queue in this store needs --unfinished"));
   Settings settings{{"enqueue", "true {id}"}, {"database", "postgres://" + closed + "/test"}};
-  CHECK(mentions(error_with(settings), "needs --unfinished"));
+  CHECK(mentions(error_with(settings), "no queue of BullMQ or pg-boss holds"));
   settings["unfinished"] = "echo job 14";
   CHECK(mentions(error_with(settings), "the queue is not empty"));
   settings["unfinished"] = "true";
@@ -140,6 +109,36 @@ TEST_CASE("SQS workers with a bug fail at the fault that exposes it", "[long][re
         Names{"republish after the acknowledgment of job 1: " + kTwice});
 }
 
+TEST_CASE("SQS refuses a queue that is not empty or has a redrive policy, and the query protocol",
+          "[long][real]") {
+  NEEDS_NODE_PACKAGE("@aws-sdk");
+  NEEDS("test -x " + kMoto);
+  const Emulator moto;
+  const std::string address = "http://127.0.0.1:" + moto.port;
+  // Node's arguments are the URL, the action and its parameters.
+  const std::string post = R"(node -e 'const [, url, action, body] = process.argv;
+    const headers = {"Content-Type": "application/x-amz-json-1.0", ...(action && {"X-Amz-Target": "AmazonSQS." + action}),
+      Authorization: "AWS4-HMAC-SHA256 Credential=test/20250101/us-east-1/sqs/aws4_request, SignedHeaders=host, Signature=0"};
+    fetch(url, {method: "POST", headers, body}).then((response) => process.exit(response.ok ? 0 : 1))' )";
+  const auto call = [&](const std::string& action, const std::string& parameters) {
+    REQUIRE(works(post + address + " " + action + " '" + parameters + "'"));
+  };
+  const auto error_for = [&](const std::string& queue) {
+    TrialOptions options = moto.trial("keyed", "", queue);
+    options.environment = {{"AWS_REGION", "us-east-1"}};
+    return result_of(options);
+  };
+  call("CreateQueue", R"({"QueueName": "full"})");
+  call("SendMessage", R"({"MessageBody": "old", "QueueUrl": ")" + address + R"(/123456789012/full"})");
+  CHECK(mentions(error_for("full"), "the queue full is not empty"));
+  call("CreateQueue", R"({"QueueName": "redriven", "Attributes": {"RedrivePolicy":
+    "{\"maxReceiveCount\": 3, \"deadLetterTargetArn\": \"arn:aws:sqs:us-east-1:123456789012:full\"}"}})");
+  CHECK(mentions(error_for("redriven"), "has a redrive policy"));
+  TrialOptions old_sdk = moto.trial("keyed", "");
+  old_sdk.command = {"sh", "-c", post + "$AWS_ENDPOINT_URL '' Action=ReceiveMessage"};
+  CHECK(mentions(result_of(old_sdk), "the older query protocol"));
+}
+
 TEST_CASE("correct SQS workers pass", "[long][real]") {
   NEEDS_NODE_PACKAGE("@aws-sdk");
   NEEDS("test -x " + kMoto);
@@ -157,24 +156,44 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
   CHECK(result_of(redis.trial("naive", "twin before the charge")) == kTwice);
   CHECK(result_of(redis.trial("keyed", "fail before the charge", "ATTEMPTS=1")) == kLost);
   CHECK(failures_in(redis.trial("keyed", "")) == kNoFailures);
-  // The lock outlasts the trial's patience, so the second charge is still to come.
+  // With the default timers, the library would redeliver after a minute.
+  for (const char* const fault : {"kill after the charge", "twin before the charge"}) {
+    TrialOptions options = redis.trial("naive", fault);
+    options.environment = {{"DEFAULT_TIMERS", "1"}};
+    options.budget = std::chrono::seconds(25);
+    CHECK(result_of(options) == kTwice);
+  }
+  // Ackboard ends no lock if the user lists the jobs. This one outlasts its patience, so a charge is still to
+  // come.
   TrialOptions slow = redis.trial("naive", "kill after the charge");
+  slow.settings["unfinished"] =
+      "for id in $(redis-cli -p " + redis.port +
+      " eval \"return {redis.call('lrange', 'bull:payments:wait', 0, -1), redis.call('lrange', "
+      "'bull:payments:active', 0, -1)}\" 0); do redis-cli -p " +
+      redis.port + " hget bull:payments:$id data; done";
   slow.environment = {{"LOCK", "600000"}};
   CHECK(result_of(slow) == "payment 1 still waits for its retry");
+  CHECK(result_of(redis.trial("naive", "kill after the charge")).starts_with("the queue is not empty"));
 }
 
 TEST_CASE("a pg-boss worker is judged after its queue has redelivered", "[long][real]") {
   NEEDS_NODE_PACKAGE("pg-boss");
   const OwnPostgres postgres;
   REQUIRE(postgres.is_there());
-  const auto trial = [&](const std::string& design, const std::string& fault) {
+  const auto trial = [&](const std::string& design, const std::string& fault,
+                         const std::string& timers = "") {
     const std::string add = "node " + guest_program("sdk/job_worker.js") + " pg-boss add " + postgres.url();
     return one_fault(fault, {"node", "job_worker.js", "pg-boss", design},
-                     {{"database", postgres.url()},
-                      {"enqueue", add},
-                      {"unfinished", "psql " + postgres.url() +
-                                         " -Atc \"select data from pgboss.job where state < 'completed'\""}});
+                     {{"database", postgres.url()}, {"enqueue", timers + " " + add}});
   };
   CHECK(result_of(trial("naive", "kill after the charge")) == kTwice);
   CHECK(failures_in(trial("keyed", "")) == kNoFailures);
+  // The fetch names its job only in its result, so the first commit that is requested for a job completes it.
+  // With the default timers, the library would redeliver after 15
+  // minutes.
+  for (const char* const fault : {"kill before the commit", "cut after the commit"}) {
+    TrialOptions options = trial("naive", fault, "DEFAULT_TIMERS=1");
+    options.environment = {{"DEFAULT_TIMERS", "1"}};
+    CHECK(result_of(options) == (fault[0] == 'k' ? kTwice : "holds"));
+  }
 }

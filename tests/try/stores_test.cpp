@@ -5,10 +5,10 @@
 
 #include "tests/temporary_folder.hpp"
 #include "tests/this_build.hpp"
+#include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
-#include "try/process/processes.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::stores_test {
@@ -49,28 +49,6 @@ struct Shop {
 
   TemporaryFolder folder;
   TrialOptions options;
-};
-
-class OwnRedis {
- public:
-  OwnRedis() {
-    const Launch server{
-        {"redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--dir", guard_.folder()}, {}};
-    group_ = launch(server, guard_).group;
-    works("for each in $(seq 200); do redis-cli -p " + port + " ping && break; sleep 0.05; done");
-  }
-  ~OwnRedis() {
-    kill_group(group_);
-    waitpid(group_, nullptr, 0);
-  }
-  OwnRedis(const OwnRedis&) = delete;
-  OwnRedis& operator=(const OwnRedis&) = delete;
-
-  const std::string port = std::to_string(free_port());
-
- private:
-  ProcessGuard guard_;
-  pid_t group_;
 };
 
 TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in either journal mode",
@@ -194,6 +172,21 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
     CHECK(
         has(trial("redis_script").trouble, "It never connected to the proxy for redis. It tried " + closed));
   }
+  SECTION("an endpoint that exits without its proxy is told so, with what it printed before its restart") {
+    options.settings.erase("effects");
+    options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+    options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + std::to_string(free_port()));
+    const TrialAnswer answer = trial("redis_or_exit");
+    CHECK(answer.trouble.starts_with(
+        "your consumer did not connect to redis through Ackboard's proxy. It tried"));
+    CHECK(has(answer.trouble, "add --listen redis=PORT"));
+    CHECK(answer.output == "starting\n[Errno 111] Connection refused\n");
+  }
+  SECTION("a mark before a charge loses the charge, also without a proxy") {
+    options.settings.erase("effects");
+    options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
+    CHECK(found("redis_then_charge", "kill before the charge of job 1") == "payment 1 never charged");
+  }
   SECTION("without it, the result names the server") {
     options.environment.emplace_back("REDIS_URL", "redis://127.0.0.1:" + redis.port);
     options.settings["skip"] = "kill, cut at";
@@ -202,6 +195,60 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
     CHECK(has(advice_for(answer).at(0), "--proxy NAME=HOST:PORT"));
     CHECK(answer.other_servers == Names{"127.0.0.1:" + redis.port});
   }
+}
+
+TEST_CASE_METHOD(Shop, "a proxied HTTP service can fail, and can have a fixed port", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  const LocalServer ledger("SHOP_DB=" + folder.file("shop.db") + " exec " + python_with_pika() + " " +
+                           guest_program("stores.py") + " sqlite_credit");
+  const std::string fixed = std::to_string(free_port()), error = "fail at the HTTP request of job 1";
+  options.settings["effects"] = sqlite("select id from credits");
+  options.add_pair("proxy", "ledger=127.0.0.1:" + ledger.port);
+  options.add_pair("listen", "ledger=" + fixed);
+  options.environment.emplace_back("LEDGER_URL", "http://127.0.0.1:" + fixed);
+  CHECK(found("forwards", error).empty());
+  CHECK(found("forwards_again_later", error).empty());
+  CHECK(found("forwards_once_per_process", error) == "payment 1 never counted");
+  // The duplicate reaches the other process only if Ackboard knows which of them uses the shared port.
+  CHECK(found("forwards_once_per_process", "replica before the request of job 1") ==
+        "payment 1 counted twice");
+}
+
+TEST_CASE_METHOD(Shop, "--listen needs a free port and the name of a service") {
+  options.command = {"true"};
+  const auto error_with = [this](const Names& pairs) {
+    options.settings.erase("listen");
+    for (const std::string& pair : pairs) options.add_pair("listen", pair);
+    return run_trial(options).trouble;
+  };
+  const std::string port = std::to_string(free_port());
+  CHECK(error_with({"provider=70000"}) == "--listen provider needs a port from 1 to 65535");
+  CHECK(error_with({"database=" + port}) == "--listen names database, but this trial has only provider");
+  CHECK(has(error_with({"provider=" + port, "smtp=" + port}), "is already in use"));
+}
+
+TEST_CASE_METHOD(Shop, "a set-user-ID program such as sudo works, and SQLite is then not trusted", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  const std::string id = folder.file("id"), check = "test $(" + id + " -un) = nobody";
+  NEEDS("cp $(command -v id) " + id + " && chown nobody " + id + " && chmod u+s " + id + " && " + check);
+  options.settings["effects"] = sqlite("select id from credits");
+  options.settings["skip"] = "kill, cut at";
+  options.command = {
+      "sh", "-c",
+      check + " && exec " + python_with_pika() + " " + guest_program("stores.py") + " sqlite_two_commits"};
+  const TrialAnswer answer = run_trial(options);
+  INFO(answer.trouble << answer.output);
+  CHECK(names_of(answer, Outcome::holds) == Names{"cut before the answer"});
+  CHECK(verdict_line(answer).starts_with("INCONCLUSIVE"));
+  CHECK(std::ranges::any_of(answer.not_tested,
+                            [](const std::string& gap) { return has(gap, "id cannot gain privileges"); }));
+}
+
+TEST_CASE_METHOD(Shop, "the second payment exposes a key that is made from a counter", "[real]") {
+  NEEDS_PYTHON();
+  CHECK(found("key_from_counter", "kill after the answer of job 1").starts_with("payment 2 never charged"));
 }
 
 struct ShopWithPostgres : Shop {
@@ -270,6 +317,17 @@ TEST_CASE_METHOD(Shop, "a retry after the response is awaited, although kills ha
   const Names lost = names_of(trial("mail_in_background"), Outcome::lost);
   CHECK(lost.size() >= 4);
   for (const std::string& fault : lost) CHECK(fault.starts_with("kill"));
+}
+
+TEST_CASE_METHOD(Shop, "an endpoint that charges before its response may still retry after it",
+                 "[long][real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.settings["skip"] = "twin";
+  CHECK(names_of(trial("claims_and_retries_later"), Outcome::lost) ==
+        Names{"kill after the SQLite commit", "kill before the 2nd SQLite write",
+              "kill after the 2nd SQLite commit", "kill before the charge"});
+  CHECK(found("inbox_with_slow_poller", "fail before the charge of job 1").empty());
 }
 
 TEST_CASE_METHOD(Shop, "a proxy needs a port, and permission for a host that is not loopback") {

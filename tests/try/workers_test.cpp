@@ -15,7 +15,10 @@ namespace workers_test {
 
 struct Worker {
   void use_broker() {
+    // Ackboard's own client must respect a broker that allows few channels.
+    setenv("RABBITMQ_SERVER_START_ARGS", "-rabbit channel_max 16", 1);
     static const OwnBroker broker([] { return false; });  // one for all sections
+    unsetenv("RABBITMQ_SERVER_START_ARGS");
     REQUIRE(broker.trouble().empty());
     options.settings["queue"] = "payments";
     options.settings["broker"] = url_through(broker.address(), broker.address().port);
@@ -50,6 +53,22 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     options.command = {python_with_pika(), example("worker_naive.py")};
     options.fault = "cut before the acknowledgment of job 1";
     CHECK(run_trial(options).rows.at(0).outcome == Outcome::twice);
+  }
+  SECTION("runs on a broker that allows only 16 channels") {
+    const std::string connection =
+        "pika.BlockingConnection(pika.URLParameters('" + options.settings["broker"] + "'))";
+    CHECK(works(python_with_pika() + " -c \"import pika; assert " + connection +
+                "._impl.params.channel_max == 16\""));
+  }
+  SECTION("may have fixed ports, which its two processes share") {
+    const std::string queue = std::to_string(free_port()), provider = std::to_string(free_port());
+    options.add_pair("listen", "queue=" + queue);
+    options.add_pair("listen", "provider=" + provider);
+    options.environment = {{"AMQP_URL", "amqp://127.0.0.1:" + queue},
+                           {"PAYMENTS_URL", "http://localhost:" + provider}};
+    options.command = {python_with_pika(), example("worker_naive.py")};
+    options.fault = "twin before the charge of job 1";
+    CHECK(run_trial(options).rows.at(0).found == "payment 1 charged twice");
   }
   SECTION("may leave its queue undeclared, or read it from two processes") {
     for (const char* const design : {"undeclared", "two_readers"})

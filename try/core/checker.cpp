@@ -333,8 +333,9 @@ bool works_after_ack(const History& history) {
   return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
 }
 
-bool has_late_rows(const History& history) {
-  return history.baseline.counts_rows && (history.traits.has_relay || works_after_ack(history));
+bool has_late_rows(const History& history, const Run& run) {
+  return history.baseline.counts_rows &&
+         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error);
 }
 
 std::set<std::string> missing_effects(const History& history, const Job& job) {
@@ -346,7 +347,7 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
     if (!job.messages.contains(destination)) missing.insert(destination);
   }
   for (const Effect& effect : history.baseline.effects) {
-    const bool is_known = effect.kind == Effect::Kind::mail || has_late_rows(history);
+    const bool is_known = effect.kind == Effect::Kind::mail || has_late_rows(history, history.runs[job.run]);
     if (is_known && times_of(effect, history.baseline, history.runs[job.run], job) == 0)
       missing.insert(effect.key());
   }
@@ -378,6 +379,8 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.sights = history.baseline.sights;
   answer.counts_charges = !history.baseline.operations.empty();
   answer.counts_rows = history.baseline.counts_rows;
+  answer.compares_states =
+      std::ranges::count(history.baseline.effects, Effect::Kind::state, &Effect::kind) > 0;
   answer.sees_commits = history.traits.sees_commits;
   answer.shares_transactions = history.traits.shares_transactions;
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());

@@ -24,7 +24,7 @@ std::string baseline_error(const History& history);
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
 bool ends_with_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
-bool has_late_rows(const History& history);
+bool has_late_rows(const History& history, const Run& run);
 // These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
 std::set<std::string> missing_effects(const History& history, const Job& job);
 bool has_wrong_effects(const History& history, const Run& run);

@@ -70,7 +70,8 @@ struct Run : FaultSchedule {
   std::string trouble;                              // the consumer's most recent failure
   std::string response;                             // the body with which it last rejected a delivery
   bool reused_key = false, awaits_retry = false, had_ack_timeout = false, has_lost_replica = false;
-  bool gave_up_early = false;  // on missing effects, because no relay was known
+  bool gave_up_early = false;   // on missing effects, because no relay was known
+  bool absorbed_error = false;  // the consumer survived it and asked for no redelivery, so it may retry later
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
@@ -80,6 +81,14 @@ struct Run : FaultSchedule {
   }
   [[nodiscard]] bool needs_replica() const {
     return !faults.empty() && faults[0].action == FaultAction::replica;
+  }
+  // Grows with each event, also in a concurrent run, which has no trace.
+  [[nodiscard]] std::size_t progress() const {
+    std::size_t events = story.size();
+    for (const Job& job : jobs) {
+      for (const auto& [point, count] : job.seen) events += count;
+    }
+    return events;
   }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
@@ -117,6 +126,7 @@ struct Traits {
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
   bool has_proxy = false, watches_sqlite = false;
   std::set<std::string> unseen_effects;  // they changed while the consumer made no observed write
+  std::string privileged_program;        // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;   // the consumer connected to these addresses without a proxy
   bool replica_fails = false;            // a second process cannot run beside the first
   bool charges_name_jobs = true;         // otherwise a charge belongs to the job that was delivered last

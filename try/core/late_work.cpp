@@ -5,22 +5,51 @@
 #include "try/core/checker.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// The last fault of a run, as if it had hit the first job.
+TrialFault fault_pattern(const Run& run) {
+  TrialFault fault = run.faults.empty() ? TrialFault{} : run.faults.back();
+  fault.moment.job = 1;
+  return fault;
+}
+
+// Whether the consumer used its store after the fault, as it does when it schedules a retry there.
+bool stores_after_fault(const Run& run) {
+  const auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
+  return std::any_of(later, run.moments.end(), [&](const Moment& each) {
+    return each.job == run.faults.back().moment.job &&
+           (each.kind == MomentKind::committed || each.kind == MomentKind::written ||
+            each.kind == MomentKind::called);
+  });
+}
+
+}  // namespace
+
+bool LateWork::absorbs_error(const Run& run) const {
+  if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return false;
+  const auto [action, moment] = run.faults.back();
+  const ConsumerPointer hit = injector.last_hit();
+  return (action == FaultAction::cut || is_error(action)) && hit && !hit->is_dead &&
+         run.jobs[moment.job - 1].attempts <= history.fault_free().jobs[moment.job - 1].attempts;
+}
 
 // How long to wait for the next missing effect.
 Millis LateWork::patience(const Run& run) const {
   constexpr int kMostFailedWaits = 3;
-  if (traits.has_relay && !traits.relay_has_failed) return Timeouts::kLease;
-  // Work that kills have lost says nothing about the retries of a process that survives.
-  const bool may_retry =
-      works_after_ack(history) && std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) == 0;
-  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits && !may_retry) return Millis(0);
+  if (traits.has_relay && !traits.relay_has_failed) return std::max(Timeouts::kLease, options.wait);
+  // Work that other faults have lost says nothing about the retries of a process that survives this one.
+  const bool is_hopeless = std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) > 0 ||
+                           losing_faults_.contains(fault_pattern(run));
+  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits && is_hopeless) return Millis(0);
   const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
     std::set<std::string> missing = missing_effects(history, job);
     for (const std::string& destination : history.baseline.destinations) missing.erase(destination);
     return missing.empty();
   });
-  const bool expects_outbox = lacks_only_messages && longest_failed_wait_ < Timeouts::kMessageRelay;
-  return (expects_outbox ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay) +
+  const bool expects_relay = (lacks_only_messages || (run.absorbed_error && stores_after_fault(run))) &&
+                             longest_failed_wait_ < Timeouts::kMessageRelay;
+  return std::max(expects_relay ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay, options.wait) +
          std::max(2 * traits.work_after_ack, longest_delay_);
 }
 
@@ -38,7 +67,7 @@ Millis LateWork::time_for_timers(const Run& run) const {
 }
 
 Task<std::size_t> LateWork::count_missing(const Run& run) {
-  if (has_late_rows(history)) co_await supervisor.count_effects(true);
+  if (has_late_rows(history, run)) co_await supervisor.count_effects(true);
   std::size_t count = 0;
   for (const Job& job : run.jobs) count += missing_effects(history, job).size();
   co_return count;
@@ -53,6 +82,15 @@ Task<bool> LateWork::tick(Run& run, Elapsed since) {
 Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
   for (Elapsed since = loop.now(); missing > 0;) {
     if (const Millis limit = patience(run); loop.since(since) >= limit) {
+      // On a busy machine, the consumer may be in the middle of the work.
+      const ConsumerPointer consumer = supervisor.current();
+      if (consumer && limit > Millis(0)) {
+        co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+        const std::size_t still_missing = co_await count_missing(run);
+        if (still_missing < std::exchange(missing, still_missing)) since = loop.now();
+        if (loop.since(since) < limit) continue;
+      }
+      losing_faults_.insert(fault_pattern(run));
       ++failed_waits_;
       traits.relay_has_failed = traits.has_relay;
       longest_failed_wait_ = std::max(longest_failed_wait_, limit);
@@ -99,6 +137,7 @@ Task<bool> LateWork::wait(Run& run) {
   const ConsumerPointer hit = injector.last_hit();
   const Elapsed end = loop.now() + time_for_timers(run);
   while (hit && !hit->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
+  run.absorbed_error = absorbs_error(run);
   const std::size_t missing = co_await count_missing(run);
   const bool counts_rows = history.baseline.counts_rows,
              is_awaited = missing > 0 && patience(run) > Millis(0);

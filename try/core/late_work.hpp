@@ -20,6 +20,7 @@ class LateWork : private SourceContext {
   void look_for_relay();
 
  private:
+  [[nodiscard]] bool absorbs_error(const Run& run) const;
   [[nodiscard]] Millis patience(const Run& run) const;
   [[nodiscard]] Millis time_for_timers(const Run& run) const;
   Task<std::size_t> count_missing(const Run& run);
@@ -29,6 +30,7 @@ class LateWork : private SourceContext {
 
   bool omits_commits_ = false;  // the relay skips a commit after some faults, so commits are not awaited
   int failed_waits_ = 0;        // in a row
+  std::set<TrialFault> losing_faults_;  // whose work was awaited in vain, each as a fault of job 1
   Millis longest_delay_{0}, longest_failed_wait_{0};
 };
 

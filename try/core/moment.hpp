@@ -15,24 +15,25 @@
 namespace ackboard::trial {
 
 enum class MomentKind : std::uint8_t {
-  delivered,      // the job is on its way to the guest
-  looked_up,      // the guest asks the provider what it has of the job
-  requested,      // the guest asks the provider, who has done nothing yet
-  charged,        // the provider has done it, and its answer is on its way
-  connecting,     // the guest opens a connection to its database, over which it will ask for the job
-  queried,        // the guest asks its database to read or write, which has not happened yet
-  committing,     // the guest asks its database to commit, which has not happened yet
-  committed,      // it has, and the guest has not heard of it
-  published,      // a message that the guest publishes is on its way to the broker
-  acknowledged,   // the guest has settled the job, and nobody has heard of that yet
-  settled,        // it is heard: what the guest still does for the job nobody will repeat
-  calling,        // a request to a proxied service is on its way
-  called,         // the proxied service has responded, and the consumer has not heard of it
-  writing,        // the consumer is about to commit to SQLite
-  written,        // SQLite has committed
-  mailing,        // the mail server has received a mail, but has not accepted it yet
-  mailed,         // the mail server has accepted it, and the consumer has not heard of that
-  aws_requested,  // the consumer calls another AWS service than SQS, which may respond with an error
+  delivered,       // the job is on its way to the guest
+  looked_up,       // the guest asks the provider what it has of the job
+  requested,       // the guest asks the provider, who has done nothing yet
+  charged,         // the provider has done it, and its answer is on its way
+  connecting,      // the guest opens a connection to its database, over which it will ask for the job
+  queried,         // the guest asks its database to read or write, which has not happened yet
+  committing,      // the guest asks its database to commit, which has not happened yet
+  committed,       // it has, and the guest has not heard of it
+  published,       // a message that the guest publishes is on its way to the broker
+  acknowledged,    // the guest has settled the job, and nobody has heard of that yet
+  settled,         // it is heard: what the guest still does for the job nobody will repeat
+  calling,         // a request to a proxied service is on its way
+  called,          // the proxied service has responded, and the consumer has not heard of it
+  writing,         // the consumer is about to commit to SQLite
+  written,         // SQLite has committed
+  mailing,         // the mail server has received a mail, but has not accepted it yet
+  mailed,          // the mail server has accepted it, and the consumer has not heard of that
+  aws_requested,   // the consumer calls another AWS service than SQS, which may respond with an error
+  http_requested,  // the consumer sends an HTTP request to a proxied service, which may respond with an error
 };
 
 // A delivery that a source can send in addition to a job's usual one.

@@ -22,8 +22,7 @@ bool repeats_message(const History& history, const Run& run) {
 
 bool repeats_mail(const History& history, const Run& run) {
   const std::uint32_t usual = history.fault_free().jobs.back().mails;
-  return run.is_serial() &&
-         std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
+  return std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
 }
 
 bool stopped_duplicate(const Run& run) {
@@ -69,7 +68,7 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
   } else if (!traits.has_relay && traits.gave_up_waiting) {
     notes.emplace_back(
         "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
-        "finish the work later.");
+        "finish the work later. If your consumer has one, add --wait 30s.");
   }
   const auto has_message_id = [](const Sight& sight) { return sight.key.find(kMessageId) != sight.key.npos; };
   if (std::ranges::any_of(history.baseline.sights, has_message_id))
@@ -122,7 +121,10 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const bool sees_writes =
       traits.has_store() || std::ranges::count(answer.sights, MomentKind::written, &Sight::kind) > 0;
   gap(!sees_writes, "crashes around database commits (for PostgreSQL, add --database)");
-  gap(!traits.watches_sqlite && !sees_writes,
+  gap(!traits.privileged_program.empty(), "crashes around SQLite commits, because " +
+                                              traits.privileged_program +
+                                              " cannot gain privileges while Ackboard watches them");
+  gap(!traits.watches_sqlite && !sees_writes && traits.privileged_program.empty(),
       "crashes around SQLite commits, which this system does not let Ackboard observe");
   gap(!answer.other_servers.empty(),
       "crashes around requests to " + listed(answer.other_servers) + " (add --proxy)");

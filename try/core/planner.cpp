@@ -42,7 +42,8 @@ bool relies_on_first_copy(const Run& run) {
 
 bool can_have_outage(const Moment& moment) {
   return moment.kind == MomentKind::requested || moment.kind == MomentKind::looked_up ||
-         moment.kind == MomentKind::queried || moment.kind == MomentKind::mailing;
+         moment.kind == MomentKind::queried || moment.kind == MomentKind::mailing ||
+         moment.kind == MomentKind::http_requested;
 }
 
 struct Planner {

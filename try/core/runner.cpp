@@ -9,8 +9,9 @@ namespace {
 
 class Runner {
  public:
-  explicit Runner(const TrialOptions& options)
+  Runner(const TrialOptions& options, const std::string& privileged_program)
       : options_(options), source_(source_of(options).make(context_)) {
+    history_.traits.privileged_program = privileged_program;
     injector_.set_source(*source_);
     for (const ServiceKind* const kind : Services::all()) {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
@@ -35,10 +36,13 @@ class Runner {
     return answer;
   }
 
+  [[nodiscard]] const std::string& privileged_program() const { return history_.traits.privileged_program; }
+
  private:
   void attach(const ConsumerPointer& consumer) {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);
+    ports_.check_names();
   }
 
   void abort(TrialEnd end) {
@@ -92,6 +96,10 @@ class Runner {
     const Run& run = history_.fault_free();
     Millis& after_ack = history_.traits.work_after_ack;
     for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
+    for (const auto& service : services_) {
+      if (run.exits > 0 && service->is_bypassed())
+        reject_consumer(service->baseline_error() + " It also exited without a fault.");
+    }
     if (run.is_stuck || run.exits > 0)
       reject_consumer("your consumer fails even without a fault: " + run.trouble + "." + baseline_hints(run));
     for (const auto& service : services_) reject_consumer(service->baseline_error());
@@ -181,7 +189,8 @@ class Runner {
   Waiter waiter_{shared_, supervisor_};
   EffectProbe probe_{shared_, supervisor_};
   Injector injector_{shared_, supervisor_, waiter_, probe_};
-  SourceContext context_{{shared_, injector_, guard_.folder()}, supervisor_, waiter_};
+  Ports ports_{shared_};
+  SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
   std::unique_ptr<Source> source_;
   std::vector<std::unique_ptr<Service>> services_;
@@ -192,7 +201,14 @@ class Runner {
 
 TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
-    return Runner(options).execute(record);
+    // A program such as sudo ends the first attempt. The second one does not watch SQLite.
+    for (std::string privileged_program;;) {
+      Runner runner(options, privileged_program);
+      const bool is_known = !runner.privileged_program().empty();
+      TrialAnswer answer = runner.execute(record);
+      if (is_known || runner.privileged_program().empty()) return answer;
+      privileged_program = runner.privileged_program();
+    }
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;

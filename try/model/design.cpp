@@ -44,6 +44,15 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
   return keys;
 }
 
+// Only a kill after the charge shows whether a key that names no payment stays the same.
+bool has_unknown_key(const TrialAnswer& answer) {
+  const auto shows_key = [](const TrialRow& row) {
+    return row.faults.front().action == FaultAction::kill &&
+           row.faults.front().moment.kind == MomentKind::charged;
+  };
+  return keys_of(answer).size() > 1 && std::none_of(answer.rows.begin(), answer.rows.end(), shows_key);
+}
+
 // Calls and the acknowledgment, in their order.
 Steps seen_steps(const TrialAnswer& answer, const std::string& key) {
   const auto is_call = [](const Sight& sight) { return sight.kind == MomentKind::requested; };
@@ -266,9 +275,11 @@ Misfit judge_design(Design& design, const TrialAnswer& answer) {
 }  // namespace
 
 std::optional<Design> design_of(const TrialAnswer& answer) {
-  // A board has no mail, and no request that is harmless to repeat with a new key, such as an update.
+  // A board counts effects. It has no mail, no status that is harmless to set again, and no request that is
+  // harmless to repeat with a new key, such as an update.
   const auto is_duplicate = [](const TrialRow& row) { return row.outcome == Outcome::twice; };
-  if (!answer.unseen_effects.empty() || (!answer.counts_charges && !answer.counts_rows) ||
+  if (answer.compares_states || has_unknown_key(answer) || !answer.unseen_effects.empty() ||
+      (!answer.counts_charges && !answer.counts_rows) ||
       (answer.changes_keys && std::none_of(answer.rows.begin(), answer.rows.end(), is_duplicate)))
     return std::nullopt;
   std::optional<Design> best;

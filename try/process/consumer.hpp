@@ -1,4 +1,4 @@
-// One process group of the user's command. It gets ports of its own, so every connection has a known owner.
+// One process group of the user's command, and its connections to Ackboard.
 #pragma once
 
 #include <list>
@@ -43,9 +43,5 @@ struct Connection {
 
 // Call this once the socket is connected, so that it closes when its consumer dies.
 void register_connection(const ConnectionPointer& connection);
-
-// Opens a loopback port for this consumer, and spawns `serve` for each connection to it.
-using Serve = std::function<Task<>(const ConnectionPointer&)>;
-std::uint16_t listen_for(const ConsumerPointer& consumer, Loop& loop, Serve serve);
 
 }  // namespace ackboard::trial

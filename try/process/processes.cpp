@@ -190,8 +190,8 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   dup2(what.output < 0 ? nothing : what.output, STDOUT_FILENO);
   dup2(what.errors >= 0 ? what.errors : what.output < 0 ? nothing : what.output, STDERR_FILENO);
   keep_connections_to_ourselves();
-  if (what.before_exec) what.before_exec();
   environ = environment;
+  if (what.before_exec) what.before_exec();
   execvp(words[0], words);
   const int fault = errno;
   if (write(report, &fault, sizeof fault) < 0) _exit(126);
@@ -337,6 +337,12 @@ pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
     if (std::find(holders.begin(), holders.end(), parent) == holders.end()) return holder;
   }
   return -1;
+}
+
+bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
+  const std::string socket = socket_between(port, peer_port);
+  return !socket.empty() &&
+         std::ranges::any_of(members_of(group), [&](pid_t each) { return has_open(each, socket); });
 }
 
 Activity activity_of(pid_t group) {

@@ -78,6 +78,9 @@ void kill_group(pid_t group);
 // eldest. -1: nobody, or this system does not tell.
 pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group);
 
+// Whether a process of the group has that connection. False if this system does not tell.
+bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group);
+
 // How long the processes of a group have run so far. Two values that hardly differ, with some time between
 // them and nobody running: they wait for the world, or for each other.
 struct Activity {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <cstring>
+#include <regex>
 #include <sstream>
 
 #include "try/process/own_broker.hpp"
@@ -48,6 +49,10 @@ ConsumerPointer Supervisor::start(Run& run) {
   consumer->run = &run;
   consumer->port = free_port();
   attach_(consumer);
+  if (!loop.is_ok()) {
+    kill(*consumer);
+    return nullptr;
+  }
   auto& variables = consumer->variables;
   variables["PORT"] = consumer->placeholders["{port}"] = std::to_string(consumer->port);
   variables["WEBHOOK_SECRET"] = variables["STRIPE_WEBHOOK_SECRET"] = options.setting("secret");
@@ -104,7 +109,7 @@ Task<> Supervisor::watch_exits() {
       if (consumer->is_reaped || waitpid(consumer->group, nullptr, WNOHANG) != consumer->group) continue;
       consumer->is_reaped = true;
       if (!consumer->is_dead && !consumer->is_retired) {
-        ++consumer->run->exits;
+        if (++consumer->run->exits == 1 && consumer->run->is_baseline()) first_exit_at_ = size_of(output_);
         consumer->run->trouble = "the process exited";
         recorder.trace(*consumer->run, "Your consumer exits, and Ackboard restarts it.");
       }
@@ -135,8 +140,9 @@ void Supervisor::trace_output(Run& run) {
 
 std::string Supervisor::last_output() const {
   constexpr std::size_t kMostLines = 12;
-  const off_t size = size_of(output_), wanted = std::min(size, kOutputBytes);
-  const std::string text = read_at(output_, size - wanted, wanted);
+  const off_t size = first_exit_at_.value_or(size_of(output_)), wanted = std::min(size, kOutputBytes);
+  const std::regex color("\x1b\\[[0-9;]*m");
+  const std::string text = std::regex_replace(read_at(output_, size - wanted, wanted), color, "");
   std::size_t start = text.size(), lines = 0;
   while (start > 0 && lines <= kMostLines) {
     if (text[--start] == '\n') ++lines;

@@ -59,6 +59,7 @@ class Supervisor : private TrialContext {
   asio::signal_set exits_{loop.io(), SIGCHLD};
   FilePointer output_;
   off_t traced_output_ = 0;
+  std::optional<off_t> first_exit_at_;  // in the output of the fault-free run; a restart prints what follows
   Launch program_{options.command, {}, fileno(output_.get())};
   std::vector<ConsumerPointer> all_;
   ConsumerPointer current_;

@@ -1,8 +1,10 @@
 #include "try/process/system_calls.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include <climits>
 #include <filesystem>
 #include <fstream>
 
@@ -15,6 +17,7 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/utsname.h>
+#include <sys/xattr.h>
 #endif
 
 namespace ackboard::trial {
@@ -76,16 +79,22 @@ struct DescriptorMessage {
 };
 
 // Runs between fork and exec.
-void install_filter(int channel, bool watches_connects) {
+// Nobody listens yet when the launcher calls execve(), so the filter knows that call by its environment.
+void install_filter(int channel, bool watches_all) {
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
                           kReturn = BPF_RET | BPF_K;
+  constexpr std::uint32_t kArguments = offsetof(seccomp_data, args), kArgumentSize = sizeof(std::uint64_t);
+  const auto own_environment = static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ));
   // A jump gives the instructions to skip if the values are equal, and if they are not.
-  std::array<sock_filter, 10> filter{{{kLoad, 0, 0, offsetof(seccomp_data, arch)},
-                                      {kIfEqual, 0, 6, kArchitecture},
+  std::array<sock_filter, 13> filter{{{kLoad, 0, 0, offsetof(seccomp_data, arch)},
+                                      {kIfEqual, 0, 9, kArchitecture},
                                       {kLoad, 0, 0, offsetof(seccomp_data, nr)},
-                                      {kIfEqual, 5, 0, watches_connects ? std::uint32_t{SYS_connect} : ~0U},
+                                      {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
+                                      {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
+                                      {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
+                                      {kIfEqual, 4, 5, own_environment},
                                       {kIfEqual, 0, 3, SYS_fcntl},
-                                      {kLoad, 0, 0, offsetof(seccomp_data, args) + sizeof(std::uint64_t)},
+                                      {kLoad, 0, 0, kArguments + kArgumentSize},
                                       {kIfEqual, 2, 0, F_SETLK},
                                       {kIfEqual, 1, 0, F_OFD_SETLK},
                                       {kReturn, 0, 0, SECCOMP_RET_ALLOW},
@@ -122,6 +131,12 @@ SystemCall call_of(const seccomp_notif& notice) {
     const bool is_read = read_memory(call.thread, arguments[1], call.server.data(), size);
     const int family = call.server.data()->sa_family;
     if (is_read && (family == AF_INET || family == AF_INET6)) call.kind = Kind::connect;
+  } else if (notice.data.nr == SYS_execve) {
+    call.kind = Kind::exec;
+    call.program.resize(PATH_MAX);
+    read_memory(call.thread, arguments[0], call.program.data(),
+                call.program.size() - 1);  // the memory may end sooner
+    call.program.resize(call.program.find('\0'));
   } else if (struct flock lock{}; read_memory(call.thread, arguments[2], &lock, sizeof lock)) {
     call.kind = lock.l_type == F_WRLCK   ? Kind::write_lock
                 : lock.l_type == F_RDLCK ? Kind::read_lock
@@ -133,10 +148,23 @@ SystemCall call_of(const seccomp_notif& notice) {
 
 }  // namespace
 
-std::function<void()> SystemCallWatch::prepare(bool watches_connects) {
+bool gains_privileges(const std::string& program, pid_t process) {
+  const std::string folder = "/proc/" + std::to_string(process);
+  const std::string path = program.starts_with('/') ? program : folder + "/cwd/" + program;
+  struct stat file {
+  }, caller{};
+  if (stat(path.c_str(), &file) != 0 || !S_ISREG(file.st_mode) || stat(folder.c_str(), &caller) != 0)
+    return false;
+  if ((file.st_mode & S_ISUID) != 0 && file.st_uid != caller.st_uid) return true;
+  const bool changes_group = (file.st_mode & S_ISGID) != 0 && file.st_gid != caller.st_gid;
+  return caller.st_uid != 0 &&
+         (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
+}
+
+std::function<void()> SystemCallWatch::prepare(bool watches_all) {
   if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
     return {};
-  return [channel = channel_[1], watches_connects] { install_filter(channel, watches_connects); };
+  return [channel = channel_[1], watches_all] { install_filter(channel, watches_all); };
 }
 
 bool SystemCallWatch::start() {
@@ -175,7 +203,8 @@ void SystemCallWatch::resume(const SystemCall& call) {
 
 #else
 
-std::function<void()> SystemCallWatch::prepare(bool /*watches_connects*/) { return {}; }
+bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { return false; }
+std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/) { return {}; }
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
 void SystemCallWatch::resume(const SystemCall& /*call*/) {}

@@ -1,5 +1,5 @@
 // Pauses a consumer at chosen system calls, with Linux's seccomp notifications. This works for any language
-// and for static programs, and needs no privilege. The consumer cannot gain privileges either, as sudo would.
+// and for static programs, and needs no privilege. A watched process cannot gain privileges, as sudo would.
 #pragma once
 
 #include <sys/types.h>
@@ -8,21 +8,25 @@
 
 namespace ackboard::trial {
 
-// A call that has not been executed yet: a change of a file lock, or a connect().
+// A call that has not been executed yet: a change of a file lock, a connect() or an execve().
 struct SystemCall {
-  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect };
+  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect, exec };
   std::uint64_t id = 0;
   Kind kind = Kind::other;
   pid_t thread = 0;
   int descriptor = -1;
   std::int64_t start = 0;  // of the locked bytes
   tcp::endpoint server{};
+  std::string program{};  // the path to execute
 
   // A path that opens the locked file, and the file's own path.
   [[nodiscard]] std::string handle() const;
   [[nodiscard]] std::string path() const;
   [[nodiscard]] pid_t process() const;
 };
+
+// Whether the program would run with other privileges than the process that executes it.
+bool gains_privileges(const std::string& program, pid_t process);
 
 class SystemCallWatch {
  public:
@@ -32,8 +36,8 @@ class SystemCallWatch {
   SystemCallWatch& operator=(const SystemCallWatch&) = delete;
 
   // Returns the function that a new process must call before exec. It is empty if the system lacks the
-  // feature.
-  std::function<void()> prepare(bool watches_connects);
+  // feature. Locks are always watched, and `watches_all` adds the other calls.
+  std::function<void()> prepare(bool watches_all);
   // Call this after the launch. Returns false if the process is not watched.
   bool start();
   // Returns nothing when the last watched process has ended. The caller waits until resume().

@@ -3,11 +3,13 @@
 #pragma once
 
 #include "try/core/injector.hpp"
+#include "try/process/ports.hpp"
 
 namespace ackboard::trial {
 
 struct ServiceContext : TrialContext {
   Injector& injector;
+  Ports& ports;
   const std::string& folder;  // for files that end with the trial
 };
 
@@ -18,6 +20,8 @@ class Service {
   virtual void attach(const ConsumerPointer& consumer) = 0;
   // Sentences that may explain why the consumer failed without a fault.
   [[nodiscard]] virtual std::string hint() const { return ""; }
+  // Whether the consumer connected to some server directly, and never to this proxy.
+  [[nodiscard]] virtual bool is_bypassed() const { return false; }
   // Why a successful fault-free run is of no use, such as a consumer that bypassed the proxy.
   [[nodiscard]] virtual std::string baseline_error() const { return ""; }
 };

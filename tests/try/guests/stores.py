@@ -7,10 +7,12 @@ import sqlite3
 import ssl
 import sys
 import threading
+import time
 from collections import deque
 from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from queue import Queue
+from urllib.request import Request, urlopen
 
 
 def lite():
@@ -19,6 +21,11 @@ def lite():
 
 def marks(store, order):
     return store.execute("insert or ignore into seen values (?)", (order,)).rowcount
+
+
+def sqlite_credit(order):
+    with lite() as store:
+        store.execute("insert into credits values (?)", (order,))
 
 
 def sqlite_two_commits(order):
@@ -107,6 +114,60 @@ def mail_before_record(order):
             marks(store, order)
 
 
+def charge(order, key):
+    urlopen(Request(os.environ["PAYMENTS_URL"] + "/v1/charges", order.encode(), {"Idempotency-Key": key})).close()
+
+
+def key_from_counter(order):
+    charge(order, str(len(done)))
+    done.add(order)
+
+
+def claims_and_retries_later(order):
+    def attempt():
+        try:
+            charge(order, order)
+        except OSError:
+            threading.Timer(0.8, attempt).start()
+
+    with lite() as store:
+        if marks(store, order) and marks(store, "claim " + order):
+            attempt()
+
+
+def inbox_with_slow_poller(order):
+    try:
+        charge(order, order)
+    except OSError:
+        with lite() as store:
+            store.execute("insert into orders values (?, 'retry')", (order,))
+
+
+def poll_slowly():
+    time.sleep(4)
+    with lite() as store:
+        for (order,) in store.execute("delete from orders returning id").fetchall():
+            charge(order, order)
+    poll_slowly()
+
+
+def forwards(order):
+    urlopen(os.environ["LEDGER_URL"], order.encode()).close()
+
+
+def forwards_once_per_process(order):
+    if order not in done:
+        done.add(order)
+        forwards(order)
+
+
+def forwards_again_later(order):
+    try:
+        forwards(order)
+    except OSError:
+        threading.Timer(0.5, forwards, [order]).start()
+
+
 def redis(*words):
     address = os.environ["REDIS_URL"].removeprefix("redis://").split(":")
     with socket.create_connection((address[0], int(address[1]))) as wire:
@@ -120,6 +181,19 @@ def redis(*words):
 def redis_two_commands(order):
     if redis("SET", "seen:" + order, "1", "NX") == "+OK":
         redis("RPUSH", "credits", order)
+
+
+def redis_then_charge(order):
+    if redis("SET", "seen:" + order, "1", "NX") == "+OK":
+        charge(order, order)
+
+
+def redis_or_exit(order):
+    try:
+        redis("PING")
+    except OSError as error:
+        print("\033[31m%s\033[0m" % error)
+        os._exit(1)
 
 
 def redis_script(order):
@@ -219,7 +293,11 @@ class Endpoint(BaseHTTPRequestHandler):
         pass
 
 
-design, local = sys.argv[1], threading.local()
+design, local, done = sys.argv[1], threading.local(), set()
+if design == "inbox_with_slow_poller":
+    threading.Thread(target=poll_slowly).start()
+if design == "redis_or_exit":
+    print("starting")
 pool = Pool() if design.startswith("pool") else None
 ThreadingHTTPServer.request_queue_size = 64
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Endpoint).serve_forever()

@@ -176,7 +176,7 @@ class PostgresProxy : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const std::string port =
-        std::to_string(listen_for(consumer, loop, [this](const auto& each) { return serve(each); }));
+        std::to_string(ports.listen("database", consumer, [this](const auto& each) { return serve(each); }));
     auto& variables = consumer->variables;
     variables["DATABASE_URL"] = variables["POSTGRES_URL"] = consumer->placeholders["{database}"] =
         url_.scheme + "://" + url_.credentials + "127.0.0.1:" + port + url_.rest;
@@ -195,8 +195,11 @@ class PostgresProxy : public Service, private ServiceContext {
   [[nodiscard]] std::string baseline_error() const override {
     if (is_used_) return "";
     return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
-           "its commits. Make it read DATABASE_URL (or PGHOST and PGPORT), or remove --database.";
+           "its commits. Make it read DATABASE_URL (or PGHOST and PGPORT), give its port with --listen "
+           "database=PORT, or remove --database.";
   }
+
+  [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
 
  private:
   Task<> serve(ConnectionPointer client) {
@@ -221,6 +224,23 @@ class PostgresProxy : public Service, private ServiceContext {
     link->server.close(error);
     --ending_sessions_;
     loop.notify();
+  }
+
+  // A queue in the database hands out a job with a UUID of its own, and names only that when it completes the
+  // job.
+  void learn_queue_id(Job& job, std::string_view row) {
+    constexpr std::string_view kLengthOfUuid("\0\0\0\x24", 4);
+    if (options.setting("enqueue").empty()) return;
+    const std::size_t column = row.find(kLengthOfUuid, 5);
+    const std::string_view id = column == row.npos ? "" : row.substr(column + 4, 0x24);
+    if (std::ranges::count(id, '-') == 4) queue_ids_[std::string(id)] = &job;
+  }
+
+  Job* job_in(const std::string& query) {
+    if (Job* const named = recorder.job_named_in(query)) return named;
+    const auto known = std::ranges::find_if(
+        queue_ids_, [&](const auto& each) { return query.find(each.first) != query.npos; });
+    return known == queue_ids_.end() ? nullptr : known->second;
   }
 
   // A commit that names no job belongs to the current one. A relay's routine poll belongs to none, because it
@@ -296,7 +316,7 @@ class PostgresProxy : public Service, private ServiceContext {
       std::optional<PostgresMessage> message = co_await link->read(true);
       if (!message || link->client->consumer->is_dead) co_return;
       const std::string sql = link->session.sql_of(message->type, message->body());
-      Job* const named = recorder.job_named_in(message->bytes + sql);
+      Job* const named = job_in(message->bytes + sql);
       if (named != nullptr) link->job = named;
       const Query query = read_query(sql);
       if (query.reads || query.writes || query.writes_unseen) traits.last_query_at = loop.now();
@@ -343,9 +363,10 @@ class PostgresProxy : public Service, private ServiceContext {
       }
       held += link->errors.rewrite(*message);
       if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run);
-      Job* const found =
-          link->job == nullptr && message->type == 'D' ? recorder.job_named_in(message->bytes) : nullptr;
-      if (found != nullptr && (found == link->run.current() || !found->missed.empty()))
+      Job* const found = message->type == 'D' ? recorder.job_named_in(message->bytes) : nullptr;
+      if (found != nullptr && found->run == link->run.index) learn_queue_id(*found, message->bytes);
+      if (found != nullptr && link->job == nullptr &&
+          (found == link->run.current() || !found->missed.empty()))
         link->job = found;  // by a relay
       if (link->session.tells_of_commit(message->type, message->body())) {
         const bool may_pass = co_await injector.at(MomentKind::committed, job_of_commit(*link), link->client);
@@ -367,6 +388,7 @@ class PostgresProxy : public Service, private ServiceContext {
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::weak_ptr<Consumer> refused_over_tls_;
+  std::map<std::string, Job*> queue_ids_;
   std::multiset<std::string> early_writes_;
   int ending_sessions_ = 0;
   bool is_used_ = false, distrusts_certificate_ = false, always_begins_twice_ = false;

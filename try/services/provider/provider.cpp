@@ -82,7 +82,8 @@ class MockProvider : public Service, private ServiceContext {
   }
 
   void attach(const ConsumerPointer& consumer) override {
-    const std::uint16_t port = listen_for(consumer, loop, [this](const auto& each) { return serve(each); });
+    const std::uint16_t port =
+        ports.listen("provider", consumer, [this](const auto& each) { return serve(each); });
     consumer->variables["PAYMENTS_URL"] = consumer->placeholders["{provider}"] =
         "http://127.0.0.1:" + std::to_string(port);
     if (redirect_) redirect_->add_variables(consumer->variables);

@@ -18,7 +18,27 @@ constexpr std::array kProxyPoints{
                    "request for {}"},
     InjectionPoint{MomentKind::called, PointFaults::kill_child, "after the request",
                    "after the server executed its request for {} but before the response arrived",
-                   "The server sends its response for {}", "response for {}", true}};
+                   "The server sends its response for {}", "response for {}", true},
+    InjectionPoint{MomentKind::http_requested, PointFaults::none, "at the HTTP request",
+                   "when it sent an HTTP request for {}", "Your consumer calls an HTTP service for {}",
+                   "call for {}", false, "The service returns an error (503) and does nothing."}};
+
+bool is_http_request(std::string_view bytes) {
+  const std::string_view line = bytes.substr(0, bytes.find("\r\n"));
+  return line.ends_with(" HTTP/1.1") || line.ends_with(" HTTP/1.0");
+}
+
+// The rest of the request is read and dropped, because closing an unread socket would reset the connection.
+Task<> refuse_http_request(tcp::socket& client) {
+  co_await write_bytes(client,
+                       "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+  ErrorCode closed;
+  client.shutdown(tcp::socket::shutdown_send, closed);
+  for (bool has_more = true; has_more;) {
+    std::string rest;
+    has_more = co_await read_more(client, rest);
+  }
+}
 
 // "REDIS" for "redis" and for "REDIS_URL".
 std::string variable_stem(const std::string& name) {
@@ -69,7 +89,7 @@ struct ProxyLink {
   ConnectionPointer client;
   ProxiedServer& target;
   tcp::socket server;
-  bool is_redis = target.is_redis;
+  bool is_redis = target.is_redis, is_http = false;
   std::deque<Request> unanswered;
   Job* uncommitted = nullptr;  // named on this connection since its last commit
 };
@@ -84,8 +104,8 @@ class AnyProxy : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     for (ProxiedServer& server : servers_) {
-      const std::string port = std::to_string(
-          listen_for(consumer, loop, [this, &server](const auto& each) { return serve(each, &server); }));
+      const std::string port = std::to_string(ports.listen(
+          server.name, consumer, [this, &server](const auto& each) { return serve(each, &server); }));
       const Url& given = server.url;
       const std::string stem = variable_stem(server.name), address = "127.0.0.1:" + port;
       const std::string scheme = !given.scheme.empty() ? given.scheme : server.is_redis ? "redis" : "http";
@@ -101,25 +121,36 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   [[nodiscard]] std::string hint() const override {
-    const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
-    return unused == servers_.end()
+    const ProxiedServer* const unused = unused_server();
+    return unused == nullptr
                ? ""
-               : " It never connected to the proxy for " + unused->name + "." + other_servers();
+               : " It never connected to the proxy for " + unused->name + "." + advice_for(*unused);
+  }
+
+  [[nodiscard]] bool is_bypassed() const override {
+    return unused_server() != nullptr && !traits.other_servers.empty();
   }
 
   [[nodiscard]] std::string baseline_error() const override {
-    const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
-    if (unused == servers_.end()) return "";
-    const std::string stem = variable_stem(unused->name);
-    return "your consumer did not connect to " + unused->name + " through Ackboard's proxy. Make it read " +
-           stem + "_HOST and " + stem + "_PORT, or pass the address in another variable: --env VARIABLE={" +
-           unused->name + "}." + other_servers();
+    const ProxiedServer* const unused = unused_server();
+    if (unused == nullptr) return "";
+    return "your consumer did not connect to " + unused->name + " through Ackboard's proxy." +
+           advice_for(*unused);
   }
 
  private:
-  [[nodiscard]] std::string other_servers() const {
-    if (traits.other_servers.empty()) return "";
-    return " It tried " + listed({traits.other_servers.begin(), traits.other_servers.end()}) + " instead.";
+  [[nodiscard]] const ProxiedServer* unused_server() const {
+    const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
+    return unused == servers_.end() ? nullptr : &*unused;
+  }
+
+  [[nodiscard]] std::string advice_for(const ProxiedServer& server) const {
+    const std::set<std::string>& others = traits.other_servers;
+    const std::string stem = variable_stem(server.name);
+    return (others.empty() ? "" : " It tried " + listed({others.begin(), others.end()}) + " instead.") +
+           " Make it read " + stem + "_HOST and " + stem +
+           "_PORT, or pass the address in another variable: --env VARIABLE={" + server.name +
+           "}. If its port is fixed, add --listen " + server.name + "=PORT.";
   }
 
   void add_server(const std::string& name, const std::string& address) {
@@ -181,6 +212,11 @@ class AnyProxy : public Service, private ServiceContext {
     ProxyLink::Request request;
     request.sight.operation = (link->is_redis ? command : "request") + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
+    if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
+    if (std::exchange(link->client->error, {})) {
+      co_await refuse_http_request(link->client->socket);
+      co_return false;
+    }
     const bool may_pass = co_await pass(MomentKind::calling, request, link->client);
     if (!may_pass) co_return false;
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
@@ -193,6 +229,7 @@ class AnyProxy : public Service, private ServiceContext {
     for (bool is_first = true;; is_first = false) {
       const bool has_more = co_await read_more(link->client->socket, buffer);
       if (!has_more) co_return;
+      link->is_http = link->is_http || (is_first && is_http_request(buffer));
       link->is_redis = link->is_redis || (is_first && is_resp_command(buffer));
       while (const std::size_t size = link->is_redis ? resp_size(buffer) : buffer.size()) {
         const std::string bytes = buffer.substr(0, size);

@@ -93,8 +93,8 @@ class MailSink : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const auto listen = [&](bool has_tls) {
-      return std::to_string(
-          listen_for(consumer, loop, [this, has_tls](const auto& each) { return serve(each, has_tls); }));
+      return std::to_string(ports.listen(has_tls ? "smtps" : "smtp", consumer,
+                                         [this, has_tls](const auto& each) { return serve(each, has_tls); }));
     };
     auto& variables = consumer->variables;
     const std::string port = consumer->placeholders["{smtp_port}"] = listen(false);
@@ -113,7 +113,9 @@ class MailSink : public Service, private ServiceContext {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return "";
     return "your consumer sent no mail to Ackboard's mail server." +
-           (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, or remove --smtp." : hint_);
+           (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, give its port with --listen smtp=PORT, "
+                            "or remove --smtp."
+                          : hint_);
   }
 
  private:

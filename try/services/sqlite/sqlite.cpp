@@ -62,6 +62,8 @@ class SqliteWatcher : public Service, private ServiceContext {
       const std::optional<SystemCall> call = co_await watch->next();
       if (!call) co_return;
       traits.watches_sqlite = true;
+      if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread))
+        give_up(call->program);
       if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
@@ -70,6 +72,13 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, *call, *point, job, consumer));
     }
+  }
+
+  // The runner starts the trial again, without this service.
+  void give_up(const std::string& program) {
+    if (!loop.is_ok()) return;
+    traits.privileged_program = std::filesystem::path(program).filename();
+    loop.refuse(program + " needs privileges");
   }
 
   Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
@@ -81,7 +90,8 @@ class SqliteWatcher : public Service, private ServiceContext {
   static std::optional<MomentKind> point_at(const SystemCall& call, Writes& writes) {
     const bool locks = call.kind == SystemCall::Kind::write_lock;
     const bool is_log = call.start == kLogWriterByte, is_whole_file = call.start == 0 && !locks;
-    if (call.kind == SystemCall::Kind::other || call.kind == SystemCall::Kind::connect) return std::nullopt;
+    if (!locks && call.kind != SystemCall::Kind::read_lock && call.kind != SystemCall::Kind::unlock)
+      return std::nullopt;
     if (!is_log && !is_whole_file && call.start != kReservedByte && call.start != kSharedBytes)
       return std::nullopt;
     if (!locks && writes.empty()) return std::nullopt;
@@ -115,13 +125,8 @@ class SqliteWatcher : public Service, private ServiceContext {
   // The same watch shows which servers need --proxy.
   void record_server(const tcp::endpoint& server, const Consumer& consumer) {
     constexpr std::array<std::uint16_t, 3> kResolverPorts{0, 9, 53};  // name lookups connect to these
-    const auto is_ours = [&](const tcp::acceptor& acceptor) {
-      ErrorCode closed;
-      return acceptor.local_endpoint(closed).port() == server.port();
-    };
     if (std::ranges::count(kResolverPorts, server.port()) > 0) return;
-    if (consumer.is_dead || server.port() == consumer.port ||
-        std::ranges::any_of(consumer.acceptors, is_ours))
+    if (consumer.is_dead || server.port() == consumer.port || ports.is_open_for(consumer, server.port()))
       return;
     // Some libraries wake their event loop through a connection to a listening socket of their own.
     if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return;
@@ -130,12 +135,23 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 };
 
+// The path of a command's first word.
+std::string path_of_program(const std::string& word) {
+  if (word.find('/') != std::string::npos) return word;
+  for (const std::string& folder : program_folders()) {
+    std::string path = std::filesystem::path(folder) / word;
+    if (access(path.c_str(), X_OK) == 0) return path;
+  }
+  return "";
+}
+
 std::unique_ptr<Service> make_sqlite(const ServiceContext& context) {
   const std::vector<std::string>& command = context.options.command;
-  const bool needs_privileges =
-      !command.empty() && std::filesystem::path(command.front()).filename() == "sudo";
-  return context.options.watches_sqlite && !needs_privileges ? std::make_unique<SqliteWatcher>(context)
-                                                             : nullptr;
+  std::string& privileged = context.traits.privileged_program;
+  if (!command.empty() && gains_privileges(path_of_program(command.front()), getpid()))
+    privileged = std::filesystem::path(command.front()).filename();
+  return context.options.watches_sqlite && privileged.empty() ? std::make_unique<SqliteWatcher>(context)
+                                                              : nullptr;
 }
 
 }  // namespace

@@ -1,13 +1,11 @@
-// Ackboard does not know the queue's protocol, so the faults hit the store's requests and commits, and the
-// queue redelivers by its own timers. Only the command --unfinished tells whether a redelivery is still to
-// come.
+// The faults hit the store's requests and commits. Only a listing of the queue's jobs tells whether a
+// redelivery is still to come.
 #include "try/sources/enqueue/enqueue.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/replace.hpp>
 #include <csignal>
 
-#include "try/sources/source.hpp"
+#include "try/sources/enqueue/stored_queue.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -20,29 +18,11 @@ constexpr std::array kEnqueuePoints{
 
 class EnqueueSource : public Source, private SourceContext {
  public:
-  explicit EnqueueSource(const SourceContext& context) : SourceContext(context) {
+  explicit EnqueueSource(const SourceContext& context) : SourceContext(context), queue_(context) {
     traits.further.republishes = true;
-    if (options.setting("proxy").empty() && options.setting("database").empty()) {
-      loop.refuse(
-          "--enqueue needs the store of the queue: add --proxy redis=127.0.0.1:6379 or --database URL");
-    } else if (options.setting("unfinished").empty()) {
-      loop.refuse(
-          "--enqueue needs --unfinished COMMAND, which prints the jobs that are waiting, delayed or active. "
-          "Without it, a run could end before a redelivery. docs/try-sources.md has commands for BullMQ and "
-          "pg-boss");
-    }
   }
 
-  // A job of an earlier trial would be taken for the current payment. The command may fail here, because the
-  // worker may not have created the queue yet.
-  Task<> start() override {
-    const std::optional<std::string> output =
-        co_await supervisor.run_command("unfinished", options.setting("unfinished"), true);
-    if (output && output->find_first_not_of(" \t\r\n") != output->npos)
-      loop.fail(TrialEnd::bad_input,
-                "the queue is not empty: --unfinished must print nothing before a trial. Remove its jobs",
-                *output);
-  }
+  Task<> start() override { return queue_.check_empty(); }
 
   void attach(const ConsumerPointer& /*consumer*/) override {}
 
@@ -76,8 +56,11 @@ class EnqueueSource : public Source, private SourceContext {
     Run& run = recorder.run_of(job);
     paused->is_retired = true;
     ::kill(-paused->group, SIGSTOP);
+    co_await queue_.expire(run);
     const ConsumerPointer second = supervisor.start(run);
     supervisor.set_current(second);
+    const Condition has_job = [&job] { return job.is_settled || !job.seen_of_copy.empty(); };
+    if (second) co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kSubscribe, has_job);
     const bool knows_recovery = longest_recovery_ > Millis(0);
     const Elapsed end =
         loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : patience_);
@@ -101,27 +84,17 @@ class EnqueueSource : public Source, private SourceContext {
 
  private:
   Task<> enqueue(Job& job) {
-    const std::string payload = boost::replace_all_copy(payload_of(options, job.id), "'", "'\\''");
+    const std::string payload = shell_word(payload_of(options, job.id));
     ++job.attempts;
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
     recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
     co_await supervisor.run_command("enqueue",
-                                    "export PAYLOAD='" + payload + "'; " + fill_template(command_, job.id));
-  }
-
-  // The jobs that the queue still holds.
-  Task<std::vector<Job*>> unfinished(std::vector<Job*> jobs) {
-    const std::optional<std::string> output =
-        co_await supervisor.run_command("unfinished", options.setting("unfinished"));
-    std::erase_if(jobs, [&](const Job* job) {
-      return output && output->find(std::to_string(job->id)) == output->npos;
-    });
-    co_return jobs;
+                                    "export PAYLOAD=" + payload + "; " + fill_template(command_, job.id));
   }
 
   // The worker is frozen while a concurrent run is added, so that it finds all jobs at once. It is also
-  // frozen for the trial's first job, which shows whether --unfinished works.
+  // frozen for the trial's first job, which shows where the queue is.
   Task<> process(Run& run, std::vector<Job*> jobs) {
     const ConsumerPointer consumer = co_await supervisor.running(run);
     const bool is_first = run.is_baseline() && jobs.front()->number == 1;
@@ -130,12 +103,7 @@ class EnqueueSource : public Source, private SourceContext {
     for (Job* const job : jobs) {
       if (loop.is_ok()) co_await enqueue(*job);
     }
-    std::vector<Job*> listed = jobs;
-    if (is_first && loop.is_ok()) listed = co_await unfinished(jobs);
-    if (listed.empty())
-      loop.refuse(
-          "the --unfinished command does not print " + id_text(jobs.front()->id) +
-          " after --enqueue has added it. Check both commands, and stop any other worker of the queue");
+    if (is_first && loop.is_ok()) co_await queue_.find(*jobs.front());
     if (freezes && !consumer->is_dead) ::kill(-consumer->group, SIGCONT);
     co_await until_finished(run, jobs);
     while (loop.is_ok() && (run.is_duplicating || supervisor.runs_two()))
@@ -150,17 +118,31 @@ class EnqueueSource : public Source, private SourceContext {
     co_await injector.at(MomentKind::settled, &job, unconnected);
   }
 
+  // A job is abandoned if its worker has died, or if a worker that renews no lock has long been silent.
+  Task<> expire_abandoned(Run& run, Millis silence) {
+    const ConsumerPointer consumer = supervisor.current();
+    if (!consumer || run.is_duplicating) co_return;
+    if (consumer->is_dead) co_await supervisor.until_gone(consumer);
+    const bool is_dropped =
+        queue_.keeps_dropped_jobs() && run.hits > 0 && !run.is_stalled &&
+        silence > std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
+    if (consumer->is_dead || is_dropped) co_await queue_.expire(run);
+  }
+
   Task<> until_finished(Run& run, std::vector<Job*> jobs) {
     const Elapsed start = loop.now();
     const std::size_t hits_before = run.hits;
-    for (Elapsed since = start; loop.is_ok() && !jobs.empty();) {
+    std::size_t events = 0;
+    for (Elapsed since = start, last_event = start; loop.is_ok() && !jobs.empty();) {
       co_await loop.sleep(Timeouts::kPoll);
       if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+      if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
+      co_await expire_abandoned(run, loop.since(last_event));
       const ConsumerPointer consumer = co_await supervisor.running(run);
-      std::vector<Job*> left = co_await unfinished(jobs);
+      std::vector<Job*> left = co_await queue_.unfinished(jobs);
       // A command that reads several lists can miss a job while it moves between them.
       if (left.size() < jobs.size()) {
-        const std::vector<Job*> again = co_await unfinished(jobs);
+        const std::vector<Job*> again = co_await queue_.unfinished(jobs);
         left.insert(left.end(), again.begin(), again.end());
       }
       for (Job* const job : jobs) {
@@ -185,6 +167,7 @@ class EnqueueSource : public Source, private SourceContext {
     patience_ = std::min(patience_, Timeouts::kAcknowledgment);  // later runs do not wait so long again
   }
 
+  StoredQueue queue_;
   const std::string command_ = options.setting("enqueue");
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
   Millis longest_recovery_{0};  // from adding a job until the queue had finished it, with a kill in between
@@ -202,8 +185,8 @@ const SourceKind Enqueue::kKind{
     .not_tested = "jobs that run out of order",
     .advice_on_loss =
         "Let the queue retry a job that fails or stalls (in BullMQ, set `attempts`), and finish a job only "
-        "after "
-        "all its work has succeeded. Mark a payment as done in the same transaction as its effect, never "
+        "after all its work has succeeded. Mark a payment as done in the same transaction as its effect, "
+        "never "
         "earlier.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",

@@ -10,10 +10,11 @@ struct Enqueue {
       OptionSpec{"enqueue", "COMMAND", "Shell command that adds payment {id} to a queue in a proxied store",
                  "A shell command that adds one payment to your queue. It gets {id}, {number} and {uuid} "
                  "substituted, and the payload in $PAYLOAD."},
-      OptionSpec{"unfinished", "COMMAND",
-                 "Shell command that prints the payments that this queue still holds",
-                 "A shell command that prints the IDs or payloads of all jobs that are waiting, delayed or "
-                 "active."}};
+      OptionSpec{
+          "unfinished", "COMMAND",
+          "Shell command that prints the payments that this queue still holds (not for BullMQ or pg-boss)",
+          "A shell command that prints the IDs or payloads of all jobs that are waiting, delayed or "
+          "active. BullMQ and pg-boss do not need it."}};
   static const SourceKind kKind;
 };
 

@@ -35,6 +35,11 @@ std::uint32_t deliveries_in(const Run& run) {
   return deliveries;
 }
 
+// In the fault-free run, Ackboard itself holds the next job while it waits for the effects of a settled one.
+bool is_held_back(const Run& run) {
+  return run.is_baseline() && std::ranges::none_of(run.jobs, &Job::is_in_progress);
+}
+
 void give_up(Run& run) {
   run.is_stuck = true;
   const Job& job = *std::ranges::find(run.jobs, false, &Job::is_settled);
@@ -56,7 +61,7 @@ class RabbitMqSource : public Source, private SourceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const std::uint16_t port =
-        listen_for(consumer, loop, [this](const auto& each) { return proxy_.serve(each); });
+        ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });
     consumer->variables["AMQP_URL"] = consumer->variables["RABBITMQ_URL"] = url_through(queue_.broker, port);
     consumer->placeholders["{queue_port}"] = std::to_string(port);
   }
@@ -192,7 +197,8 @@ class RabbitMqSource : public Source, private SourceContext {
         if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
         run.is_stuck = idle > retry_patience_;
         if (run.is_stuck) give_up_on_retry(run);
-      } else if (!is_hopeless && is_subscribed && idle > ack_timeout && expired != consumer) {
+      } else if (!is_hopeless && is_subscribed && idle > ack_timeout && expired != consumer &&
+                 !is_held_back(run)) {
         expired = consumer;
         co_await expire_acknowledgments(run, consumer);
         continue;

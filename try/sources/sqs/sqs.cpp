@@ -38,7 +38,7 @@ class SqsSource : public Source, private SourceContext {
   // The made-up credentials keep an SDK from looking for real ones.
   void attach(const ConsumerPointer& consumer) override {
     const std::uint16_t port =
-        listen_for(consumer, loop, [this](const auto& each) { return proxy_.serve(each); });
+        ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });
     auto& variables = consumer->variables;
     consumer->placeholders["{queue_port}"] = std::to_string(port);
     variables["AWS_ENDPOINT_URL"] = variables["AWS_ENDPOINT_URL_SQS"] =
@@ -151,21 +151,12 @@ class SqsSource : public Source, private SourceContext {
   Task<bool> has_left_messages(const Run& run, ConsumerPointer consumer) {
     const bool is_held_up = run.is_stalled || (!run.is_serial() && run.hits < run.faults.size());
     if (run.is_baseline() || is_held_up || !proxy_.is_polled_by(*consumer)) co_return false;
-    const std::size_t before = progress_of(run);
+    const std::size_t before = run.progress();
     const Condition goes_on = [&] {
-      return progress_of(run) != before || queue_.is_busy() || run.is_stalled || consumer->is_retired;
+      return run.progress() != before || queue_.is_busy() || run.is_stalled || consumer->is_retired;
     };
     co_await waiter.until_idle(consumer, 2 * waiter.blocked_window(), Timeouts::kIdleLimit, goes_on);
     co_return !goes_on() && !consumer->is_dead;
-  }
-
-  // Grows with each event, also in a concurrent run, which has no trace.
-  static std::size_t progress_of(const Run& run) {
-    std::size_t events = run.story.size();
-    for (const Job& job : run.jobs) {
-      for (const auto& [point, count] : job.seen) events += count;
-    }
-    return events;
   }
 
   Task<> until_deleted(Run& run) {
@@ -177,7 +168,7 @@ class SqsSource : public Source, private SourceContext {
     std::size_t progress = 0;
     for (Elapsed since = loop.now(); loop.is_ok() && !queue_.messages.empty();) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
-      if (std::exchange(progress, progress_of(run)) != progress_of(run) || run.is_stalled) since = loop.now();
+      if (std::exchange(progress, run.progress()) != run.progress() || run.is_stalled) since = loop.now();
       if (queue_.messages.empty()) break;
       // A worker that has not polled yet gets longer, because a busy machine starts it slowly.
       if (!consumer || std::ranges::any_of(queue_.messages, is_endless) ||
@@ -194,7 +185,7 @@ class SqsSource : public Source, private SourceContext {
       bool is_idle = false;
       if (!has_expired) is_idle = co_await has_left_messages(run, consumer);
       if (is_idle) has_expired = co_await expire(run, consumer);
-      if (!has_expired && progress == progress_of(run)) co_await loop.changed();
+      if (!has_expired && progress == run.progress()) co_await loop.changed();
     }
     while (run.is_duplicating) co_await loop.changed(Timeouts::kFastPoll);
   }

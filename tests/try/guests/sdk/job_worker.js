@@ -1,5 +1,6 @@
 // Workers of BullMQ and pg-boss: job_worker.js bullmq|pg-boss DESIGN. With the design `add URL`, it adds $PAYLOAD instead.
 const [library, design, store] = process.argv.slice(2);
+const shortened = (timers) => (process.env.DEFAULT_TIMERS ? {} : timers);
 
 async function charge({ order_id: order }) {
   const headers = design === "keyed" ? { "Idempotency-Key": order } : {};
@@ -15,21 +16,21 @@ async function bullmq() {
     await queue.add("pay", JSON.parse(process.env.PAYLOAD), { attempts: Number(process.env.ATTEMPTS ?? 5) });
     return queue.close();
   }
-  const options = { connection, lockDuration: Number(process.env.LOCK ?? 1000), stalledInterval: 500, maxStalledCount: 5 };
+  const options = { connection, ...shortened({ lockDuration: Number(process.env.LOCK ?? 1000), stalledInterval: 500, maxStalledCount: 5 }) };
   new Worker("payments", (job) => charge(job.data), options).on("error", console.error);
 }
 
 async function pgBoss() {
   const PgBoss = require("pg-boss");
-  const boss = new PgBoss({ connectionString: store ?? process.env.DATABASE_URL, schedule: false, supervise: design !== "add", maintenanceIntervalSeconds: 1 });
+  const boss = new PgBoss({ connectionString: store ?? process.env.DATABASE_URL, schedule: false, supervise: design !== "add", ...shortened({ maintenanceIntervalSeconds: 1 }) });
   boss.on("error", console.error);
   await boss.start();
   await boss.createQueue("payments");
   if (design === "add") {
-    await boss.send("payments", JSON.parse(process.env.PAYLOAD), { retryLimit: 5, expireInSeconds: 2 });
+    await boss.send("payments", JSON.parse(process.env.PAYLOAD), { retryLimit: 5, ...shortened({ expireInSeconds: 2 }) });
     return boss.stop({ graceful: false });
   }
-  await boss.work("payments", { pollingIntervalSeconds: 0.5 }, ([job]) => charge(job.data));
+  await boss.work("payments", shortened({ pollingIntervalSeconds: 0.5 }), ([job]) => charge(job.data));
 }
 
 (library === "bullmq" ? bullmq : pgBoss)();

@@ -1,0 +1,73 @@
+#include "try/sources/enqueue/queue_libraries.hpp"
+
+#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/replace.hpp>
+
+namespace ackboard::trial {
+namespace {
+
+// Each queue has a counter with the key "PREFIX:QUEUE:id".
+constexpr const char* kListBullMq = R"(
+local jobs = {}
+for _, counter in ipairs(redis.call("KEYS", "*:id")) do
+  local queue = counter:sub(1, -3)
+  for _, state in ipairs({"wait", "paused", "active", "delayed", "prioritized", "waiting-children"}) do
+    local read = ({list = "LRANGE", zset = "ZRANGE"})[redis.call("TYPE", queue .. state).ok]
+    for _, id in ipairs(read and redis.call(read, queue .. state, 0, -1) or {}) do
+      local data = redis.call("HGET", queue .. id, "data")
+      if data then table.insert(jobs, queue .. "\t" .. id .. " " .. data) end
+    end
+  end
+end
+return jobs)";
+
+// A new worker checks for stalled jobs at once. It recovers those that an earlier check has marked, and that
+// have no lock.
+constexpr const char* kExpireBullMq = R"(
+local queue = ARGV[1]
+for _, id in ipairs(redis.call("LRANGE", queue .. "active", 0, -1)) do
+  redis.call("DEL", queue .. id .. ":lock")
+  redis.call("SADD", queue .. "stalled", id)
+end
+return redis.call("DEL", queue .. "stalled-check"))";
+
+constexpr const char* kListPgBoss = R"(select name || E'\t' || id || ' ' || coalesce(data::text, '')
+  from pgboss.job where state < 'completed')";
+
+// A paused worker may hold the lock on its job's row.
+constexpr const char* kExpirePgBoss = R"(update pgboss.job
+  set state = (case when retry_count < retry_limit then 'retry' else 'failed' end)::pgboss.job_state
+  where name = :'queue' and id in
+    (select id from pgboss.job where name = :'queue' and state = 'active' for update skip locked))";
+
+QueueLibrary bullmq_at(const std::string& url) {
+  const std::string eval = "redis-cli -u " + shell_word(url) + " eval ";
+  return {"BullMQ", eval + shell_word(kListBullMq) + " 0", eval + shell_word(kExpireBullMq) + " 0 \"$QUEUE\"",
+          true};
+}
+
+// psql substitutes variables only in its input.
+QueueLibrary pg_boss_at(const std::string& url) {
+  const std::string psql = " | psql -XAtw -v ON_ERROR_STOP=1 -v queue=\"$QUEUE\" " + shell_word(url);
+  return {"pg-boss", "printf %s " + shell_word(kListPgBoss) + psql,
+          "printf %s " + shell_word(kExpirePgBoss) + psql};
+}
+
+}  // namespace
+
+std::vector<QueueLibrary> possible_libraries(const TrialOptions& options) {
+  std::vector<QueueLibrary> libraries;
+  for (const auto& [name, address] : options.pairs("proxy")) {
+    if (address.starts_with("redis://")) libraries.push_back(bullmq_at(address));
+    if (address.find("://") == std::string::npos && boost::icontains(name, "redis"))
+      libraries.push_back(bullmq_at("redis://" + address));
+  }
+  if (const std::string url = options.setting("database"); !url.empty()) libraries.push_back(pg_boss_at(url));
+  return libraries;
+}
+
+std::string shell_word(const std::string& text) {
+  return "'" + boost::replace_all_copy(text, "'", "'\\''") + "'";
+}
+
+}  // namespace ackboard::trial

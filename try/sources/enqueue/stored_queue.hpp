@@ -1,0 +1,33 @@
+// The consumer's queue in its store. The command --unfinished lists its jobs, or else a known library's does.
+#pragma once
+
+#include "try/sources/enqueue/queue_libraries.hpp"
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+
+class StoredQueue : private SourceContext {
+ public:
+  explicit StoredQueue(const SourceContext& context);
+
+  // Fails the trial if --unfinished shows jobs of an earlier trial.
+  Task<> check_empty();
+  // Finds the queue that holds the trial's first job. Fails the trial if there is none, or if it has other
+  // jobs.
+  Task<> find(const Job& first);
+  // Those of the jobs that the queue still holds.
+  Task<std::vector<Job*>> unfinished(std::vector<Job*> jobs);
+  // Times out the active jobs without waiting for the queue's timers. It does nothing with --unfinished.
+  Task<> expire(Run& run);
+  [[nodiscard]] bool keeps_dropped_jobs() const { return library_ && !library_->renews_locks; }
+
+ private:
+  [[nodiscard]] std::string lines_of_queue(const std::string& listing) const;
+  Task<std::optional<std::string>> run_script(std::string script);
+
+  const std::string command_ = options.setting("unfinished");
+  std::optional<QueueLibrary> library_;
+  std::string name_;  // in the library's listing
+};
+
+}  // namespace ackboard::trial
