@@ -62,8 +62,13 @@ void draw_run_verdict(Player& player) {
   const Ui& ui = player.ui;
   const JudgedRun& run = player.session.board(0).judged;
   const Verdict verdict = verdict_of(run);
-  if (verdict == Verdict::meets) {
-    wrapped(ui.theme.good, ui.fonts.body, "✓ This run meets its goals. Now try every fault.");
+  const bool was_searched = player.found && player.searched_generation == player.session.generation();
+  if (verdict == Verdict::meets && was_searched && conclusion_of(*player.found) == Conclusion::fail) {
+    wrapped(ui.theme.bad, ui.fonts.body, "✗ This run meets its goals, but a fault breaks them.");
+  } else if (verdict == Verdict::meets) {
+    wrapped(ui.theme.good, ui.fonts.body,
+            was_searched ? later("✓ This run meets its goals.")
+                         : later("✓ This run meets its goals. Now try every fault."));
   } else if (verdict == Verdict::meets_unexpectedly) {
     wrapped(ui.theme.warning, ui.fonts.body, "This variant is expected to fail, but does not. See Variants.");
   } else if (conclusion_of(run) == Conclusion::fail) {

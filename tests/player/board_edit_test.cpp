@@ -88,7 +88,7 @@ TEST_CASE("the links of a broker follow each of its products", "[player][editor]
   }
 }
 
-TEST_CASE("each part of each template can be renamed and removed", "[player][editor]") {
+TEST_CASE("each part of each template can be renamed and removed", "[player][editor][large]") {
   for (const EmbeddedFile& file : design_files()) {
     const Node document = parse_document(file.text).root.value();
     const std::string variant = variant_names(document).front();

@@ -147,6 +147,7 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::pass);
 
   user.search();
+  CHECK(is_on_screen("but a fault breaks them"));
   user.photograph("5-search");
   user.press("load break 1");
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::fail);
@@ -180,7 +181,7 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(user.text() == board);
 }
 
-TEST_CASE("suggested fixes repair the shop, and each is one step of undo", "[player][editor]") {
+TEST_CASE("suggested fixes repair the shop, and each is one step of undo", "[player][editor][large]") {
   User user(1280, 800);
   user.start("Empty board");
   build_shop(user);
@@ -365,9 +366,8 @@ TEST_CASE("a board can be built with the keyboard alone", "[player][editor]") {
   CHECK(driver.sees("card worker"));
 }
 
-TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[player][editor]") {
-  const std::size_t seeds = std::getenv("ACKBOARD_MONKEY") ? 60 : 2;
-  for (std::size_t seed = 0; seed < seeds; ++seed) {
+TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[player][editor][large]") {
+  for (std::size_t seed = 0; seed < 3; seed += kOneIn) {
     User user(1280, 2000);
     Dice dice(seed);
     start_editing(user.player,
