@@ -27,7 +27,7 @@ file(MAKE_DIRECTORY "${site}")
 
 # To catch exceptions costs a third of the size, and in a browser time too. So only these files can; from all others an
 # exception flies on to JavaScript, where it ends the call. Those that nobody catches are faults of ours, or no memory.
-set(catching levels/level/board_code.cpp cli/progress.cpp gui/logic/settings.cpp gui/logic/command_line.cpp)
+set(catching levels/level/board_code.cpp cli/progress.cpp gui/logic/settings.cpp)
 set(others io/files/whole_file.cpp gui/logic/background_search.cpp)
 list(TRANSFORM catching PREPEND "${PROJECT_SOURCE_DIR}/")
 list(TRANSFORM others PREPEND "${PROJECT_SOURCE_DIR}/")

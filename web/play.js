@@ -60,14 +60,14 @@ function fragment() {
   try { return decodeURIComponent(text); } catch { return text; }
 }
 
-// As words of a command line: what is opened, then options.
+// Returns the options of the command line as "name=value".
 async function words() {
   const all = [];
   const code = fragment();
-  if (asked.has('scenario')) all.push(await fetched(asked.get('scenario')));
-  else if (code || asked.has('level')) all.push(code ? '#' + code : asked.get('level'));
+  if (asked.has('scenario')) all.push('what=' + await fetched(asked.get('scenario')));
+  else if (code || asked.has('level')) all.push('what=' + (code ? '#' + code : asked.get('level')));
   for (const name of ['at', 'variant', 'theme', 'view', 'scale'])
-    if (asked.has(name)) all.push(`--${name}=${asked.get(name)}`);
+    if (asked.has(name)) all.push(`${name}=${asked.get(name)}`);
   return all.map(word => word.slice(0, kLongestText).replaceAll('\n', ' '));
 }
 

@@ -239,7 +239,7 @@ using namespace ackboard;
 
 extern "C" {
 
-// `words`: the address as a command line, one word a line. 0: this browser has no WebGL 2, so nothing else may be called.
+// `words`: the options in the address, "name=value" on each line. 0: this browser has no WebGL 2, so nothing else may be called.
 EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, const char* language, double scale,
                                         const char* player_url) {
   if (!open_canvas(canvas)) return 0;
@@ -254,13 +254,14 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   player.ui.records = true;
   player.monitor_scale = static_cast<float>(scale);
   player.load("/settings", "/progress");
-  std::vector<std::string> line;
-  for (const char* at = words; *at != '\0';) {
-    const char* end = std::find(at, at + std::string_view(at).size(), '\n');
-    line.emplace_back(at, end);
-    at = *end == '\0' ? end : end + 1;
+  OptionValues options;
+  for (std::string_view rest = words; !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    const std::size_t sign = line.find('=');
+    options[std::string(line.substr(0, sign))] = line.substr(sign + 1);
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
   }
-  const ReadCommandLine read = read_command_line(line);
+  const ReadCommandLine read = read_options(options);
   const std::string fault = read.fault.empty() ? player.start(read.line) : read.fault;
   if (!player.session.is_open()) player.open("1");
   if (!fault.empty()) player.tell(fault, true);
@@ -341,6 +342,7 @@ EMSCRIPTEN_KEEPALIVE void ackboard_tell(const char* words) { page->player.tell(w
 EMSCRIPTEN_KEEPALIVE void ackboard_wake() { page->frames_wanted = kFramesAfterInput; }
 // The page is left: a board that was changed just now is kept.
 EMSCRIPTEN_KEEPALIVE void ackboard_leave() {
+  if (page->player.has_unsaved_edits()) return;  // the browser has asked, and the address has the board
   page->player.quit();
   page->player.wants_to_quit = false;
 }

@@ -1,13 +1,9 @@
 #include "gui/logic/command_line.hpp"
 
-#include <algorithm>
 #include <boost/program_options.hpp>
-#include <charconv>
 #include <sstream>
 
-#include "gui/logic/settings.hpp"
 #include "gui/logic/texts.hpp"
-#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -36,69 +32,6 @@ options::options_description visible_options() {
   return all;
 }
 
-bool read_size(const std::string& text, int& width, int& height) {
-  const char* const end = text.data() + text.size();
-  const auto [cross, fault] = std::from_chars(text.data(), end, width);
-  if (fault != std::errc{} || cross == end || *cross != 'x') return false;
-  const auto [last, other_fault] = std::from_chars(cross + 1, end, height);
-  return other_fault == std::errc{} && last == end && width >= 320 && height >= 240 && width <= 16384 &&
-         height <= 16384;
-}
-
-std::optional<double> read_scale(const std::string& text) {
-  std::istringstream stream(text);
-  stream.imbue(std::locale::classic());
-  double scale = 0;
-  stream >> scale;
-  if (!stream || !stream.eof() || scale < kLeastScale || scale > kMostScale) return std::nullopt;
-  return scale;
-}
-
-bool is_view(std::string_view name) {
-  for (std::string_view rest = kViews; !rest.empty();) {
-    const std::size_t end = std::min(rest.find(", "), rest.size());
-    if (rest.substr(0, end) == name) return true;
-    rest.remove_prefix(std::min(end + 2, rest.size()));
-  }
-  return false;
-}
-
-// Returns what is wrong; empty if nothing is.
-std::string take(const options::variables_map& given, CommandLine& line) {
-  const auto text = [&](const char* name) {
-    return given.count(name) != 0 ? given[name].as<std::string>() : std::string();
-  };
-  line.what = text("what");
-  line.variant = text("variant");
-  line.picture = text("screenshot");
-  if (given.count("screenshot") != 0 && line.picture.empty())
-    return say("--screenshot: expected the name of a file");
-  line.asks_for_help = given.count("help") != 0;
-  line.asks_for_version = given.count("version") != 0;
-  line.at_break = text("at") == "break";
-  if (given.count("at") != 0 && !line.at_break) {
-    const Parsed<Duration> at = parse_duration(text("at"));
-    if (!at) return say("--at {1}: expected a time such as 2.5s, or break", {text("at")});
-    line.at = kStart + *at.value;
-  }
-  if (given.count("size") != 0 && !read_size(text("size"), line.width, line.height)) {
-    return say(
-        "--size {1}: expected a width and a height in pixels, from 320x240 to 16384x16384, such as 1280x720",
-        {text("size")});
-  }
-  if (given.count("scale") != 0) {
-    line.scale = read_scale(text("scale"));
-    if (!line.scale) return say("--scale {1}: expected a number from 0.75 to 3", {text("scale")});
-  }
-  line.theme = text("theme");
-  if (given.count("theme") != 0 && !is_theme(line.theme))
-    return say("--theme {1}: expected dark, light or high-contrast", {line.theme});
-  line.view = text("view");
-  if (given.count("view") != 0 && !is_view(line.view))
-    return say("--view {1}: expected one of {2}", {line.view, kViews});
-  return {};
-}
-
 }  // namespace
 
 ReadCommandLine read_command_line(const std::vector<std::string>& words) {
@@ -110,7 +43,12 @@ ReadCommandLine read_command_line(const std::vector<std::string>& words) {
   try {
     options::variables_map given;
     options::store(options::command_line_parser(words).options(all).positional(places).run(), given);
-    read.fault = take(given, read.line);
+    OptionValues values;
+    for (const auto& [name, value] : given) {
+      const auto* text = boost::any_cast<std::string>(&value.value());
+      values[name] = text != nullptr ? *text : std::string();
+    }
+    read = read_options(values);
   } catch (const options::error& fault) {
     read.fault = fault.what();
   }
@@ -120,7 +58,8 @@ ReadCommandLine read_command_line(const std::vector<std::string>& words) {
 std::string command_line_help() {
   std::ostringstream text;
   text << say("usage: ackboard-player [FILE | LEVEL | LINK | CODE] [OPTIONS]") << "\n\n"
-       << say("Opens a scenario file, a level, or a shared link or code. The default is the first level.") << "\n\n"
+       << say("Opens a scenario file, a level, or a shared link or code. The default is the first level.")
+       << "\n\n"
        << visible_options() << "\n"
        << say("Examples:")
        << "\n  ackboard-player scenarios/mini-board.json --at break\n"

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,6 +34,10 @@ struct ReadCommandLine {
   CommandLine line;
   std::string fault;  // one sentence; empty if the line can be followed
 };
+
+// Values by option name, without the dashes. "what" is the positional argument.
+using OptionValues = std::map<std::string, std::string>;
+ReadCommandLine read_options(const OptionValues& given);
 
 ReadCommandLine read_command_line(const std::vector<std::string>& words);
 std::string command_line_help();
