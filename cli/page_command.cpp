@@ -36,7 +36,8 @@ constexpr const char* kPageFooter =
     "For each variant that passes its run, the page also shows what a search of single faults\n"
     "finds: a counterexample, or the margins. A large board is not searched.\n\n"
     "If the browser files are available (./dev web --build makes them), the demo runs the\n"
-    "simulator in the page, and \"Play a level\" opens the player.\n\n"
+    "simulator in the page, and \"Play a level\" opens the player. With --demo, the page starts\n"
+    "with an introduction and the demo.\n\n"
     "Examples:\n"
     "  ackboard page scenarios/idempotent-consumer.json --demo scenarios/mini-board.json --out site\n"
     "  ackboard page scenarios/mini-board.json --single mini-board.html";

@@ -38,4 +38,26 @@ TEST_CASE("a page names a stale entity, a claim, and an acknowledgment that came
   CHECK_FALSE(contains(renewal, "acknowledgment lost"));
 }
 
+TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
+  const TemporaryFolder folder;
+  const auto page_of = [&](const std::string& name, const std::string& setting) {
+    const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + name + ".json";
+    REQUIRE(ackboard_says({"page", file, "--set", setting, "--single", folder.file("page.html")}).status ==
+            0);
+    return file_text(folder.file("page.html"));
+  };
+  const std::string prefetched = page_of("mini-board", "board.payments.prefetch=3");
+  CHECK(contains(prefetched, "1 card was charged twice after one lost acknowledgment"));
+  CHECK(contains(
+      prefetched,
+      "The 13 deliveries are 10 first deliveries and 3 redeliveries. A lost acknowledgment closed its "
+      "connection, so the broker redelivered all that was unacknowledged on it: payments 4, 5 and 6. "
+      "The consumer had prefetched payments 5 and 6, but had not started the work."));
+  CHECK(contains(prefetched, "Completion time runs from the start until every payment"));
+  CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"), "unacknowledged on it: payment 4.</p>"));
+  CHECK(contains(page_of("idempotent-consumer", "board.users.jobs=100"),
+                 "The 110 deliveries are 100 first deliveries and 10 redeliveries. The broker redelivered 10 "
+                 "payments when a lease (visibility timeout) ended.</p>"));
+}
+
 }  // namespace ackboard::testing::page_designs_test

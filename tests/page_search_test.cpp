@@ -108,7 +108,7 @@ TEST_CASE("a duplicate of another effect does not count as a third charge", "[pa
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "bank", "protocol": "http1"}],
     "faults": [{"kind": "crash", "part": "worker", "after": "effect", "job": 1}], "goals": {"duplicates": "none"}})");
-  CHECK(contains(page, "1 card was charged twice</title>"));
+  CHECK(contains(page, "1 card was charged twice after one crash</title>"));
 }
 
 }  // namespace ackboard::testing::page_search_test

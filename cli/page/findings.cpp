@@ -21,7 +21,7 @@ std::string number_words(std::uint64_t number) {
 }
 
 std::string counted_words(std::uint64_t count, const std::string& one, const std::string& many) {
-  return count == 1 ? "One " + one : number_words(count) + " " + many;
+  return count == 1 ? "one " + one : number_words(count) + " " + many;
 }
 
 // What a fault of the board did, by what people call it: "lost acknowledgment".
@@ -79,7 +79,7 @@ bool makes_no_difference(const VariantResult& result, const Variant& variant, st
          without.met == result.report.met;
 }
 
-// "One lost acknowledgment", "2 crashes and 3 delays"; empty: no fault had a part in it.
+// "one lost acknowledgment", "2 crashes and 3 delays"; empty: no fault had a part in it.
 std::string cause_words(const VariantResult& result, const Variant& variant, std::uint64_t seed) {
   const Board& board = variant.board;
   std::map<std::pair<std::string, std::string>, std::uint64_t> hits;
@@ -89,11 +89,8 @@ std::string cause_words(const VariantResult& result, const Variant& variant, std
       hits[words_of_fault(board.faults[at])] += result.report.faults[at];
   }
   std::vector<std::string> all;
-  for (const auto& [words, count] : hits) {
-    std::string each = counted_words(count, words.first, words.second);
-    if (!all.empty() && count == 1) each[0] = 'o';
-    all.push_back(std::move(each));
-  }
+  all.reserve(hits.size());
+  for (const auto& [words, count] : hits) all.push_back(counted_words(count, words.first, words.second));
   return listed(all);
 }
 
@@ -204,15 +201,15 @@ std::string finding_of(const VariantResult& result, const Variant& variant, std:
   if (!doubt_of(result).empty()) return "This run proves nothing yet";
   const std::string cause = cause_words(result, variant, seed),
                     outcome = outcome_words(result, variant.board);
-  const std::string noun(job_noun(variant.board));
-  const std::string back = variant.board.jobs == 1 ? "the " + noun
-                                                   : number_words(film.came_back) + " of " +
-                                                         number_words(variant.board.jobs) + " " + noun + "s";
-  if (cause.empty() && film.came_back == 0) return capitalized(outcome);
-  if (cause.empty()) return capitalized(back) + " came again without any fault, and " + outcome;
-  return film.came_back == 0 ? cause + ", and " + outcome
-                             : cause + " brought " + back + " back, and " + outcome;
+  if (!cause.empty()) {
+    // "only after 41 s after one crash" would be hard to read.
+    const bool has_after = outcome.find(" after ") != std::string::npos;
+    return has_after ? "With " + cause + ", " + outcome : capitalized(outcome) + " after " + cause;
+  }
+  return film.came_back == 0 ? capitalized(outcome) : "Without any fault, " + outcome;
 }
+
+std::string fault_noun(const Fault& fault) { return words_of_fault(fault).first; }
 
 std::string contrast_of(const VariantResult& result, const VariantResult& other, const Board& board) {
   const std::string with = "With “" + printable(result.title()) + "”, ";
@@ -230,17 +227,23 @@ std::string contrast_of(const VariantResult& result, const VariantResult& other,
 namespace {
 
 struct KeyParam {
-  std::string_view name, label, label_of_charge;
+  std::string_view name, label, label_of_charge, meaning;
 };
 constexpr std::array<KeyParam, 8> kKeyParams{{
-    {"handling_time", "for the work itself", "to charge a card"},
-    {"timeout", "until the worker's invocation is killed", ""},
-    {"response_timeout", "until the sender stops waiting for a response", ""},
-    {"max_renewal", "until the worker stops renewing a lease", ""},
-    {"tries", "tries for each message", ""},
-    {"lease", "until the broker hands a message out again", ""},
-    {"confirm_timeout", "until the users publish again", ""},
-    {"prefetch", "deliveries that it holds at a time", ""},
+    {"handling_time", "for the work itself", "to charge a card",
+     "Each delivery occupies a worker for this long."},
+    {"timeout", "until the worker's invocation is killed", "", "Work that takes longer is left unfinished."},
+    {"response_timeout", "until the sender stops waiting for a response", "",
+     "A later response counts as a failure, even if the work was done."},
+    {"max_renewal", "until the worker stops renewing a lease", "",
+     "After that, the broker can redeliver a message that is still being handled."},
+    {"tries", "tries for each message", "", "This is the maximum number of delivery attempts."},
+    {"lease", "until the broker hands a message out again", "",
+     "This is the visibility timeout: the broker waits this long for an acknowledgment."},
+    {"confirm_timeout", "until the users publish again", "",
+     "The producer waits this long for the broker to confirm a message."},
+    {"prefetch", "deliveries that the consumer holds at a time", "",
+     "This is the prefetch limit on unacknowledged messages."},
 }};
 
 std::string sentence(std::string text) {
@@ -265,11 +268,12 @@ std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, cons
     std::string shown = value_text(spec, value);
     std::erase_if(shown,
                   [](char each) { return each == '{' || each == '}' || each == '"'; });  // of percentiles
-    const std::string origin = shown == usual  ? "The default. "
-                               : usual.empty() ? "Set for this board. "
-                                               : "Set for this board; the default is " + usual + ". ";
+    const std::string origin = shown == usual ? " It is the default. Basis: "
+                               : usual.empty()
+                                   ? " This board sets it. Background: "
+                                   : " This board sets it. Basis of the default of " + usual + ": ";
     return KeyNumber{shown, std::string(is_charge ? key.label_of_charge : key.label),
-                     origin + sentence(std::string(spec.source))};
+                     std::string(key.meaning) + origin + sentence(std::string(spec.source))};
   }
   return std::nullopt;
 }
@@ -295,7 +299,7 @@ std::vector<KeyNumber> key_numbers(const Board& board) {
   numbers.push_back({std::to_string(trips),
                      std::string(trips == 1 ? "round trip" : "round trips") +
                          " for a delivery and its acknowledgment (" + protocol_words(*consuming) + ")",
-                     sentence(std::string(consuming->protocol->source))});
+                     "Basis: " + sentence(std::string(consuming->protocol->source))});
   return numbers;
 }
 

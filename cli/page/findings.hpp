@@ -10,9 +10,11 @@
 
 namespace ackboard {
 
-// "One lost acknowledgment brought 3 of 10 payments back, and 1 card was charged twice".
+// "1 card was charged twice after one lost acknowledgment".
 std::string finding_of(const VariantResult& result, const Variant& variant, std::uint64_t seed,
                        const BoardFilm& film);
+// Returns what people call one occurrence of the fault: "lost acknowledgment".
+std::string fault_noun(const Fault& fault);
 // Why meeting its goals proves nothing, as a sentence; empty: it does prove something, or misses one.
 std::string doubt_of(const VariantResult& result);
 
@@ -24,7 +26,7 @@ std::string contrast_of(const VariantResult& result, const VariantResult& other,
 struct KeyNumber {
   std::string value;   // "150 ms"
   std::string label;   // "to charge a card"
-  std::string source;  // "Default: Ackboard's choice for a charge ..."
+  std::string source;  // sentences: what it means, and the source of its default
 };
 std::vector<KeyNumber> key_numbers(const Board& board);
 

@@ -245,7 +245,9 @@ std::string outcome_html(const BoardFilm& film, const VariantResult& result, con
                          const char* state) {
   static constexpr const char* kLooks[] = {"done", "again", "nothing"};
   constexpr std::size_t kMostShown = 4;
-  std::string html = "<div class=\"" + std::string(state) + "\"><p class=\"big\"><span>" +
+  std::string html = "<div class=\"" + std::string(state) + "\"><p class=\"whose\">" +
+                     capitalized(std::string(job_noun(board))) + " <b>" +
+                     std::to_string(job_number(film.followed)) + "</b> was</p><p class=\"big\"><span>" +
                      html_text(film.delivered) + ",</span> <b>" + html_text(film.done) +
                      "</b></p><ol class=\"slips\">";
   for (std::size_t at = 0; at < std::min(film.deliveries.size(), kMostShown); ++at) {
@@ -264,7 +266,7 @@ std::string outcome_html(const BoardFilm& film, const VariantResult& result, con
   add("deliveries", "deliveries");
   add("applied", std::string(job_noun(board)) + "s applied");
   add(charges ? "jobs_charged_twice" : "duplicates", charges ? "charged twice" : "duplicates");
-  return html + "</p></div>";
+  return html + "</p><p class=\"why note\">" + html_text(film.delivery_count) + "</p></div>";
 }
 
 // A fault that hits one job can hit another: the number of jobs to choose from, 0 if it cannot be chosen.
@@ -274,8 +276,22 @@ std::uint32_t choosable_jobs(const Variant& variant) {
   return job != nullptr && variant.board.jobs <= 12 && variant.board.jobs > 1 ? variant.board.jobs : 0;
 }
 
+std::string paragraph_of(const std::string& summary) {
+  if (summary.empty()) return {};
+  const std::string text = printable(summary);
+  return text.back() == '.' || text.back() == '?' || text.back() == '!' ? text : text + ".";
+}
+
+// Defines "the effect" if a label uses the word.
+std::string effect_note(const Variant& variant) {
+  if (variant.label.find("effect") == std::string::npos) return {};
+  return job_noun(variant.board) == "payment"
+             ? "The effect is the work that a payment causes, such as a charge."
+             : "The effect is the work that a job causes.";
+}
+
 struct Demo {
-  std::string html, label;
+  std::string html;
   Json json;
 };
 
@@ -287,9 +303,16 @@ Demo demo_of(const RunScenario& run, const PageOptions& options) {
   const BoardFilm off = film_of(variants[without], run.scenario.seed);
   const BoardFilm on = film_of(variants[with], run.scenario.seed, FilmFocus{off.first, off.followed});
   Demo demo;
-  demo.label = html_text(variants[with].label);
-  demo.html = outcome_html(off, run.result.variants[without], variants[without].board, "off") +
-              outcome_html(on, run.result.variants[with], variants[with].board, "on");
+  const Board& board = variants[without].board;
+  demo.html = filled_template(
+      page_file("demo"),
+      {{"summary", html_text(paragraph_of(run.scenario.summary))},
+       {"label", html_text(variants[with].label)},
+       {"effect", effect_note(variants[with])},
+       {"noun", std::string(job_noun(board))},
+       {"fault", board.faults.size() == 1 ? fault_noun(board.faults.front()) : "fault"},
+       {"outcomes", outcome_html(off, run.result.variants[without], board, "off") +
+                        outcome_html(on, run.result.variants[with], variants[with].board, "on")}});
   const bool has_engine = !options.engine.empty() || !options.engine_binary.empty();
   if (!has_engine || run.text.size() > kLargestDemo) return demo;
   const std::uint32_t jobs = choosable_jobs(variants[without]) == choosable_jobs(variants[with])
@@ -321,10 +344,24 @@ std::string sentence_html(const std::string& sentence) {
   return is_code ? html + "</code>" : html;
 }
 
-std::string paragraph_of(const std::string& summary) {
-  if (summary.empty()) return {};
-  const std::string text = printable(summary);
-  return text.back() == '.' || text.back() == '?' || text.back() == '!' ? text : text + ".";
+// Names the part that does the work on a board without a worker.
+std::string consumer_note(const Board& board) {
+  for (const Link& link : board.links) {
+    const Part& consumer = board.parts[index(link.client)];
+    if (link.talk == Talk::consuming && consumer.kind->name == "payment_provider")
+      return "On this page’s board, the payment provider itself is the consumer.";
+  }
+  return {};
+}
+
+// Says what completion time measures, if the table has it. Readers expect it to cover a late duplicate.
+std::string completion_note(const Comparison& table, const std::string& noun) {
+  const bool is_shown = std::any_of(table.rows.begin(), table.rows.end(),
+                                    [](const ComparisonRow& row) { return row.label == "Completion time"; });
+  if (!is_shown) return {};
+  return "Completion time runs from the start until every " + noun +
+         " has been applied once or dead-lettered. A duplicate after that does not extend it, so the story "
+         "above can end later.";
 }
 
 }  // namespace
@@ -351,6 +388,7 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const std::string title = options.title.empty() ? finding : printable(options.title);
   if (!options.title.empty()) lead = finding + ". " + lead;
 
+  const Comparison table = comparison_of(result);
   Parts parts{{"title", html_text(title)},
               {"headline", headline_html(title)},
               {"lead", html_text(lead)},
@@ -358,7 +396,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"picture", html_text(options.picture)},
               {"style", std::string(page_file("style"))},
               {"script", std::string(page_file("script"))},
-              {"table", table_html(comparison_of(result))},
+              {"table", table_html(table)},
+              {"completion", completion_note(table, std::string(job_noun(board)))},
               {"search", options.search},
               {"numbers", numbers_html(board)},
               {"noun", std::string(job_noun(board))},
@@ -394,8 +433,13 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
     data["clock"] = clock_json(clock, steps);
   }
   const Demo shown = demo_of(demo, options);
-  parts["demo"] = shown.html;
-  parts["demo_label"] = shown.label;
+  // A page with a demo of its own introduces Ackboard. Any other page reports on its scenario first.
+  const bool is_front = &demo.scenario != &page.scenario && !shown.html.empty();
+  parts["first_demo"] = is_front ? shown.html : "";
+  parts["demo"] = is_front ? "" : shown.html;
+  parts["report"] = is_front ? "" : "yes";
+  parts["how"] =
+      filled_template(page_file("how"), {{"noun", parts["noun"]}, {"consumer", consumer_note(board)}});
   if (!shown.json.is_null()) data["demo"] = shown.json;
   parts["data"] = html_json(data);
   parts["engine_module"] = base64(options.engine_module);

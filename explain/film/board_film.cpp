@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "explain/film/film_deliveries.hpp"
 #include "explain/film/film_story.hpp"
 #include "explain/playback/flights.hpp"
 #include "explain/playback/recording.hpp"
@@ -346,6 +347,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   if (film.has_trouble) film.sentence = trouble.sentence;
 
   film.came_back = count_came_back(recording.trace(), board.jobs);
+  film.delivery_count = explain_deliveries(recording.trace(), job_noun(board));
 
   StayCollector collector(recording, film);
   std::uint32_t id = 0;

@@ -109,6 +109,7 @@ struct BoardFilm {
   std::vector<DeliveryEnd> deliveries;
   std::string delivered, done;  // of the same job: "Delivered twice", "charged once"
   std::uint32_t came_back = 0;  // jobs of the whole run that a broker sent more than once
+  std::string delivery_count;   // explains the number of deliveries of the whole run; may be empty
   std::string sentence;         // the story in one; empty: nothing went wrong
 
   [[nodiscard]] bool shows(JobId job) const { return job >= first && index(job) < index(first) + jobs; }

@@ -73,6 +73,7 @@ FilmJson film_json(const Variant& variant, std::uint64_t seed) {
                    {"sentence", film.sentence},
                    {"delivered", film.delivered},
                    {"done", film.done},
+                   {"delivery_count", film.delivery_count},
                    {"end", milliseconds(film.end)},
                    {"parts", parts_json(board)},
                    {"links", links_json(board)}};

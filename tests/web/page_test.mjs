@@ -27,6 +27,7 @@ before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'ackboard-page-'));
   for (const [name, file] of Object.entries(scenarios)) ackboard(['page', file, '--out', join(folder, name)]);
   ackboard(['page', scenarios.mini, '--single', join(folder, 'single.html')]);
+  ackboard(['page', scenarios.consumer, '--demo', scenarios.mini, '--level', '1', '--out', join(folder, 'front')]);
   const bad = readFileSync(join(root, scenarios.mini), 'utf8')
     .replace('"Ten payments, one lost acknowledgment."', JSON.stringify(hostile))
     .replace('"Every delivery runs the effect"', JSON.stringify(hostile))
@@ -49,15 +50,29 @@ const visit = (name, options, look) => visitAddress(browser, `${server.address}/
 const phone = {viewport: {width: 360, height: 740}};
 
 test('no page is wider than its window', async () => {
-  for (const name of [...Object.keys(scenarios), 'hostile']) {
-    for (const width of [360, 768, 1280, 1920]) {
-      await visit(name + '/', {viewport: {width, height: 800}}, async (page) => {
-        const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-        assert.equal(wide, width, `${name} at ${width} px`);
-      });
-    }
+  for (const name of [...Object.keys(scenarios), 'hostile', 'front']) {
+    await visit(name + '/', {}, async (page) => {
+      for (const width of [360, 768, 1280, 1920]) {
+        await page.setViewportSize({width, height: 800});
+        assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, `${name} at ${width} px`);
+      }
+    });
   }
 });
+
+test('the first screen has the name, the subject, the demo and Play', () => visit('front/', {}, async (page) => {
+  const play = page.getByRole('link', {name: 'Play', exact: true});
+  const wanted = [page.getByRole('heading', {name: 'Ackboard'}), page.locator('.hero').getByText('at-least-once delivery'),
+                  play, page.locator('.switch'), page.locator('.out .off .tally')];
+  for (const [width, height] of [[360, 740], [768, 1024], [1280, 720]]) {
+    await page.setViewportSize({width, height});
+    for (const each of wanted) {
+      const box = await each.boundingBox();
+      assert.ok(box.y + box.height <= height, `${each} ends at ${box.y + box.height} px of ${height}`);
+    }
+  }
+  assert.equal(await play.getAttribute('href'), 'play.html?level=delivered-twice');
+}));
 
 test('a label without a blank wraps on a phone', () => visit('long/', phone, async (page) => {
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), phone.viewport.width);
@@ -126,6 +141,7 @@ test('a tap runs the engine anew', () => visit('mini/', {}, async (page) => {
   await page.locator('.switch').click();
   await page.locator('.which').getByRole('radio', {name: '10'}).check();
   await page.getByText('11 deliveries, 10 payments applied, 1 charged twice').waitFor();
+  assert.match(await page.locator('.out .off').innerText(), /Payment 10 was.*11 deliveries are 10 first deliveries and 1 redelivery\..*: payment 10\.$/s);
 }));
 
 test('a page that is one file runs the engine too', () => visit('single.html', {}, async (page) => {
@@ -143,7 +159,7 @@ test('"Play a level" opens the player on this very scenario', () => visit('mini/
 test('the page with its demo is small', () => {
   const sent = (name) => gzipSync(readFileSync(join(folder, 'mini', name))).length;
   const all = ['index.html', 'ackboard.js', 'runner.js', 'runner.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 500 * 1024, `${all} bytes`);
+  assert.ok(all < 500_000, `${all} bytes`);
 });
 
 test('its link has a preview with a picture', () => {
@@ -159,7 +175,7 @@ test('it can be read without a script', () => visit('mini/', {javaScriptEnabled:
   assert.equal(await page.locator('.steps li:visible').count(), 6);
   assert.equal(await page.locator('.transport').isVisible(), false);
   await page.locator('.switch').click();
-  assert.match(await page.locator('.out .on').innerText(), /Delivered twice,\s+charged once/);
+  assert.match(await page.locator('.out .on').innerText(), /Payment 4 was\s+delivered twice,\s+charged once/);
 }));
 
 test('with reduced motion there is one still picture for each step', () => visit('mini/', {reducedMotion: 'reduce'}, async (page) => {

@@ -98,6 +98,8 @@
 
     function fill(side, report) {
       const variant = report.variants[0], film = variant.film, slips = side.querySelector('.slips');
+      side.querySelector('.whose b').textContent = film.followed;
+      side.querySelector('.why').textContent = film.delivery_count;
       side.querySelector('.big span').textContent = film.delivered + ',';
       side.querySelector('.big b').textContent = film.done;
       slips.replaceChildren(...film.deliveries.slice(0, 4).map((end) => {
@@ -147,8 +149,7 @@
   }
 
   // What a browser keeps from a page that was opened as a file.
-  const player = $('a[href^="play.html"]');
-  if (location.protocol === 'file:' && player)
+  for (const player of location.protocol === 'file:' ? $$('a[href^="play.html"]') : [])
     player.parentElement.textContent = 'The player needs a server. In this folder, run: python3 -m http.server 8000. Then open http://localhost:8000.';
 
   if (data.clock) boards(data.clock);
