@@ -6,6 +6,7 @@
 
 #include "explain/playback/pauses.hpp"
 #include "explain/story/highlights.hpp"
+#include "gui/logic/scene.hpp"
 
 namespace ackboard {
 namespace {
@@ -25,6 +26,7 @@ Look look_of(What what) {
     case What::transaction_committed:
       return {450ms};
     case What::called:
+    case What::put_in_outbox:
       return {500ms};
     case What::effect_done:
     case What::applied:
@@ -40,6 +42,10 @@ Look look_of(What what) {
     case What::lease_ended:
     case What::crashed:
     case What::asked_again:
+    case What::renewed:
+    case What::redriven:
+    case What::ignored:
+    case What::member_gone:
       return {500ms, true};
     case What::applied_again:
       return {1800ms, true};
@@ -111,6 +117,9 @@ void Film::add_beats(const BoardRun& run, double pace) {
   beats_.clear();
   beats_.reserve(trace.size());
   Pace paces(run.playback.board().jobs);
+  const PartId broker = broker_of(run.playback.board());
+  const Duration lease = lease_of(run.playback.board(), 1);
+  int leased = 0;  // deliveries that wait for their acknowledgment
   Duration now{};
   for (std::size_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
@@ -130,8 +139,23 @@ void Film::add_beats(const BoardRun& run, double pace) {
     } else {
       look.lasts = at_pace(look.lasts, (look.is_news ? paces.of_news(entry.what) : usual) * pace);
     }
-    beats_.push_back({EntryId{static_cast<std::uint32_t>(at + 1)}, now, look.lasts, look.is_news || is_again,
-                      entry.what == What::crashed});
+    if (entry.what == What::stored && entry.part != broker) look.lasts = at_pace(kFlightTime, usual * pace);
+    // These are shown as done while their beat lasts.
+    bool is_sudden = entry.what == What::crashed || entry.what == What::put_in_outbox ||
+                     entry.what == What::waiting_for_key || entry.what == What::dead_lettered ||
+                     entry.what == What::lease_ended;
+    // A lease is seen to run out: the whole of it takes a little longer than a flight.
+    if (lease > Duration{} && at > 0 && leased > 0 && entry.what != What::crashed) {
+      const Duration waited = std::min(entry.at - trace[at - 1].at, lease);
+      is_sudden = is_sudden && waited < lease / 10;
+      look.lasts +=
+          at_pace(1200ms, pace * static_cast<double>(waited.count()) / static_cast<double>(lease.count()));
+    }
+    if (entry.what == What::sent) ++leased;
+    if (entry.what == What::settled || entry.what == What::lease_ended || entry.what == What::send_failed)
+      --leased;
+    beats_.push_back(
+        {EntryId{static_cast<std::uint32_t>(at + 1)}, now, look.lasts, look.is_news || is_again, is_sudden});
     now += look.lasts;
   }
 }

@@ -1,7 +1,6 @@
 #include "gui/logic/knobs.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
@@ -11,15 +10,16 @@
 namespace ackboard {
 namespace {
 
-Value value_now(const ChangeRule& rule, const Session& session, const Level& level) {
+Value value_now(const ChangeRule& rule, const Session& session) {
   const Node* board = session.seen().find("board");
   const Node* part = board != nullptr ? board->find(rule.part) : nullptr;
   const Node* written = part != nullptr ? part->find(rule.spec->name) : nullptr;
   if (written != nullptr) {
     if (const Parsed<Value> read = read_value(*rule.spec, *written)) return *read.value;
   }
-  const Board& untouched = level.untouched.board;
-  return rule.spec->get(untouched.parts[index(*untouched.find_part(rule.part))].kind->defaults());
+  // The default may come from the part's product.
+  const Board& run = session.board(0).playback.board();
+  return rule.spec->get(run.parts[index(*run.find_part(rule.part))].params);
 }
 
 std::vector<Value> values_of(const ChangeRule& rule) {
@@ -31,9 +31,46 @@ std::vector<Value> values_of(const ChangeRule& rule) {
   return values;
 }
 
+struct KnobWords {
+  std::string_view parameter;
+  const char *term, *gloss;
+};
+
+const KnobWords* knob_words(std::string_view parameter) {
+  static constexpr KnobWords kWords[] = {
+      {"prefetch", later("prefetch"), later("messages a worker holds at once")},
+      {"tries", later("delivery limit"), later("the queue gives up after so many")},
+      {"dead_letter_queue", later("dead-letter queue"), later("keeps what the queue gives up on")},
+      {"lease", later("visibility timeout"), later("without an ack, redeliver after")},
+      {"replicas", later("replicas"), later("machines that run the worker")},
+      {"workers", later("concurrency"), later("threads in each replica")},
+      {"batch", later("batch size"), later("messages handled together")},
+      {"lists_failures", later("partial batch response"), later("report which message failed")},
+      {"on_failure", later("error handling"), later("what the worker does on an error")},
+      {"requeue_after", later("retry backoff"), later("pause before a requeue")},
+      {"retry_pause", later("call backoff"), later("pause before calling again")},
+      {"record_kept_for", later("dedup retention"), later("how long IDs are remembered")},
+      {"confirm_timeout", later("publisher timeout"), later("the shop publishes again after")},
+      {"renew_every", later("heartbeat interval"), later("ask for more time every")},
+      {"ack_every", later("offset commit interval"), later("messages between two commits")},
+      {"drops_repeats_for", later("deduplication window"), later("the queue drops a repeat within")},
+      {"unique_record", later("unique constraint"), later("no ID can be inserted twice")},
+      {"timeout", later("function timeout"), later("a batch is killed after")},
+      {"redrive_every", later("redrive interval"), later("resend failed deliveries every")},
+      {"outlives_crash", later("persistence"), later("what survives a restart")},
+  };
+  for (const KnobWords& words : kWords) {
+    if (words.parameter == parameter) return &words;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
-std::string Knob::name() const { return with_words(rule->spec->name); }
+std::string Knob::name() const {
+  const KnobWords* words = knob_words(rule->spec->name);
+  return words != nullptr ? say(words->term) : with_words(rule->spec->name);
+}
 
 std::string Knob::value() const {
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
@@ -41,32 +78,8 @@ std::string Knob::value() const {
 }
 
 std::string Knob::means() const {
-  struct Meaning {
-    std::string_view name;
-    const char* words;
-  };
-  static constexpr std::array kMeanings{
-      Meaning{"prefetch", later("payments that a worker takes along")},
-      Meaning{"tries", later("how often it is sent, at most")},
-      Meaning{"dead_letter_queue", later("keeps what the queue gives up on")},
-      Meaning{"lease", later("with no answer, sent again after")},
-      Meaning{"replicas", later("machines that work side by side")},
-      Meaning{"workers", later("hands of each machine")},
-      Meaning{"batch", later("payments that are answered together")},
-      Meaning{"lists_failures", later("the answer says which one failed")},
-      Meaning{"on_failure", later("what the worker does after an error")},
-      Meaning{"requeue_after", later("pause before it is given back")},
-      Meaning{"retry_pause", later("with no answer, asked again after")},
-      Meaning{"record_kept_for", later("how long the notes are kept")},
-      Meaning{"confirm_timeout", later("the shop sends again after")},
-      Meaning{"renew_every", later("how often it asks for more time")},
-      Meaning{"ack_every", later("says how far it is after so many")},
-      Meaning{"drops_repeats_for", later("the queue knows a click again for")},
-      Meaning{"unique_record", later("no number can be written down twice")},
-  };
-  const auto found = std::find_if(kMeanings.begin(), kMeanings.end(),
-                                  [&](const Meaning& each) { return each.name == rule->spec->name; });
-  return say(found != kMeanings.end() ? std::string_view(found->words) : rule->spec->meaning);
+  const KnobWords* words = knob_words(rule->spec->name);
+  return say(words != nullptr ? std::string_view(words->gloss) : rule->spec->meaning);
 }
 
 std::vector<Knob> knobs_of(const Level& level, const Session& session) {
@@ -74,7 +87,7 @@ std::vector<Knob> knobs_of(const Level& level, const Session& session) {
   for (const ChangeRule& rule : level.lesson.may_change) {
     if (!rule.steps.empty()) continue;
     Knob knob{&rule, values_of(rule), 0};
-    const Value now = canonical(value_now(rule, session, level));
+    const Value now = canonical(value_now(rule, session));
     const auto found = std::find_if(knob.values.begin(), knob.values.end(),
                                     [&](const Value& value) { return canonical(value) == now; });
     // What the level begins with need not be one of those that it offers.

@@ -13,9 +13,9 @@ struct Knob {
   const ChangeRule* rule = nullptr;
   std::vector<Value> values;               // from the least to the most
   std::size_t now = 0;                     // which of them the board has
-  [[nodiscard]] std::string name() const;  // "dead letter queue"
+  [[nodiscard]] std::string name() const;  // the term used at work: "visibility timeout"
   [[nodiscard]] std::string value() const;
-  [[nodiscard]] std::string means() const;  // in a few words
+  [[nodiscard]] std::string means() const;  // the plain gloss
 };
 
 // Of the board as it stands, in the order of the level.

@@ -1,6 +1,9 @@
 #include "gui/logic/scene.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "sim/parts/broker.hpp"
 
 namespace ackboard {
 
@@ -10,7 +13,9 @@ std::size_t Customer::times(std::uint8_t effect) const {
   }));
 }
 
-Scene::Scene(const Board& board) : customers(board.jobs), board_(&board) {}
+Scene::Scene(const Board& board) : customers(board.jobs), board_(&board) {
+  if (board.has_entities) versions.assign(board.users_of(JobId{0}).entities, kNoJob);
+}
 
 const Held* Scene::attempt(AttemptKey key) const {
   const auto found =
@@ -18,9 +23,18 @@ const Held* Scene::attempt(AttemptKey key) const {
   return found == held.end() ? nullptr : &*found;
 }
 
-const Held* Scene::latest() const {
-  const auto found = std::find_if(held.rbegin(), held.rend(), [](const Held& each) { return each.runs; });
+const Held* Scene::latest(PartId replica) const {
+  const auto found = std::find_if(held.rbegin(), held.rend(), [&](const Held& each) {
+    return each.runs && (replica == kNoPart ? is_on_stage(*board_, each.part) : each.part == replica);
+  });
   return found == held.rend() ? nullptr : &*found;
+}
+
+bool Scene::has_ahead(const Held& attempt, bool charge) const {
+  const std::vector<BoardStep>& steps = steps_of(attempt.part);
+  return std::any_of(steps.begin() + (attempt.done + 1), steps.end(), [&](const BoardStep& step) {
+    return has_effect(step.role) && (step.effect == money_of(*board_)) == charge;
+  });
 }
 
 const std::vector<BoardStep>& Scene::steps_of(PartId worker) const {
@@ -31,7 +45,8 @@ int Scene::standing(const Held& attempt) const {
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
   const auto next = static_cast<std::size_t>(attempt.done + 1);
   if (next >= steps.size() || attempt.is_known || attempt.failed) return attempt.done;
-  const bool is_long = has_effect(steps[next].role) || attempt.waits;
+  const bool is_long =
+      has_effect(steps[next].role) || steps[next].role == StepRole::publishes || attempt.waits;
   return is_long || attempt.done < 0 ? attempt.done + 1 : attempt.done;
 }
 
@@ -62,7 +77,7 @@ void Scene::take(const Entry& entry) {
     case What::crashed:
       forget_erased();
       broken.push_back({entry.part});
-      if (const Held* attempt = latest(); attempt != nullptr && attempt->part == entry.part)
+      if (const Held* attempt = latest(entry.part))
         broken.back() = {entry.part, attempt->done, attempt->job, attempt->opened};
       return;
     case What::restarted:
@@ -85,21 +100,63 @@ void Scene::take(const Entry& entry) {
   take_of_queue(entry);
   take_of_attempt(entry);
   take_effect(entry);
+  take_version(entry);
+  if (entry.what > What::end_of_built_in) take_claim(entry);
+}
+
+void Scene::take_claim(const Entry& entry) {
+  const std::string_view name = name_of(entry.what);
+  const bool claims = name == "claimed", writes = claims || name == "claim_completed";
+  if (writes || name == "claim_released" || name == "claim_expired")
+    std::erase_if(notes,
+                  [&](const Note& note) { return note.keeper == entry.part && note.job == entry.job; });
+  if (writes) notes.push_back({entry.part, entry.job, Writing::ink, {entry.message, entry.delivery}, claims});
+}
+
+// The trace has the write first, and then says whether its condition failed.
+void Scene::take_version(const Entry& entry) {
+  if (versions.empty()) return;
+  JobId& version = versions[index(entry.job) % versions.size()];
+  Customer& customer = customers[index(entry.job)];
+  const bool writes =
+      entry.what == What::applied || entry.what == What::unchanged || entry.what == What::rewritten;
+  if (writes && board_->effects_of(entry.job)[entry.detail].sets)
+    replaced_ = std::exchange(version, entry.job);
+  if (entry.what == What::overwrote) customer.overwrote = true;
+  if (entry.what == What::kept_newer) customer.kept_newer = true, version = replaced_;
 }
 
 void Scene::take_of_queue(const Entry& entry) {
   Kept* copy = kept(entry.message);
   switch (entry.what) {
     case What::stored:
-      queue.push_back({entry.job, entry.message});
+      queue.push_back({entry.job, entry.message, entry.part});
+      if (entry.part != broker_of(*board_)) std::erase(relayed, entry.job);
+      return;
+    case What::put_in_outbox:
+      return outbox.push_back(entry.job);
+    case What::published:
+      if (entry.part != relay_of(*board_)) return;
+      std::erase(outbox, entry.job);
+      return relayed.push_back(entry.job);
+    case What::redriven:
+      customers[index(entry.job)].set_aside = false;
+      std::erase(set_aside, entry.job);
+      [[fallthrough]];
+    case What::reopened:
+      if (copy == nullptr) queue.push_back({entry.job, entry.message, entry.part, 1});
       return;
     case What::sent:
       forget_erased();
       if (copy != nullptr) copy->deliveries = entry.delivery;
       if (copy != nullptr) copy->is_out = true;
+      [[fallthrough]];
+    case What::renewed:
+      if (copy != nullptr) copy->leased = entry.at;
       return;
     case What::returned:
     case What::lease_ended:
+    case What::send_failed:
       if (copy != nullptr) copy->is_out = false;
       return;
     case What::dead_lettered:
@@ -119,10 +176,11 @@ void Scene::take_of_queue(const Entry& entry) {
   std::erase_if(queue, [&](const Kept& each) { return each.message == entry.message; });
 }
 
-std::size_t Scene::free_seat() const {
+std::size_t Scene::free_seat(PartId replica) const {
   std::size_t seat = 0;
-  while (
-      std::any_of(held.begin(), held.end(), [&](const Held& each) { return each.runs && each.seat == seat; }))
+  while (std::any_of(held.begin(), held.end(), [&](const Held& each) {
+    return each.runs && each.part == replica && each.seat == seat;
+  }))
     ++seat;
   return seat;
 }
@@ -143,10 +201,18 @@ void Scene::take_of_attempt(const Entry& entry) {
     return held.push_back({entry.job, {entry.message, entry.delivery}, entry.part}), void();
   Held* attempt = held_by(entry);
   if (attempt == nullptr) return;
+  if (finds_key(entry.what)) return attempt->waits = false, find_known(*attempt);
   switch (entry.what) {
+    case What::lease_ended:
+      attempt->is_late = true;
+      return;
+    case What::recognized:
+      return advance(*attempt, StepRole::calls);
+    case What::put_in_outbox:
+      return advance(*attempt, StepRole::publishes);
     case What::attempt_started:
       // The latest stands last.
-      attempt->seat = free_seat();
+      attempt->seat = free_seat(attempt->part);
       attempt->runs = true;
       std::rotate(held.begin() + (attempt - held.data()), held.begin() + (attempt - held.data()) + 1,
                   held.end());
@@ -168,10 +234,6 @@ void Scene::take_of_attempt(const Entry& entry) {
         notes.push_back(
             {entry.part, entry.job, attempt->opened >= 0 ? Writing::pencil : Writing::ink, attempt->key});
       return;
-    case What::suppressed:
-      attempt->waits = false;
-      find_known(*attempt);
-      return;
     case What::called:
       attempt->asks = true;
       return;
@@ -191,6 +253,7 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::marked:
       return advance(*attempt, StepRole::acknowledges);
     case What::threw:
+    case What::timed_out:
     case What::failed:
       attempt->failed = true;
       return;
@@ -203,6 +266,7 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::applied:
     case What::applied_again:
     case What::unchanged:
+    case What::rewritten:
       return;  // take_effect advances the attempt
     default:
       const bool has_next = attempt->done + 1 < static_cast<int>(steps_of(attempt->part).size());
@@ -215,7 +279,8 @@ void Scene::take_effect(const Entry& entry) {
   if (entry.what == What::rolled_back)
     return erase({entry.message, entry.delivery});  // its worker may be gone
   const bool is_done = entry.what == What::applied || entry.what == What::applied_again;
-  if (!is_done && entry.what != What::effect_done && entry.what != What::unchanged) return;
+  const bool is_repeat = entry.what == What::unchanged || entry.what == What::rewritten;
+  if (!is_done && !is_repeat && entry.what != What::effect_done) return;
   const AttemptKey key{entry.message, entry.delivery};
   if (Held* attempt = held_by(entry)) {
     const bool is_call = board_->parts[index(entry.part)].role == Role::called;
@@ -223,13 +288,14 @@ void Scene::take_effect(const Entry& entry) {
       advance(*attempt, is_call ? StepRole::calls : StepRole::applies, entry.detail);
     attempt->asks = false;
   }
-  if (entry.what == What::unchanged) return;
   std::vector<Taken>& taken = customers[index(entry.job)].taken;
   const auto noted = std::find_if(taken.begin(), taken.end(), [&](const Taken& each) {
     return each.by == key && each.effect == entry.detail && each.ink == Writing::pencil;
   });
   const bool again = entry.what == What::applied_again;
-  if (is_done && noted != taken.end()) {
+  if (is_repeat) {
+    if (noted != taken.end()) taken.erase(noted);
+  } else if (is_done && noted != taken.end()) {
     noted->ink = Writing::ink;
     noted->again = again;
   } else {
@@ -269,6 +335,41 @@ PartId worker_of(const Board& board) {
                                   [](const Part& part) { return part.role == Role::consumer; });
   return found == board.parts.end() ? kNoPart
                                     : PartId{static_cast<std::uint16_t>(found - board.parts.begin())};
+}
+
+bool is_on_stage(const Board& board, PartId part) {
+  return board.parts[index(part)].first_replica == index(worker_of(board));
+}
+
+std::size_t replica_index(const Board& board, PartId part) {
+  const Part& replica = board.parts[index(part)];
+  return static_cast<std::size_t>(std::count_if(board.parts.data(), &replica, [&](const Part& each) {
+    return each.first_replica == replica.first_replica;
+  }));
+}
+
+PartId broker_of(const Board& board) {
+  return board.links[index(board.parts[index(worker_of(board))].links.front())].server;
+}
+
+Duration lease_of(const Board& board, std::uint32_t delivery) {
+  const QueueKind& kind = *board.parts[index(broker_of(board))].queue_kind;
+  const auto& params = board.params<BrokerParams>(broker_of(board));
+  if (kind.is_sender) return params.response_timeout;
+  if (!kind.is_timed()) return {};
+  if (params.backoff.empty()) return params.lease;
+  return params.backoff[std::clamp<std::size_t>(delivery, 1, params.backoff.size()) - 1];
+}
+
+PartId relay_of(const Board& board) {
+  for (const Link& link : board.links) {
+    if (link.talk == Talk::relaying) return link.client;
+  }
+  return kNoPart;
+}
+
+bool finds_key(What what) {
+  return what == What::suppressed || (what > What::end_of_built_in && name_of(what) == "found_completed");
 }
 
 bool is_elsewhere(const Board& board) {

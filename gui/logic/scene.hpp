@@ -37,6 +37,8 @@ struct Customer {
   bool told_failed = false;  // although it may have been charged
   bool is_lost = false;      // nothing holds the payment any more, and it was not charged
   bool set_aside = false;
+  bool overwrote = false;   // its write replaced a newer version
+  bool kept_newer = false;  // its conditional write was skipped
 
   // How often that effect stands there in ink.
   [[nodiscard]] std::size_t times(std::uint8_t effect) const;
@@ -46,7 +48,9 @@ struct Customer {
 struct Kept {
   JobId job = kNoJob;
   MessageId message = kNoMessage;
+  PartId broker = kNoPart;
   std::uint32_t deliveries = 0;  // so far
+  Time leased{};                 // when it was last sent, or its lease renewed
   bool is_out = false;           // handed to a worker, which has not answered
 };
 
@@ -56,13 +60,14 @@ struct Held {
   AttemptKey key{};
   PartId part = kNoPart;
   bool runs = false;      // else it waits in the worker's buffer
-  std::size_t seat = 0;   // of those that run at once each has one, from 0
+  std::size_t seat = 0;   // the thread of its replica, from 0
   int done = -1;          // the last step that was done; -1: none
   int opened = -1;        // the step that opened the transaction that is open
   bool waits = false;     // for another that has written the same number down and has not committed
   bool is_known = false;  // the number was there: it skips to the end
   bool asks = false;      // somebody else's system, and has no answer
   bool failed = false;
+  bool is_late = false;  // its lease has ended, so another worker may get the message
 };
 
 struct Note {
@@ -70,6 +75,7 @@ struct Note {
   JobId job = kNoJob;
   Writing ink = Writing::ink;
   AttemptKey by{};
+  bool is_claim = false;  // started, and not completed
 };
 
 // Where a worker died: it shows until that worker is up again.
@@ -93,10 +99,15 @@ class Scene {
   std::vector<Customer> customers;  // by job
   std::vector<Broken> broken;
   std::vector<JobId> set_aside;
+  std::vector<JobId> outbox;    // committed rows that no relay has published
+  std::vector<JobId> relayed;   // published by a relay, and not yet stored
+  std::vector<JobId> versions;  // for each entity, the job whose value it has; kNoJob: none yet
 
   [[nodiscard]] const Held* attempt(AttemptKey key) const;
-  // Who runs the handler, in the order of starting.
-  [[nodiscard]] const Held* latest() const;
+  // The attempt that started last at this replica; by default, at any replica of the worker on the stage.
+  [[nodiscard]] const Held* latest(PartId replica = kNoPart) const;
+  // Whether a step after the one at which the attempt stands has the charge, or has another effect.
+  [[nodiscard]] bool has_ahead(const Held& held, bool charge) const;
   // The step at which an attempt stands: the one that takes its time now, else the last that was done.
   [[nodiscard]] int standing(const Held& held) const;
   [[nodiscard]] const std::vector<BoardStep>& steps_of(PartId worker) const;
@@ -105,15 +116,18 @@ class Scene {
   void take_of_queue(const Entry& entry);
   void take_of_attempt(const Entry& entry);
   void take_effect(const Entry& entry);
+  void take_claim(const Entry& entry);
+  void take_version(const Entry& entry);
   void erase(AttemptKey key);
   void advance(Held& held, StepRole role, std::uint8_t effect = 0xFF);
   void find_known(Held& attempt);
   void forget_erased();
-  [[nodiscard]] std::size_t free_seat() const;
+  [[nodiscard]] std::size_t free_seat(PartId replica) const;
   Kept* kept(MessageId message);
   Held* held_by(const Entry& entry);
 
   const Board* board_;
+  JobId replaced_ = kNoJob;  // the version that the latest write would replace
 };
 
 // Which of the jobs' effects is the money: the charge, or the first.
@@ -128,6 +142,18 @@ int step_with(const std::vector<Step>& steps, StepRole role) {
 }
 // The worker on the stage: the part that broker links deliver to.
 PartId worker_of(const Board& board);
+// Whether the part is a replica of that worker.
+bool is_on_stage(const Board& board, PartId part);
+// Which replica of its component the part is, from 0.
+std::size_t replica_index(const Board& board, PartId part);
+// The broker that delivers to that worker.
+PartId broker_of(const Board& board);
+// How long that broker waits for the acknowledgment of this delivery, from 1. Zero if it has no such limit.
+Duration lease_of(const Board& board, std::uint32_t delivery);
+// The first relay, which publishes an outbox to another broker; kNoPart if there is none.
+PartId relay_of(const Board& board);
+// Whether the event ends a handler early because a deduplication table or a cache has the key.
+bool finds_key(What what);
 // Whether the customers' money is at somebody else's, where no rollback reaches.
 bool is_elsewhere(const Board& board);
 

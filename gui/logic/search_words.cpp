@@ -29,12 +29,13 @@ std::string failure_summary(const SearchResult& result) {
 std::string star_summary(const SearchResult& result) {
   const std::uint64_t tried = single_faults_tried(result);
   if (fails_only_by_timing(result))
-    return say("A mishap does harm if its timing is unlucky. Choose the red one to see it.");
+    return say("A fault breaks a goal if its timing is unlucky. Choose the red square to see it.");
   if (tried > 0 && result.depths[1].broken > 0)
-    return say("{1} of {2} mishaps do harm. Choose a red one to see it.", {result.depths[1].broken, tried});
-  if (!result.exhausted) return say("One run never ends, so not every mishap could be tried.");
-  if (result.timings.safe == 0) return say("{1} mishaps tried, no harm", {tried});
-  return say("{1} mishaps and {2} other timings tried, no harm", {tried, result.timings.safe});
+    return say("{1} of {2} faults break a goal. Choose a red square to see one.",
+               {result.depths[1].broken, tried});
+  if (!result.exhausted) return say("One run never ends, so not every fault could be tried.");
+  if (result.timings.safe == 0) return say("{1} faults tried, no harm", {tried});
+  return say("{1} faults and {2} other timings tried, no harm", {tried, result.timings.safe});
 }
 
 }  // namespace ackboard

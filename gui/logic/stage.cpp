@@ -7,6 +7,7 @@ namespace ackboard {
 
 void Stage::set_act(Act act) {
   act_ = act;
+  shows_second_page = false;
   playing_ = act == Act::run || act == Act::arrival;
   if (act != Act::arrival) wanted_.reset();
 }

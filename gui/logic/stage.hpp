@@ -58,6 +58,8 @@ class Stage {
   void go_to(Duration now);
   void step(bool forwards);  // to the next thing worth a look, or the one before
   Tempo tempo = Tempo::normal;
+  // A phone shows the settings instead of the steps, or the rest of the lesson. Each act resets it.
+  bool shows_second_page = false;
 
   // For the person that much time passes. True if the run came to its end by that.
   bool pass(Duration passed);

@@ -10,12 +10,8 @@
 namespace ackboard {
 namespace {
 
-StepLine line_with(std::string does, std::string means, std::string tag = {}) {
-  StepLine line;
-  line.tag = tag.empty() ? does : std::move(tag);
-  line.does = std::move(does);
-  line.means = std::move(means);
-  return line;
+StepLine line_with(const char* term, std::string does, std::string title = {}) {
+  return {{}, std::move(title), say(term), std::move(does)};
 }
 
 std::string member_text(const Node& step, std::string_view member) {
@@ -23,83 +19,88 @@ std::string member_text(const Node& step, std::string_view member) {
   return found != nullptr ? found->text : std::string();
 }
 
-// What names the payment, to a record or to somebody who is called.
-std::string number_words(const std::string& key) {
-  if (key == "business_id") return say("payment’s number");
-  if (key == "message_id") return say("message’s number");
-  if (key == "delivery_tag") return say("delivery’s number");
-  if (key == "fresh") return say("new number each time");
-  if (key == "per_call") return say("a number for this try");
-  return say("no number");
+// What names the payment, to a record or to the bank.
+std::string key_words(const std::string& key) {
+  if (key == "business_id") return say("payment ID");
+  if (key == "message_id") return say("message ID");
+  if (key == "delivery_tag") return say("delivery tag");
+  return key == "per_call" ? say("key per call") : say("random key");
 }
 
 StepLine effect_line(const Node& step) {
   const std::string name = member_text(step, "name"), what = with_words(name);
   if (name.empty() || name == "charge")
-    return line_with(say("take $20"),
-                     say("Take $20 from the customer’s account, which is in our own books."));
+    return line_with(later("side effect"), say("take $20 from the account"));
   if (step.find("only_if") != nullptr)
-    return line_with(say("set if newer: {1}", {what}),
-                     say("Set {1}, unless a newer version is there.", {what}));
+    return line_with(later("conditional write"), say("set the {1}, unless it is newer", {what}));
   if (member_text(step, "does") == "set")
-    return line_with(say("set: {1}", {what}),
-                     say("Set it in our own books: {1}. A second time changes nothing.", {what}));
-  return line_with(say("add: {1}", {what}), say("Add a row to our own books: {1}.", {what}));
+    return line_with(later("upsert"), say("set the {1}; a repeat adds no row", {what}));
+  return line_with(later("insert"), say("add a row: {1}", {what}));
 }
 
 StepLine call_line(const Node& step) {
   const std::string name = member_text(step, "name"), key = step_key(step);
   const std::string timeout = member_text(step, "timeout");
-  const std::string what = name.empty() || name == "charge" ? say("charge the card") : with_words(name);
-  std::string stated, means = say("Ask the other company: {1}.", {what});
-  const auto state = [&](const std::string& words) { stated += (stated.empty() ? "" : " · ") + words; };
-  if (key != "none") {
-    state(number_words(key));
-    means += " " + say("With it goes: {1}.", {number_words(key)});
-  }
-  if (!timeout.empty()) {
-    state(say("waits {1}", {timeout}));
-    means += " " + say("Wait {1} for the answer.", {timeout});
-  }
-  return line_with(stated.empty() ? what : what + " · " + stated, means, stated);
+  const bool has_key = key != "none";
+  std::string does = !name.empty() && name != "charge" ? with_words(name)
+                     : has_key                         ? say("charge once per key")
+                                                       : say("charge on every call");
+  if (!timeout.empty()) does = say("{1}; wait {2}", {does, timeout});
+  return line_with(has_key ? later("idempotency key") : later("no idempotency key"), does,
+                   has_key ? "call + " + key_words(key) : "");
 }
 
-StepLine record_line(const Node& step, StepRole role) {
+StepLine record_line(const Node& step, const StepKind& kind) {
   const std::string key = step_key(step);
-  const bool is_usual = key == "business_id", looks = role == StepRole::looks_up;
-  const std::string number = is_usual ? say("number") : number_words(key);
-  return line_with(looks ? say("look for the {1}", {number}) : say("write the {1} down", {number}),
-                   looks ? say("Look for the {1}. If it is there, skip to “done”.", {number})
-                         : say("Write the {1} down. If it is there, skip to “done”.", {number}));
+  const std::string title = key == "business_id" ? "" : std::string(kind.name) + " + " + key_words(key);
+  if (kind.role == StepRole::looks_up)
+    return line_with(later("dedup lookup"), say("look for the ID; if it is there, skip to ack"), title);
+  return line_with(later("unique constraint"), say("insert the ID; if it is there, skip to ack"), title);
 }
 
-StepLine line_of(const Node& step, const StepKind& kind) {
+StepLine cache_line(const Node& step, const StepKind& kind) {
+  const std::string ttl = member_text(step, "ttl"), busy = member_text(step, "on_busy");
+  const std::string title = ttl.empty() ? "" : say("{1}, TTL {2}", {kind.name, ttl});
+  if (kind.name == "complete") return line_with("SET", say("mark the ID as done"), title);
+  if (kind.name != "claim") return line_with("", say(kind.meaning));
+  return line_with("SET NX",
+                   busy == "requeue" ? say("lock the ID; if it is locked, requeue")
+                   : busy == "wait"  ? say("lock the ID; if it is locked, wait")
+                                     : say("lock the ID; if it is locked, skip to ack"),
+                   title);
+}
+
+StepLine ack_line(const QueueKind* queue) {
+  if (queue != nullptr && queue->has_positions)
+    return line_with(later("offset commit"), say("tell the broker “done up to here”"));
+  if (queue != nullptr && queue->is_sender) return line_with("HTTP 200", say("tell the sender “done”"));
+  return line_with(later("acknowledgment"), say("tell the queue “done”"));
+}
+
+StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue) {
   switch (kind.role) {
     case StepRole::opens:
-      return line_with(say("from here on: in pencil"),
-                       say("What follows is in pencil: it can still be erased."), say("pencil from here"));
+      return line_with(later("transaction"), say("what follows can be rolled back"));
     case StepRole::closes:
-      return line_with(say("ink it: now it counts"), say("What was in pencil is inked, all at once."));
+      return line_with(later("transaction"), say("make all of it count, at once"));
     case StepRole::looks_up:
     case StepRole::records:
-      return record_line(step, kind.role);
+      return record_line(step, kind);
     case StepRole::applies:
       return effect_line(step);
     case StepRole::calls:
       return call_line(step);
     case StepRole::acknowledges:
-      return line_with(say("tell the queue “done”"),
-                       say("Tell the queue “done”. It then forgets the payment."), say("say “done”"));
+      return ack_line(queue);
     case StepRole::publishes:
-      return line_with(say("put a note in the out tray"),
-                       say("Put a note for others in the out tray. Somebody else takes it from there."),
-                       say("out tray"));
+      return line_with(later("outbox table"), say("add a row; a relay publishes it later"),
+                       say("write to outbox"));
     case StepRole::saves:
-      return line_with(say("keep the answer"), say("Write the answer down beside the number."));
+      return line_with(later("stored response"), say("keep the result beside the ID"));
     case StepRole::custom:
-      return line_with(with_words(kind.name), say(kind.meaning));
+      break;
   }
-  return {};
+  return cache_line(step, kind);
 }
 
 // Precondition: the document has a board.
@@ -116,15 +117,14 @@ bool can_call(const Node& document, std::string_view part) {
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
 
-StepLine step_line(const Node& step) {
+StepLine step_line(const Node& step, const QueueKind* queue) {
   const StepKind* kind = find_step_kind(step_name(step));
-  StepLine line = kind != nullptr ? line_of(step, *kind) : StepLine{};
-  if (kind == nullptr) line.name = step_name(step);
-  if (kind == nullptr) return line;
-  line.name = kind->name;
-  line.role = kind->role;
+  StepLine line = kind != nullptr ? line_of(step, *kind, queue) : StepLine{};
+  line.name = step_name(step);
+  if (line.title.empty()) line.title = line.name;
+  if (kind != nullptr) line.role = kind->role;
   if (const std::string required = member_text(step, "requires"); !required.empty())
-    line.means += " " + say("It needs {1} first.", {with_words(required)});
+    line.does = say("{1}; needs {2} first", {line.does, with_words(required)});
   return line;
 }
 
@@ -135,9 +135,9 @@ Node handler_in(const Node& document, std::string_view part) {
   return handler != nullptr ? as_it_runs(*handler, can_call(document, part)) : usual_handler();
 }
 
-std::vector<StepLine> lines_in(const Node& document, std::string_view part) {
+std::vector<StepLine> lines_in(const Node& document, std::string_view part, const QueueKind* queue) {
   std::vector<StepLine> lines;
-  for (const Node& step : handler_steps(handler_in(document, part))) lines.push_back(step_line(step));
+  for (const Node& step : handler_steps(handler_in(document, part))) lines.push_back(step_line(step, queue));
   return lines;
 }
 

@@ -15,13 +15,21 @@ namespace ackboard {
 // The headline at the end. `scene`: as all stands then.
 Saying tell_outcome(const BoardRun& run, const Scene& scene);
 
-// What a measure is called on the stage: "paid twice" for duplicates.
+// What a measure is called on the stage: "redeliveries".
 std::string measure_words(const MeasureKind& measure, const Board& board);
 
-// "done after 42.1 s, wanted under 40 s".
+// "completion time: 42.1 s (needs: under 40 s)".
 std::string goal_words(const GoalResult& goal, const Board& board);
 
-// What the third star of a level asks for: "all done after: under 9 s · sent again: at most 3".
+// How many steps of the level's board belong to handlers that the player cannot change. Counts leave them
+// out.
+std::size_t fixed_steps(const Level& level);
+
+// Whether the run missed a goal about duplicated, lost or stale effects, and not only one such as time or
+// cost.
+bool is_incorrect(const BoardRun& run);
+
+// What the third star of a level asks for: "completion time under 9 s · at most 3 steps".
 std::string par_words(const Level& level);
 
 // What kept this board from harm, or did the harm, and the entry to look at; kNoEntry: nothing to be seen.
@@ -31,7 +39,7 @@ struct Telling {
 };
 Telling tell_why(const BoardRun& run, const Scene& scene);
 
-// What a transaction of this board can take back, and what not; empty if it has none.
+// What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);
 
 }  // namespace ackboard

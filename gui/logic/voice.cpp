@@ -37,42 +37,88 @@ struct Said {
   Saying saying;
 };
 
+// What is said of an event whatever the board. {1} is the payment, and {2} the customer.
+struct EventLine {
+  std::string_view event;
+  Weight weight;
+  const char *headline, *sentence = "";
+};
+constexpr EventLine kEventLines[] = {
+    {"acknowledgment_lost", Weight::lost, later("The ack for {1} is lost."),
+     later("Nobody hears “done”, so payment {1} counts as unfinished.")},
+    {"delivery_lost", Weight::lost, later("Payment {1} is lost on its way."),
+     later("The worker never sees this delivery.")},
+    {"publish_lost", Weight::lost, later("Payment {1} does not reach the queue.")},
+    {"confirm_lost", Weight::lost, later("The publisher confirm for {1} is lost."),
+     later("The shop does not know that it arrived, and will publish it again.")},
+    {"asked_again", Weight::again, later("{2} clicks “Pay” again.")},
+    {"ignored", Weight::again, later("The queue drops a repeat of {1}."),
+     later("It came within the deduplication window.")},
+    {"request_lost", Weight::lost, later("The worker’s request is lost.")},
+    {"answer_lost", Weight::lost, later("The response is lost."),
+     later("The worker cannot know whether its request worked.")},
+    {"waiting_for_key", Weight::again, later("Two workers race for {1}."),
+     later("The unique constraint makes the second wait for the first one’s transaction.")},
+    {"recognized", Weight::again, later("The bank knows the idempotency key of {1}."),
+     later("It charges nothing, and repeats its first response.")},
+    {"still_busy", Weight::again, later("The bank is still busy with {1}."),
+     later("It responds 409, and starts no second charge.")},
+    {"error_answered", Weight::lost, later("The request for {1} ends in an error.")},
+    {"threw", Weight::lost, later("The worker fails at payment {1}.")},
+    {"commit_refused", Weight::lost, later("The database refuses the commit."),
+     later("Another transaction has inserted that ID meanwhile.")},
+    {"dead_lettered", Weight::crash, later("Payment {1} goes to the dead-letter queue."),
+     later("It stays there until it is redriven.")},
+    {"redriven", Weight::again, later("Payment {1} is redriven."),
+     later("It leaves the dead-letter queue, and is delivered again.")},
+    {"dropped", Weight::crash, later("Payment {1} is thrown away."),
+     later("It has no delivery left, and there is no dead-letter queue.")},
+    {"told_failed", Weight::lost, later("{2} is told that it failed.")},
+    {"renewed", Weight::usual, later("The worker sends a heartbeat for {1}."),
+     later("The visibility timeout starts again.")},
+    {"member_gone", Weight::crash, later("Rebalance!"),
+     later("The partitions are assigned again, and each reader starts at the committed offset.")},
+    {"put_in_outbox", Weight::usual, later("The outbox has a row for {1}."),
+     later("The relay reads it, and publishes it to the second queue.")},
+    {"send_failed", Weight::again, later("The webhook for {1} gets no 200."),
+     later("The sender counts the delivery as failed.")},
+    {"timed_out", Weight::crash, later("The function times out at {1}."),
+     later("It is killed, and its whole batch stays unacknowledged.")},
+    {"overwrote", Weight::money, later("The older event {1} overwrites a newer one.")},
+    {"kept_newer", Weight::again, later("Event {1} is out of date."),
+     later("The conditional write keeps the newer version.")},
+    {"claim_busy", Weight::again, later("Payment {1} is claimed already."),
+     later("A claim shows that a worker started, not that it finished.")},
+    {"claim_expired", Weight::again, later("The key of {1} has expired."),
+     later("Its TTL is over, so the next claim succeeds.")},
+    {"keys_erased", Weight::crash, later("The crash erases all keys."), later("They were only in memory.")},
+};
+
 // Tells entries of a trace one after the other; `scene` stands as it was before the entry.
 class Teller {
  public:
   explicit Teller(const BoardRun& run)
-      : run_(run), board_(run.playback.board()), elsewhere_(is_elsewhere(board_)) {}
+      : run_(run),
+        board_(run.playback.board()),
+        elsewhere_(is_elsewhere(board_)),
+        queue_(*board_.parts[index(broker_of(board_))].queue_kind) {}
 
   std::optional<Said> tell(const Entry& entry, const Scene& scene) const {
     const Filling number(entry.job == kNoJob ? 0U : job_number(entry.job));
     const std::string who = entry.job == kNoJob ? std::string() : customer_name(entry.job);
+    if (finds_key(entry.what)) return tell_known(entry, scene, who, number);
+    for (const EventLine& line : kEventLines) {
+      if (line.event == name_of(entry.what))
+        return Said{
+            line.weight,
+            {say(line.headline, {number, who}), *line.sentence != 0 ? say(line.sentence, {number}) : ""}};
+    }
     switch (entry.what) {
-      case What::acknowledgment_lost:
-        return Said{Weight::lost,
-                    {say("The answer for {1} got lost.", {number}),
-                     say("The queue heard no “done”, so it keeps payment {1}.", {number})}};
-      case What::delivery_lost:
-        return Said{Weight::lost,
-                    {say("Payment {1} got lost on its way.", {number}), say("The queue still has it.")}};
-      case What::publish_lost:
-        return Said{Weight::lost, {say("{1}’s payment did not reach the queue.", {who}), {}}};
-      case What::confirm_lost:
-        return Said{Weight::lost,
-                    {say("The shop does not hear that payment {1} arrived.", {number}),
-                     say("It will send it once more.")}};
       case What::published:
         if (entry.delivery < 2) return std::nullopt;
         return Said{Weight::again,
-                    {say("The shop sends payment {1} once more.", {number}),
+                    {say("Payment {1} is published again.", {number}),
                      say("Now there may be two messages about one payment.")}};
-      case What::asked_again:
-        return Said{Weight::again, {say("{1} clicks “Pay” again.", {who}), {}}};
-      case What::request_lost:
-        return Said{Weight::lost, {say("The worker’s question got lost."), say("Nobody was charged.")}};
-      case What::answer_lost:
-        return Said{Weight::lost,
-                    {say("The answer of the other company got lost."),
-                     say("It has done its part, and the worker does not know.")}};
       case What::received:
         return tell_delivery(entry, number);
       case What::frozen:
@@ -89,42 +135,10 @@ class Teller {
         if (entry.detail != 0)
           return Said{Weight::again,
                       {say("Payment {1} has waited long enough.", {number}),
-                       say("It was given back with a delay, and the queue may now send it again.")}};
+                       say("Its retry backoff is over, so it can be delivered again.")}};
         return Said{Weight::again,
-                    {say("The queue stops waiting for {1}.", {number}),
-                     say("It heard no “done” in time, so somebody else may have it.")}};
-      case What::waiting_for_key:
-        return Said{Weight::again,
-                    {say("Somebody is at {1} already.", {number}),
-                     say("Its number is written down in pencil. This worker waits.")}};
-      case What::suppressed:
-        return tell_known(entry, scene, who, number);
-      case What::recognized:
-        return Said{Weight::again,
-                    {say("The other company knows number {1}.", {number}),
-                     say("It charges nothing, and gives its first answer again.")}};
-      case What::still_busy:
-        return Said{Weight::again,
-                    {say("The other company is still busy with {1}.", {number}),
-                     say("It does not begin a second time.")}};
-      case What::error_answered:
-        return Said{Weight::lost, {say("The other company answers with an error."), {}}};
-      case What::threw:
-        return Said{Weight::lost, {say("The worker fails at payment {1}.", {number}), {}}};
-      case What::commit_refused:
-        return Said{Weight::lost,
-                    {say("The database refuses to ink it."),
-                     say("Somebody else has written that number meanwhile.")}};
-      case What::dead_lettered:
-        return Said{Weight::crash,
-                    {say("Payment {1} is set aside.", {number}),
-                     say("The queue gives up on it, and a person can look at it.")}};
-      case What::dropped:
-        return Said{Weight::crash,
-                    {say("Payment {1} is thrown away.", {number}),
-                     say("The queue gives up on it, and there is no place to keep it.")}};
-      case What::told_failed:
-        return Said{Weight::lost, {say("{1} is told that it failed.", {who}), {}}};
+                    {say("The visibility timeout of {1} runs out.", {number}),
+                     say("No ack came in time, so the queue may give it to another worker.")}};
       case What::crashed:
         return tell_crash(entry, scene);
       case What::applied_again:
@@ -146,11 +160,12 @@ class Teller {
   }
 
  private:
-  static std::optional<Said> tell_delivery(const Entry& entry, const Filling& number) {
+  [[nodiscard]] std::optional<Said> tell_delivery(const Entry& entry, const Filling& number) const {
     if (entry.delivery < 2) return std::nullopt;
     return Said{Weight::again,
-                {say("Payment {1} comes again.", {number}),
-                 say("The queue heard no “done” for it, so it has to send it once more.")}};
+                {say("Payment {1} is redelivered.", {number}),
+                 queue_.has_positions ? say("Its offset was not committed, so it is read again.")
+                                      : say("No ack arrived for it, so it is sent once more.")}};
   }
 
   [[nodiscard]] std::optional<Said> tell_second(const Entry& entry, const std::string& who,
@@ -162,34 +177,34 @@ class Teller {
     return Said{
         Weight::money,
         {say("{1} paid twice.", {who}),
-         came_again ? say("The queue sent payment {1} again, and nobody knew that it was paid.", {number})
+         came_again ? say("Payment {1} was redelivered, and nothing stopped the second charge.", {number})
                     : say("Payment {1} was taken a second time.", {number})}};
   }
 
-  // The number was there: in time, too late, or though nobody has paid.
-  [[nodiscard]] std::optional<Said> tell_known(const Entry& entry, const Scene& scene, const std::string& who,
+  // The key was there: in time, too late, or though nobody has paid.
+  [[nodiscard]] std::optional<Said> tell_known(const Entry& entry, Scene scene, const std::string& who,
                                                const Filling& number) const {
+    scene.take(entry);
     const Customer& customer = scene.customers[index(entry.job)];
     const AttemptKey key{entry.message, entry.delivery};
+    const std::string found = say("ID {1} is recorded already.", {number});
     const bool is_own = std::any_of(scene.notes.begin(), scene.notes.end(), [&](const Note& note) {
       return note.job == entry.job && note.by == key && note.ink != Writing::erased;
     });
     if (is_own)
-      return Said{Weight::again,
-                  {say("{1} is written down: by this worker itself, just now.", {number}),
-                   say("So it skips to “done”.")}};
+      return Said{Weight::again, {found, say("This worker has just recorded it, and now skips to ack.")}};
     const bool took = std::any_of(customer.taken.begin(), customer.taken.end(), [&](const Taken& each) {
       return each.by == key && each.effect == money_of(board_) && each.ink == Writing::ink;
     });
     if (took)
-      return Said{Weight::money,
-                  {say("{1} is written down already. Too late: {2} was charged.", {number, who}),
-                   say("This worker looked only after it had taken the money.")}};
-    const std::string skips = say("The worker skips to “done”.");
+      return Said{Weight::money, {found, say("That is too late: this worker has charged {1}.", {who})}};
     if (customer.times(money_of(board_)) == 0)
-      return Said{Weight::money,
-                  {say("{1} is written down already. But {2} has not paid.", {number, who}), skips}};
-    return Said{Weight::again, {say("{1} is written down already. No charge.", {number}), skips}};
+      return Said{Weight::money, {found, say("The worker skips to ack, but {1} has not paid.", {who})}};
+    const Held* attempt = scene.attempt(key);
+    const bool saves = attempt != nullptr && scene.has_ahead(*attempt, true);
+    return Said{Weight::again,
+                {found, saves ? say("The worker skips the charge, and goes to ack.")
+                              : say("The worker skips to ack.")}};
   }
 
   // After a crash: whether the queue still has what the worker was at.
@@ -202,26 +217,23 @@ class Teller {
              each.delivery == attempt.key.delivery;
     });
     const bool is_answered = ack >= 0 && attempt.done >= ack && !is_unheard;
-    if (is_answered) return say("The queue hears that {1} is done, and forgets it.", {number});
+    if (is_answered) return say("Payment {1} is acknowledged, and will not come again.", {number});
     const bool is_kept = std::any_of(scene.queue.begin(), scene.queue.end(),
                                      [&](const Kept& kept) { return kept.message == attempt.key.message; });
-    return is_kept ? say("The queue still has payment {1}.", {number})
-                   : say("The queue was told that {1} is done, and has forgotten it.", {number});
+    return is_kept ? say("Payment {1} is not acknowledged yet.", {number})
+                   : say("Payment {1} is acknowledged, and will not come again.", {number});
   }
 
   [[nodiscard]] std::optional<Said> tell_crash(const Entry& entry, const Scene& scene) const {
     const Part& part = board_.parts[index(entry.part)];
     if (part.role != Role::consumer) {
       return Said{Weight::crash,
-                  {part.role == Role::broker     ? say("The queue is down.")
-                   : part.kind->is_transactional ? say("The database is down.")
-                   : part.role == Role::store    ? say("{1} is down.", {part.name})
-                                                 : say("The other company is down."),
-                   say("Open pencil is erased; ink stays.")}};
+                  {say("{1} is down.", {capitalized(part.name)}),
+                   part.kind->is_transactional ? say("Its open transactions are rolled back.") : ""}};
     }
-    const Held* attempt = scene.latest();
-    const bool is_own = attempt != nullptr && attempt->part == entry.part;
-    if (!is_own) return Said{Weight::crash, {say("Crash!"), say("The worker starts again soon.")}};
+    const Held* attempt = scene.latest(entry.part);
+    if (attempt == nullptr)
+      return Said{Weight::crash, {say("Crash!"), say("{1} is down.", {capitalized(part.name)})}};
     const Filling number(job_number(attempt->job));
     const std::string who = customer_name(attempt->job);
     const std::vector<Taken>& taken = scene.customers[index(attempt->job)].taken;
@@ -231,13 +243,13 @@ class Teller {
     const bool is_pencil = money != taken.end() && money->ink == Writing::pencil;
     if (attempt->opened >= 0 && elsewhere_ && money != taken.end() && !is_pencil) {
       return Said{Weight::crash,
-                  {say("Your note is erased. The charge is not."),
-                   say("{1}’s card is at another company, which cannot see your pencil.", {who}) + " " +
+                  {say("Your transaction rolls back. The charge does not."),
+                   say("The bank has charged {1}, and is no part of your transaction.", {who}) + " " +
                        what_comes(scene, *attempt)}};
     }
     if (attempt->opened >= 0) {
       return Said{Weight::crash,
-                  {say("Crash! Everything in pencil is erased."),
+                  {say("Crash! The transaction is rolled back."),
                    (is_pencil ? say("{1} gets $20 back.", {who}) + " " : std::string()) +
                        what_comes(scene, *attempt)}};
     }
@@ -249,6 +261,7 @@ class Teller {
   const BoardRun& run_;
   const Board& board_;
   bool elsewhere_;
+  const QueueKind& queue_;
 };
 
 }  // namespace

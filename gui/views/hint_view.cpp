@@ -5,6 +5,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/stars.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -24,7 +25,7 @@ void draw_solution(Player& player) {
 void draw_best_boards(Player& player, const Level& level) {
   const auto known = player.progress.progress.levels.find(level.name);
   if (known == player.progress.progress.levels.end()) return;
-  static constexpr std::array kStarNames{later("Goals"), later("Mishaps"), later("Short and cheap")};
+  static constexpr std::array kStarNames{later("Goals"), later("Faults"), later("Short and cheap")};
   bool any = false;
   for (std::size_t at = 0; at < kStars; ++at) {
     const std::optional<BestBoard>& best = known->second.best[at];
@@ -72,17 +73,35 @@ void draw_hint(Player& player) {
 void draw_ending(Player& player) {
   const std::size_t won = player.progress.progress.stars_won_on(player.levels.levels());
   const std::size_t all = kStars * player.levels.levels().size();
-  wrapped(player.ui.theme.text, player.ui.fonts.body,
-          say("A queue promises that nothing gets lost, and pays for it by saying some things twice. Now you "
-              "know who has to remember."));
-  ImGui::Dummy({0, player.ui.px(8)});
-  wrapped(player.ui.theme.faint, player.ui.fonts.body, say("{1} of {2} stars.", {won, all}));
-  ImGui::Dummy({0, player.ui.px(8)});
+  Ui& ui = player.ui;
+  wrapped(ui.theme.text, ui.fonts.body,
+          say("At-least-once delivery loses no message, and delivers some twice. These are the terms for "
+              "what you did about it."));
+  wrapped(ui.theme.faint, ui.fonts.body, say("{1} of {2} stars.", {won, all}));
   if (button(player.ui, say("Levels").c_str(), ButtonLook::plain, nullptr, "ending levels"))
     player.overlay = Overlay::levels;
   ImGui::SameLine();
   if (button(player.ui, say("A board of your own").c_str(), ButtonLook::accent, nullptr, "free play"))
     player.overlay = Overlay::designs;
+  const bool copies = button(ui, say("Copy my result").c_str(), ButtonLook::plain, nullptr, "copy result");
+  std::string result = say("Ackboard: {1} of {2} stars", {won, all});
+  thin_separator();
+  begin_flat_child("terms");
+  for (const Level& level : player.levels.levels()) {
+    const std::optional<Concept>& taught = level.lesson.at_work;
+    if (!taught) continue;
+    const std::string line = stars_text(player.progress.progress.stars_of(level)) + " " + say(taught->term);
+    result.append("\n") += line;
+    // The arrow keys scroll from one term to the next.
+    ImGui::PushStyleColor(ImGuiCol_Text, ui.theme.warning);
+    if (ImGui::Selectable(line.c_str())) player.open(level.name);
+    ImGui::PopStyleColor();
+    wrapped(ui.theme.text, ui.fonts.body, say(taught->meaning));
+  }
+  ImGui::EndChild();
+  if (!copies) return;
+  ImGui::SetClipboardText(result.c_str());
+  player.tell(say("Your stars and the terms are copied."));
 }
 
 }  // namespace ackboard

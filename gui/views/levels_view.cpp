@@ -17,7 +17,7 @@ void draw_level(Player& player, std::size_t place) {
   const Level& level = player.levels.all_levels()[place];
   const Stars stars = player.progress.progress.stars_of(level);
   const ImVec2 from = ImGui::GetCursorScreenPos();
-  const ImVec2 size(ImGui::GetContentRegionAvail().x, ui.px(52));
+  const ImVec2 size(ImGui::GetContentRegionAvail().x, ui.px(level.lesson.at_work ? 68 : 52));
   ImGui::PushID(static_cast<int>(place));
   const bool pressed = invisible_button("level", size);
   ui.note("level " + std::to_string(place + 1));
@@ -35,10 +35,13 @@ void draw_level(Player& player, std::size_t place) {
             level.is_retired ? "–" : std::to_string(place + 1));
   draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {from.x + ui.px(48), from.y + ui.px(8)},
             ui.theme.text, say(level.lesson.title), most);
-  // As on the stage, what it teaches is told to who has won all of it.
-  const bool shows_idea = stars.count() == kStars || level.lesson.is_first_format;  // that format has no task
-  draw_text(list, ui.fonts.small, font_size(ui.fonts.small), {from.x + ui.px(48), from.y + ui.px(29)},
-            ui.theme.faint, say(shows_idea ? level.lesson.idea : level.lesson.task), most);
+  if (level.lesson.at_work)
+    draw_text(list, ui.fonts.body, font_size(ui.fonts.body), {from.x + ui.px(48), from.y + ui.px(26)},
+              ui.theme.warning, say(level.lesson.at_work->term), size.x - ui.px(54));
+  // As on the stage, the lesson is told from the first star on.
+  const bool shows_idea = stars.count() > 0 || level.lesson.is_first_format;  // that format has no task
+  draw_text(list, ui.fonts.small, font_size(ui.fonts.small), {from.x + ui.px(48), to.y - ui.px(22)},
+            ui.theme.faint, say(shows_idea ? level.lesson.idea : level.lesson.task), size.x - ui.px(54));
   draw_text(list, ui.fonts.title, size_of_stars, {to.x - width - ui.px(14), from.y + ui.px(14)},
             stars.count() > 0 ? ui.theme.accent : ui.theme.faint, won);
   ImGui::PopID();
@@ -60,9 +63,16 @@ void draw_levels(Player& player) {
     total += " " +
              say("On retired levels: {1} of {2}.", {progress.stars_won_on(retired), kStars * retired.size()});
   wrapped(player.ui.theme.faint, player.ui.fonts.body, total);
-  begin_flat_child("levels", {0, -ImGui::GetFrameHeightWithSpacing()});
+  // Above the list, where no heading of a chapter can seem to label it.
+  if (button(player.ui, "A board of your own", ButtonLook::plain, nullptr, "free play"))
+    player.overlay = Overlay::designs;
+  thin_separator();
+  begin_flat_child("levels");
   for (const Chapter& chapter : chapters()) {
-    heading(player.ui, chapter.title);
+    // A heading that the edge of the list would cut, or part from its first level, waits for more room.
+    const bool is_cut =
+        ImGui::GetCursorScreenPos().y + player.ui.px(44) > ImGui::GetWindowPos().y + ImGui::GetWindowHeight();
+    text(is_cut ? 0 : player.ui.theme.text, player.ui.fonts.bold, chapter.title);
     for (std::size_t place = chapter.first; place <= chapter.last; ++place) draw_level(player, place);
     ImGui::Dummy({0, player.ui.px(4)});
   }
@@ -71,8 +81,6 @@ void draw_levels(Player& player) {
     for (std::size_t at = 0; at < retired.size(); ++at) draw_level(player, current.size() + at);
   }
   ImGui::EndChild();
-  if (button(player.ui, "A board of your own", ButtonLook::plain, nullptr, "free play"))
-    player.overlay = Overlay::designs;
 }
 
 }  // namespace ackboard

@@ -31,7 +31,7 @@ Look look_of(Overlay overlay) {
     case Overlay::hint:
       return {later("Hint"), {560, 400}, draw_hint};
     case Overlay::ending:
-      return {later("That was the last level."), {560, 270}, draw_ending};
+      return {later("That was the last level."), {760, 640}, draw_ending};
     case Overlay::designs:
       return {later("Free play"), {620, 460}, draw_designs};
     case Overlay::none:

@@ -26,9 +26,16 @@ class RunPainter {
   [[nodiscard]] std::vector<StepLine> lines() const;
 
   // ---- the queue ----
-  static std::string queue_note(const Kept& kept);
+  [[nodiscard]] std::string queue_note(const Kept& kept) const;
   void draw_queue();
+  void draw_messages(Box box);
+  void draw_dead_letters(Box box);
+  void draw_topic(Box box);
   void draw_kept(const Kept& kept, ImVec2 at, float radius);
+  // The time until its lease ends. The clock moves on while an entry is shown.
+  [[nodiscard]] Duration lease_left(const Kept& kept) const;
+  // A ring around a message that shrinks as its lease runs out.
+  void draw_lease(const Kept& kept, ImVec2 at, float radius);
 
   // ---- the ways between queue and worker ----
   // The answer leaves at the step `ack`, so that an early one is seen to leave early.
@@ -47,6 +54,11 @@ class RunPainter {
   [[nodiscard]] float notes_height() const;
   [[nodiscard]] bool has_notes() const;
   [[nodiscard]] const Broken* dead_worker() const;
+  // Each thread of each replica has a lane. If there are too many, the threads of a replica share one.
+  [[nodiscard]] std::size_t lanes_of_replica() const;
+  [[nodiscard]] std::size_t first_lane(PartId replica) const;
+  [[nodiscard]] float disc() const;
+  void draw_lane_names();
   void draw_worker();
   void draw_step(int step, const Broken* dead);
   // How far the step is on which an attempt works: it is over when its entry has been shown.
@@ -55,6 +67,7 @@ class RunPainter {
   struct Standing {
     Held held;
     float row = 0;
+    std::size_t lane = 0;
     [[nodiscard]] int step() const { return static_cast<int>(row + 0.5F); }
   };
   [[nodiscard]] std::vector<Standing> attempts() const;
@@ -68,6 +81,7 @@ class RunPainter {
 
   // ---- what is written down ----
   void draw_notes();
+  void draw_versions(float y);
   void draw_notes_of(PartId keeper, bool is_one_of_several, float y, float side);
   void draw_note(const Note& note, Box box);
 
@@ -89,7 +103,8 @@ class RunPainter {
   Entry entry_;
   float share_;
   Signs signs_;
-  PartId worker_;
+  PartId worker_, broker_;
+  const QueueKind& queue_;
   std::vector<StepLine> steps_;
   Rows rows_;
   std::vector<Standing> attempts_;

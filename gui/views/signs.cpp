@@ -26,15 +26,15 @@ void Signs::words(ImVec2 at, float size, ImU32 colour, std::string_view words, b
 }
 
 void Signs::beside(ImVec2 left, float size, ImU32 colour, std::string_view text, bool bold, float most) {
-  constexpr float kSmallest = 11;
-  while (most > 0 && size > kSmallest && size_of(size, text, bold).x > most) size -= 0.5F;
+  constexpr float kLeastText = 11;
+  while (most > 0 && size > kLeastText && size_of(size, text, bold).x > most) size -= 0.5F;
   words({left.x, left.y - size_of(size, text, bold).y / 2}, size, colour, text, bold, most);
 }
 
 void Signs::remark(ImVec2 left, float size, ImU32 colour, std::string_view words, float most) {
-  constexpr float kSmall = 12;
-  if (size_of(kSmall, words).x <= most) return beside(left, size, colour, words, false, most);
-  lines({left.x, left.y - height_of_lines(kSmall, words, most) / 2}, kSmall, colour, words, most);
+  constexpr float kRemark = 12;
+  if (size_of(kRemark, words).x <= most) return beside(left, size, colour, words, false, most);
+  lines({left.x, left.y - height_of_lines(kRemark, words, most) / 2}, kRemark, colour, words, most);
 }
 
 void Signs::centred(ImVec2 middle, float size, ImU32 colour, std::string_view text, bool bold) {

@@ -88,6 +88,15 @@ void begin_level(Player& player) {
   player.stage.open(player.levels.asks_for_prediction(player.progress.progress));
 }
 
+bool lacks_a_star(const Player& player) {
+  return !player.levels.is_searching() && player.levels.stars().count() < kStars;
+}
+
+void go_onward(Player& player) {
+  const std::size_t next = *player.levels.place() + 1;
+  next < player.levels.levels().size() ? player.open_level(next) : player.show(Overlay::ending);
+}
+
 void press_next(Player& player) {
   Stage& stage = player.stage;
   switch (stage.act()) {
@@ -105,10 +114,7 @@ void press_next(Player& player) {
       if (is_harmless_mishap(stage))
         return stage.is_challenge() ? stage.retry_challenge() : run_level(player);
       if (stage.is_disturbed() || !player.levels.stars()[Star::goals]) return stage.build();
-      if (*player.levels.place() + 1 < player.levels.levels().size())
-        return player.open_level(*player.levels.place() + 1);
-      player.show(Overlay::ending);
-      return;
+      return lacks_a_star(player) ? stage.build() : go_onward(player);
   }
 }
 

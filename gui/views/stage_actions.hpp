@@ -17,6 +17,10 @@ void begin_level(Player& player);
 
 // The one blue button: what comes next.
 void press_next(Player& player);
+// The search has ended, and the board has not won all stars. The blue button then leads back to the board.
+bool lacks_a_star(const Player& player);
+// To the next level, or to the ending.
+void go_onward(Player& player);
 // The person made mishaps of their own, and the board met its goals all the same.
 bool is_harmless_mishap(const Stage& stage);
 // To the end of the run, at once; while something is built, runs it.

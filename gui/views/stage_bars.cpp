@@ -83,11 +83,15 @@ void draw_menu(const StageDrawing& drawing) {
 
 namespace {
 
+std::string onward_label(const Player& player) {
+  return *player.levels.place() + 1 < player.levels.levels().size() ? say("Next level") : say("The end");
+}
+
 std::string next_label(const StageDrawing& drawing) {
   const Player& player = drawing.player;
   switch (drawing.stage.act()) {
     case Act::arrival:
-      return drawing.stage.has_seen_harm() ? say("Mend it") : std::string();
+      return drawing.stage.has_seen_harm() ? say("Fix it") : std::string();
     case Act::guess:
       return {};
     case Act::build:
@@ -98,8 +102,8 @@ std::string next_label(const StageDrawing& drawing) {
       break;
   }
   if (is_harmless_mishap(drawing.stage)) return say("Run again");
-  if (drawing.stage.is_disturbed() || !player.levels.stars()[Star::goals]) return say("Mend it");
-  return *player.levels.place() + 1 < player.levels.levels().size() ? say("Next level") : say("The end");
+  if (drawing.stage.is_disturbed() || !player.levels.stars()[Star::goals]) return say("Fix it");
+  return lacks_a_star(player) ? say("Improve it") : onward_label(player);
 }
 
 // A button of the bar at the bottom; returns whether it was pressed.
@@ -215,7 +219,7 @@ void draw_build_bar(const StageDrawing& drawing, float right) {
   const float x = std::max(drawing.layout.worker.from.x, next + width + drawing.px(16)),
               room = right - drawing.px(16) - x;
   const float middle = drawing.layout.bottom.middle().y;
-  signs.beside({x, middle - drawing.px(10)}, 13, drawing.theme.text, say("For the third star"), true, room);
+  signs.beside({x, middle - drawing.px(10)}, 13, drawing.theme.text, say("The third star needs"), true, room);
   signs.beside({x, middle + drawing.px(10)}, 13, drawing.theme.faint,
                par_words(*drawing.player.levels.level()), false, room);
 }
@@ -232,6 +236,12 @@ void draw_verdict_bar(const StageDrawing& drawing) {
   const bool is_won = !drawing.stage.is_disturbed() && drawing.player.levels.stars()[Star::goals];
   const float next = is_harmless ? left : left + width + drawing.px(8),
               wide = drawing.px(is_small ? 76 : 168);
+  if (is_won && lacks_a_star(drawing.player)) {
+    if (bar_button(drawing, {{next, top}, {next + wide, top + side}},
+                   is_small ? say("Go on") : onward_label(drawing.player), "onward"))
+      go_onward(drawing.player);
+    return;
+  }
   if ((is_won || is_harmless) &&
       bar_button(drawing, {{next, top}, {next + wide, top + side}},
                  is_small ? say("Change") : say("Change the board"), "Change the steps"))

@@ -25,13 +25,16 @@ class BuildPainter {
         rule_(drawing.player.levels.rule(part_, "handler")),
         handler_(handler_in(session_.seen(), part_)),
         steps_(handler_steps(handler_)),
-        lines_(lines_in(session_.seen(), part_)),
-        rows_(rows_of(drawing, std::max<std::size_t>(lines_.size() + 1, 4), 0)) {}
+        queue_(level_.untouched.board.parts[index(broker_of(level_.untouched.board))].queue_kind),
+        lines_(lines_in(session_.seen(), part_, queue_)),
+        rows_(rows_of(drawing, std::max<std::size_t>(lines_.size(), 4),
+                      drawing.px(drawing.layout.is_stacked ? 4 : 24))) {}
 
   void draw() {
     can_build_ = rule_ != nullptr && !rule_->steps.empty() && d_.stage.act() == Act::build;
     draw_palette();
     draw_worker();
+    draw_downstream(d_, level_.untouched.board, nullptr);
     draw_dragged();
     if (!d_.layout.is_stacked) draw_last_customers();
   }
@@ -50,26 +53,46 @@ class BuildPainter {
     const std::vector<Knob> knobs = knobs_of(level_, session_);
     const std::size_t steps = can_build_ ? rule_->steps.size() : 0;
     if (steps + knobs.size() == 0) return;
-    draw_title(d_, box, steps > 0 ? say("Steps to take") : say("Settings"));
-    if (counts_cost()) draw_cost();
     const PaletteSize size =
         palette_size(d_.ui, d_.layout.is_stacked, {box.width(), box.height()}, steps, knobs.size());
-    float y = box.from.y;
-    const auto cells = [&](std::size_t count, std::size_t columns, float height, const auto& draw) {
-      const float width =
-          (box.width() - size.gap * static_cast<float>(columns - 1)) / static_cast<float>(columns);
-      for (std::size_t at = 0; at < count; ++at) {
-        const ImVec2 from(box.from.x + (width + size.gap) * static_cast<float>(at % columns),
-                          y + (height + size.gap) * static_cast<float>(at / columns));
-        draw(at, Box{from, {from.x + width, from.y + height}});
-      }
-      y += static_cast<float>((count + columns - 1) / columns) * (height + size.gap);
+    const bool has_pages = size.is_split && d_.layout.is_stacked, is_second = d_.stage.shows_second_page;
+    Box room = box;
+    if (has_pages) {
+      draw_page_tab(0, say("Steps ({1})", {steps}));
+      draw_page_tab(1, say("Settings ({1})", {knobs.size()}));
+      room.from.y += d_.px(18);
+    } else {
+      draw_title(d_, box, steps > 0 ? say("Steps to take") : say("Settings"));
+    }
+    if (counts_cost()) draw_cost();
+    const auto cell = [&](std::size_t at, std::size_t count, float height) {
+      const auto columns = static_cast<float>(size.columns);
+      const float width = (room.width() - size.gap * (columns - 1)) / columns;
+      const ImVec2 from(room.from.x + (width + size.gap) * static_cast<float>(at % size.columns),
+                        room.from.y);
+      if ((at + 1) % size.columns == 0 || at + 1 == count) room.from.y += height + size.gap;
+      return Box{from, {from.x + width, from.y + height}};
     };
-    cells(steps, size.columns, size.tile,
-          [&](std::size_t at, const Box& tile) { draw_offer(rule_->steps[at], tile); });
-    if (steps > 0) y += d_.px(4);
-    cells(knobs.size(), size.knob_columns, size.knob,
-          [&](std::size_t at, const Box& tile) { draw_knob(knobs[at], tile); });
+    for (std::size_t at = 0; at < steps && !(has_pages && is_second); ++at)
+      draw_offer(rule_->steps[at], cell(at, steps, size.tile));
+    const bool is_at_right = size.is_split && !has_pages;
+    if (is_at_right) draw_title(d_, room = customers_, say("Settings"));
+    for (std::size_t at = 0; at < knobs.size() && (!has_pages || is_second); ++at)
+      draw_knob(knobs[at], cell(at, knobs.size(), size.knob));
+    if (is_at_right) customers_.from.y = room.from.y + d_.px(30);
+  }
+
+  void draw_page_tab(int page, const std::string& words) {
+    const Box& box = d_.layout.palette;
+    const float left = box.from.x + d_.px(page == 0 ? 0 : 116);
+    const Box tab{{left, box.from.y - d_.px(25)},
+                  {left + d_.px(page == 0 ? 110 : 130), box.from.y + d_.px(12)}};
+    const bool is_on = d_.stage.shows_second_page == (page == 1);
+    if (touch(d_, page == 0 ? "page steps" : "page settings", tab).pressed)
+      d_.stage.shows_second_page = page == 1;
+    signs_.panel(tab.from, tab.to, is_on ? theme_.card_hovered : theme_.background,
+                 is_on ? theme_.accent : theme_.border, 7);
+    signs_.centred(tab.middle(), 14, is_on ? theme_.text : theme_.accent, words, true);
   }
 
   [[nodiscard]] bool counts_cost() const {
@@ -90,26 +113,14 @@ class BuildPainter {
     const Node node = value_from_text(handler_step_text(step));
     const bool is_used = std::any_of(steps_.begin(), steps_.end(),
                                      [&](const Node& each) { return step_words(each) == step_words(node); });
-    const StepLine line = step_line(node);
-    const bool is_wide = tile.width() > d_.px(kWideTile);
-    const Touched touched =
-        touch(d_, "add " + step_words(node), tile, is_wide ? nullptr : line.means.c_str());
+    const StepLine line = step_line(node, queue_);
+    const Touched touched = touch(d_, "add " + step_words(node), tile);
     signs_.panel(tile.from, tile.to, touched.hovered ? theme_.card_hovered : theme_.panel, theme_.border, 7);
-    const float left = tile.from.x + d_.px(is_wide ? 20 : 8), width = tile.to.x - left - d_.px(6);
-    const ImU32 colour = is_used ? theme_.faint : theme_.text;
-    if (is_wide) {
-      const float away = std::min(d_.px(11), tile.height() * 0.22F);
-      const bool fits = signs_.size_of(12, line.means).x <= width;
-      signs_.beside({left, tile.middle().y - away}, 17, colour, line.name, true, width);
-      signs_.beside({left, tile.middle().y + away}, 13, theme_.faint, fits ? line.means : line.does, false,
-                    width);
-    } else {
-      signs_.beside({left, tile.from.y + d_.px(14)}, 15, colour, line.name, true, width);
-      // What tells one call from another has to be read.
-      const bool is_told_apart = line.role == StepRole::calls && line.tag != line.does;
-      signs_.lines({left, tile.from.y + d_.px(25)}, 11,
-                   is_told_apart && !is_used ? theme_.text : theme_.faint, line.tag, width);
-    }
+    const float inset = d_.px(d_.layout.is_stacked ? 6 : 10);
+    draw_step_words(
+        d_, line,
+        {{tile.from.x + inset, tile.from.y + d_.px(1)}, {tile.to.x - inset / 2, tile.to.y - d_.px(1)}},
+        is_used ? theme_.faint : theme_.text, theme_.faint);
     // A click adds behind the chosen step, else at the end; dragging places.
     if (touched.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, d_.px(6)) && !d_.player.dragged_step)
       d_.player.dragged_step = Player::DraggedStep{{}, node};
@@ -121,22 +132,17 @@ class BuildPainter {
   void draw_knob(const Knob& knob, Box box) {
     signs_.panel(box.from, box.to, theme_.panel, theme_.border, 7);
     const std::string name = knob.rule->part + " " + std::string(knob.rule->spec->name);
-    const bool is_wide = box.width() > d_.px(kWideTile);
-    const float side = d_.px(is_wide ? 36 : 30), middle = is_wide ? box.middle().y : box.to.y - d_.px(19);
-    const float value = is_wide ? d_.px(84) : box.width() - 2 * side - d_.px(12);
+    const bool is_wide = box.width() >= d_.px(kWideKnob);
+    const float side = d_.px(30), middle = is_wide ? box.middle().y : box.to.y - d_.px(19);
+    const float value = is_wide ? d_.px(64) : box.width() - 2 * side - d_.px(12);
     const float plus = box.to.x - d_.px(6) - side, minus = plus - value - side;
-    // What it means stands below its name or, where there is no room, is told when it is touched.
-    const Box label =
-        is_wide ? Box{box.from, {minus, box.to.y}} : Box{box.from, {box.to.x, box.from.y + d_.px(20)}};
     const std::string means = knob.means();
-    const Touched about = touch(d_, "about " + name, label, means.c_str());
-    if (about.pressed && !is_wide) d_.player.tell(knob.name() + ": " + means + ".");
-    const float left = box.from.x + d_.px(is_wide ? 12 : 8), room = label.to.x - left - d_.px(6);
+    const float left = box.from.x + d_.px(8), room = (is_wide ? minus : box.to.x) - left - d_.px(4);
+    signs_.beside({left, box.from.y + d_.px(12)}, 14, theme_.text, knob.name(), true, room);
     if (is_wide) {
-      signs_.beside({left, middle - d_.px(9)}, 14, theme_.text, knob.name(), true, room);
-      signs_.beside({left, middle + d_.px(9)}, 12, theme_.faint, means, false, room);
+      signs_.remark({left, box.from.y + d_.px(37)}, 12, theme_.faint, means, room);
     } else {
-      signs_.beside({left, box.from.y + d_.px(11)}, 12, theme_.text, knob.name(), true, room);
+      signs_.beside({left, box.from.y + d_.px(27)}, 12, theme_.faint, means, false, room);
     }
     const float half = signs_.size_of(14, knob.value(), true).x / 2;
     const bool is_beside = is_wide && d_.stage.act() != Act::build;  // there are no buttons
@@ -162,7 +168,7 @@ class BuildPainter {
 
   void draw_worker() {
     const Box& box = d_.layout.worker;
-    draw_title(d_, box, say("Worker"));
+    draw_title(d_, box, worker_title(session_.board(0).playback.board()));
     signs_.panel(box.from, box.to, theme_.panel, theme_.border);
     draw_steps_frame(d_, rows_, lines_);
     for (std::size_t at = 0; at < lines_.size(); ++at) draw_row(at);
@@ -172,7 +178,7 @@ class BuildPainter {
 
   // A press chooses the step, a drag moves it.
   void hold_row(std::size_t at, const std::string& name, const Box& box) {
-    const Touched touched = touch(d_, name, box, d_.layout.is_stacked ? nullptr : lines_[at].means.c_str());
+    const Touched touched = touch(d_, name, box);
     if (touched.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, d_.px(6)) && !d_.player.dragged_step)
       d_.player.dragged_step = Player::DraggedStep{at, steps_[at]};
     if (touched.pressed && !d_.player.dragged_step) chosen_ = d_.player.selected_step == at ? SIZE_MAX : at;
@@ -198,18 +204,8 @@ class BuildPainter {
     }
     d_.list.AddCircleFilled({rows_.dot, y}, d_.px(5.5F), theme_.panel, 20);
     d_.list.AddCircle({rows_.dot, y}, d_.px(5.5F), theme_.faint, 20, d_.px(2));
-    const float size = d_.layout.is_stacked ? 15 : 17;
-    const ImU32 faint = is_dragged ? colour : theme_.faint;
-    if (is_chosen) {  // its tools take the place beside the name
-      signs_.beside({rows_.name, y - d_.px(9)}, size, colour, line.name, true);
-      const bool fits = signs_.size_of(12, line.does).x <= end - rows_.name;
-      signs_.beside({rows_.name, y + d_.px(11)}, 13, faint, fits ? line.does : line.tag, false,
-                    end - rows_.name);
-    } else {
-      signs_.beside({rows_.name, y}, size, colour, line.name, true);
-      if (end - rows_.does > d_.px(60))
-        signs_.remark({rows_.does, y}, 14, faint, line.does, end - rows_.does);
-    }
+    draw_step_words(d_, line, {{rows_.name, y - rows_.between / 2}, {end, y + rows_.between / 2}}, colour,
+                    is_dragged ? colour : theme_.faint);
     if (!can_build_) return;
     if (is_chosen) draw_tools(at, {end, y}, {tool, 2 * half});
     for (int dot = 0; dot < 6; ++dot)
@@ -281,10 +277,11 @@ class BuildPainter {
   }
 
   void draw_last_customers() {
-    if (d_.stage.last_scene()) return draw_customers(d_, *d_.stage.last_scene(), Customers::last_time);
+    if (d_.stage.last_scene())
+      return draw_customers(d_, customers_, *d_.stage.last_scene(), Customers::last_time);
     // Nobody has paid yet.
     if (!d_.stage.has_film()) d_.stage.rest(d_.player.session.shared_run());
-    draw_customers(d_, d_.stage.scene(), Customers::now);
+    draw_customers(d_, customers_, d_.stage.scene(), Customers::now);
   }
 
  public:
@@ -307,8 +304,11 @@ class BuildPainter {
   const ChangeRule* rule_;
   Node handler_;
   std::vector<Node> steps_;
+  const QueueKind* queue_;
   std::vector<StepLine> lines_;
+
   Rows rows_;
+  Box customers_ = d_.layout.customers;  // what the settings leave of their column
   bool can_build_ = false;
   std::optional<Node> changed_;
   std::string change_name_;
@@ -318,7 +318,7 @@ class BuildPainter {
 
 }  // namespace
 
-float palette_height(const Player& player) {
+float palette_height(const Player& player, float width) {
   const Level* level = player.levels.level();
   const Act act = player.stage.act();
   if (level == nullptr || (act != Act::build && act != Act::guess)) return 0;
@@ -327,7 +327,7 @@ float palette_height(const Player& player) {
     rule.steps.empty() ? ++knobs : steps += rule.steps.size();
   if (act == Act::guess) steps = 0;
   if (steps + knobs == 0) return 0;
-  return palette_size(player.ui, true, {}, steps, knobs).height;
+  return palette_size(player.ui, true, {width, 0}, steps, knobs).height;
 }
 
 void draw_build(const StageDrawing& drawing) {

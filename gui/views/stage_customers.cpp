@@ -8,9 +8,8 @@
 namespace ackboard {
 namespace {
 
-constexpr std::size_t kMostRows = 12;   // of customers with a name
-constexpr std::size_t kMostTiles = 40;  // with a face
-constexpr Duration kFresh = 1s;         // a charge is white for so long
+constexpr std::size_t kMostRows = 12;  // of customers with a name
+constexpr Duration kFresh = 1s;        // a charge is white for so long
 
 // What is to be seen of one customer.
 struct Seen {
@@ -20,7 +19,7 @@ struct Seen {
   bool is_over;  // no run goes on: who was not charged never will be
 
   [[nodiscard]] std::size_t times() const { return customer.times(money); }
-  [[nodiscard]] bool is_wronged() const { return times() > 1 || is_free(); }
+  [[nodiscard]] bool is_wronged() const { return times() > 1 || is_free() || customer.overwrote; }
   [[nodiscard]] bool is_free() const { return is_over && times() == 0 && !customer.set_aside; }
   [[nodiscard]] Mood mood() const {
     if (times() > 1) return Mood::angry;
@@ -54,7 +53,7 @@ bool is_fresh(const StageDrawing& drawing, const Taken& taken, JobId job) {
 float draw_coin(const StageDrawing& drawing, const Taken& taken, const std::string& letter, ImVec2 at) {
   const Theme& theme = drawing.theme;
   Signs signs = drawing.signs;
-  const float radius = drawing.px(7.5F);
+  const float radius = drawing.px(6.5F);
   const ImVec2 middle(at.x - radius, at.y);
   const ImU32 colour = taken.again ? theme.bad : theme.ink;
   if (taken.ink != Writing::ink) {
@@ -69,7 +68,7 @@ float draw_coin(const StageDrawing& drawing, const Taken& taken, const std::stri
                           : taken.again             ? theme.on_accent
                                                     : theme.text;
   signs.centred(middle, 10, of_letter, taken.ink == Writing::erased ? "×" : letter, true);
-  return middle.x - radius + drawing.px(3);
+  return middle.x - radius + drawing.px(4);
 }
 
 float draw_chip(const StageDrawing& drawing, const Taken& taken, const Seen& seen, ImVec2 at, bool is_small) {
@@ -107,8 +106,11 @@ float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bo
   }
   for (auto taken = all.rbegin(); taken != all.rend() && drawn < most; ++taken, ++drawn)
     x = draw_chip(drawing, *taken, seen, {x, right.y}, is_small) - drawing.px(5);
+  if (is_small && seen.customer.set_aside && all.empty())
+    signs.right(right, 11, drawing.theme.warning, say("DLQ"), true);
   if (seen.is_free() && seen.customer.taken.empty())
-    x = signs.chip(right, "$0", drawing.theme.bad, drawing.theme.on_accent, false, is_small ? 11.0F : 13.0F);
+    x = is_small ? (signs.right(right, 12, drawing.theme.bad, "$0", true), x)
+                 : signs.chip(right, "$0", drawing.theme.bad, drawing.theme.on_accent);
   return x;
 }
 
@@ -118,7 +120,9 @@ std::string side_note(const Seen& seen) {
     return each.ink == Writing::erased && each.effect == seen.money;
   });
   if (is_back) return say("gets it back");
-  if (seen.customer.set_aside) return say("set aside");
+  if (seen.customer.set_aside) return say("dead letter");
+  if (seen.customer.overwrote) return say("overwrote");
+  if (seen.customer.kept_newer) return say("skipped");
   if (seen.customer.told_failed) return say("told “failed”");
   return {};
 }
@@ -152,15 +156,18 @@ void draw_tile(const StageDrawing& drawing, const Seen& seen, Box tile) {
   const ImU32 border = seen.is_wronged() ? theme.bad : focus ? theme.text : theme.border;
   signs.panel(tile.from, tile.to, focus || seen.is_wronged() ? theme.card_hovered : theme.card, border, 6,
               focus || seen.is_wronged() ? 2 : 1);
-  signs.face({tile.from.x + drawing.px(15), tile.from.y + drawing.px(18)}, drawing.px(10), seen.mood());
-  draw_chips(drawing, seen, {tile.to.x - drawing.px(4), tile.from.y + drawing.px(18)}, true);
+  // The face leaves room for two coins.
+  const float radius = std::clamp((tile.width() - drawing.px(36)) / 2, drawing.px(6), drawing.px(10));
+  const float y = tile.from.y + std::min(drawing.px(18), tile.height() * 0.33F);
+  signs.face({tile.from.x + drawing.px(4) + radius, y}, radius, seen.mood());
+  draw_chips(drawing, seen, {tile.to.x - drawing.px(3), y}, true);
   const std::string number = std::to_string(job_number(seen.job));
   const std::string both = number + " " + customer_name(seen.job);
   const bool is_bold = focus || seen.is_wronged();
   const bool fits = signs.size_of(13, both, true).x < tile.width() - drawing.px(4);
   const bool has_name = index(seen.job) < kMostRows && fits;
-  signs.centred({tile.middle().x, tile.to.y - drawing.px(13)}, 13, theme.text, has_name ? both : number,
-                is_bold);
+  signs.centred({tile.middle().x, tile.to.y - std::min(drawing.px(13), tile.height() * 0.24F)}, 13,
+                theme.text, has_name ? both : number, is_bold);
 }
 
 // A square for each customer; only the wronged have a face.
@@ -174,11 +181,11 @@ void draw_crowd(const StageDrawing& drawing, const std::vector<Seen>& all, Box b
     if (seen.times() > 0) ++paid;
   }
   const float row = drawing.px(41), gap = drawing.px(5);
-  const std::size_t faces = std::min<std::size_t>(wronged.size(), drawing.layout.is_stacked ? 0 : 4);
+  const std::size_t faces = std::min<std::size_t>(wronged.size(), box.height() < drawing.px(340) ? 0 : 4);
   const float below = box.to.y - static_cast<float>(faces) * (row + gap) - drawing.px(46);
   const ImVec2 room(box.width(), below - box.from.y);
   // As large as all of them fit.
-  float side = drawing.px(15);
+  float side = drawing.px(all.size() > 60 ? 15 : 26);
   while (side > 1 && std::floor(room.x / side) * std::floor(room.y / side) < static_cast<float>(all.size()))
     side *= 0.96F;
   const auto columns = static_cast<std::size_t>(std::max(1.0F, std::floor(room.x / side)));
@@ -189,6 +196,8 @@ void draw_crowd(const StageDrawing& drawing, const std::vector<Seen>& all, Box b
     const ImVec2 to(from.x + inner, from.y + inner);
     if (all[at].is_wronged()) {
       drawing.list.AddRectFilled(from, to, theme.bad);
+    } else if (all[at].customer.set_aside) {
+      drawing.list.AddRectFilled(from, to, theme.warning);
     } else if (all[at].times() > 0) {
       drawing.list.AddRectFilled(from, to, theme.faint);
     } else if (inner > drawing.px(3)) {
@@ -197,7 +206,11 @@ void draw_crowd(const StageDrawing& drawing, const std::vector<Seen>& all, Box b
       drawing.list.AddRectFilled(from, to, theme.border);
     }
   }
-  const float y = below + drawing.px(8);
+  const float y = box.from.y +
+                  side * std::ceil(static_cast<float>(all.size()) / static_cast<float>(columns)) +
+                  drawing.px(4);
+  if (std::any_of(all.begin(), all.end(), [](const Seen& seen) { return seen.customer.set_aside; }))
+    signs.right({box.to.x, y + drawing.px(7)}, 13, theme.warning, "■ " + say("dead letter"));
   signs.words({box.from.x, y}, 14, theme.text, say("{1} of {2} paid", {paid, all.size()}), true);
   if (!wronged.empty())
     signs.words({box.from.x, y + drawing.px(18)}, 13, theme.bad,
@@ -212,26 +225,26 @@ std::string title_of(const StageDrawing& drawing, Customers when) {
   if (when == Customers::last_time) return say("Customers, last time");
   // What is booked besides stands in our own books.
   const Board& board = drawing.stage.run().playback.board();
-  return is_elsewhere(board) && board.most_effects == 1 ? say("At another company") : say("Customers");
+  return is_elsewhere(board) && board.most_effects == 1 ? say("Customers, at the bank") : say("Customers");
 }
 
 }  // namespace
 
-void draw_customers(const StageDrawing& drawing, const Scene& scene, Customers when, JobId only) {
-  const Box& box = drawing.layout.customers;
+void draw_customers(const StageDrawing& drawing, const Box& box, const Scene& scene, Customers when,
+                    JobId only) {
   if (only == kNoJob) draw_title(drawing, box, title_of(drawing, when));
   const std::uint8_t money = money_of(drawing.stage.run().playback.board());
   std::vector<Seen> all;
   for (std::uint32_t job = 0; job < scene.customers.size(); ++job)
     all.push_back(
         {scene.customers[job], JobId{job}, money, when != Customers::now && drawing.stage.last_is_over()});
-  const bool is_small = drawing.layout.is_stacked;
-  if (all.size() > (is_small ? kMostRows : kMostTiles)) return draw_crowd(drawing, all, box);
-  if (is_small || all.size() > kMostRows) {
-    const auto columns = static_cast<float>(is_small ? std::max<std::size_t>(5, (all.size() + 1) / 2) : 5);
-    const float rows = std::max(2.0F, std::ceil(static_cast<float>(all.size()) / columns));
-    const float gap = drawing.px(6), width = (box.width() - gap * (columns - 1)) / columns,
-                height = std::min(drawing.px(62), (box.height() - gap * (rows - 1)) / rows);
+  const auto count = static_cast<float>(all.size());
+  if (drawing.layout.is_stacked || all.size() > kMostRows || box.height() < count * drawing.px(34)) {
+    const float gap = drawing.px(5);
+    const float rows = std::ceil(count / std::floor((box.width() + gap) / drawing.px(56)));
+    const float columns = std::ceil(count / rows), width = (box.width() - gap * (columns - 1)) / columns;
+    const float height = std::min(drawing.px(62), (box.height() - gap * (rows - 1)) / rows);
+    if (height < drawing.px(34)) return draw_crowd(drawing, all, box);
     for (std::size_t at = 0; at < all.size(); ++at) {
       if (only != kNoJob && only != all[at].job) continue;
       const auto column = static_cast<float>(at % static_cast<std::size_t>(columns)),

@@ -24,6 +24,7 @@ struct StageLayout {
   Box worker;
   Box customers;
   Box palette;       // what to build with, where the queue stood
+  Box downstream;    // the outbox and what follows it; empty if it is not shown
   Box bottom;        // the bar with the button
   float titles = 0;  // where the titles of the columns stand; 0: they have none above
 };
@@ -35,19 +36,19 @@ bool is_stacked(ImVec2 room, float scale);
 // `palette`: how high the steps and settings are on a phone, in pixels.
 // `voice`: how high the text at the top is, in pixels; what stands below it makes room, but for a run, whose
 // text changes all the time.
-StageLayout lay_out_stage(const Ui& ui, ImVec2 room, Act act, float voice, float palette);
+// `has_relay`: the board goes on behind the worker, which needs a row of its own.
+StageLayout lay_out_stage(const Ui& ui, ImVec2 room, Act act, float voice, float palette, bool has_relay);
 
-// As wide as this, a step to take has room for what it does, and a setting for its name beside its buttons.
-inline constexpr float kWideTile = 300;
-
-// How steps to take and settings are laid out: on a phone tiles in three columns and settings in two; else as
-// few columns as leave room for a name and what it does.
+// How the cards of steps and settings are laid out.
 struct PaletteSize {
-  std::size_t columns = 1, knob_columns = 1;
+  std::size_t columns = 1;
   float tile = 0, knob = 0, gap = 0;  // how high they are, and how far apart
-  float height = 0;                   // of all
+  bool is_split = false;  // the settings stand above the customers, or on a second page of a phone
+  float height = 0;       // of all, on a phone
 };
 PaletteSize palette_size(const Ui& ui, bool is_stacked, ImVec2 room, std::size_t steps, std::size_t knobs);
+// A setting that is at least this wide has its buttons beside its words, and otherwise below them.
+inline constexpr float kWideKnob = 270;
 
 // The scale at which the stage fills a window; what a person set goes before it where it fits. `monitor`: how
 // many pixels there are to one of an ordinary screen.

@@ -6,6 +6,7 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/run_painter.hpp"
 #include "gui/views/stage_actions.hpp"
+#include "sim/parts/consumer.hpp"
 
 namespace ackboard {
 RunPainter::RunPainter(const StageDrawing& drawing)
@@ -19,8 +20,12 @@ RunPainter::RunPainter(const StageDrawing& drawing)
       share_(share_of(drawing)),
       signs_(drawing.signs),
       worker_(worker_of(board_)),
+      broker_(broker_of(board_)),
+      queue_(*board_.parts[index(broker_)].queue_kind),
       steps_(lines()),
-      rows_(rows_of(drawing, steps_.size(), notes_height())),
+      rows_(rows_of(
+          drawing, steps_.size(), notes_height(),
+          lanes_of_replica() * static_cast<std::size_t>(board_.params<ConsumerParams>(worker_).replicas))),
       attempts_(attempts()) {}
 
 void RunPainter::draw() {
@@ -28,7 +33,8 @@ void RunPainter::draw() {
   draw_worker();
   draw_ways();
   draw_money();
-  draw_customers(d_, scene_, Customers::now);
+  draw_downstream(d_, board_, &scene_);
+  draw_customers(d_, d_.layout.customers, scene_, Customers::now);
   if (const Travel* wanted = d_.stage.to_lose()) light_up(*wanted);
   if (!d_.stage.is_playing() && d_.stage.act() == Act::run) draw_gaps();
 }
@@ -38,7 +44,8 @@ void RunPainter::light_up(const Travel& wanted) {
   d_.list.AddRectFilled({0, d_.layout.is_stacked ? d_.layout.queue.from.y : d_.layout.titles},
                         {room.x, d_.layout.bottom.from.y}, faded(theme_.background, 0.55F));
   draw_travel(wanted);
-  draw_customers(d_, scene_, Customers::now, run_.flights.lanes()[wanted.lane].flights[wanted.flight].job);
+  draw_customers(d_, d_.layout.customers, scene_, Customers::now,
+                 run_.flights.lanes()[wanted.lane].flights[wanted.flight].job);
 }
 
 float RunPainter::share_of(const StageDrawing& drawing) {
@@ -50,51 +57,7 @@ float RunPainter::share_of(const StageDrawing& drawing) {
 }
 
 std::vector<StepLine> RunPainter::lines() const {
-  return lines_in(run_.playback.variant().document, board_.parts[index(worker_)].drafted);
-}
-
-// ---- the queue ----
-
-std::string RunPainter::queue_note(const Kept& kept) {
-  if (kept.is_out) return kept.deliveries > 1 ? say("sent again") : say("no answer yet");
-  return kept.deliveries > 0 ? say("comes back") : std::string();
-}
-
-void RunPainter::draw_queue() {
-  const Box& box = d_.layout.queue;
-  signs_.panel(box.from, box.to, theme_.panel, theme_.border);
-  const std::vector<Kept>& queue = scene_.queue;
-  if (d_.layout.is_stacked) {
-    signs_.right({box.to.x - d_.px(12), box.middle().y}, 14, theme_.text, say("Queue"), true);
-    const float step = std::min(
-        d_.px(34), (box.width() - d_.px(90)) /
-                       std::max<float>(1, static_cast<float>(std::min<std::size_t>(queue.size(), 12))));
-    for (std::size_t at = 0; at < std::min<std::size_t>(queue.size(), 12); ++at)
-      draw_kept(queue[at], {box.from.x + d_.px(24) + step * static_cast<float>(at), box.middle().y},
-                std::min(d_.px(13), step * 0.45F));
-    return;
-  }
-  draw_title(d_, box, say("Queue"));
-  const bool has_notes = box.width() > d_.px(150);
-  const float x = has_notes ? box.from.x + d_.px(32) : box.middle().x;
-  const auto fits = static_cast<std::size_t>((box.height() - d_.px(20)) / d_.px(44));
-  const std::size_t shown = queue.size() > fits ? fits - 1 : queue.size();
-  for (std::size_t at = 0; at < shown; ++at) {
-    const float y = box.from.y + d_.px(30) + d_.px(44) * static_cast<float>(at);
-    draw_kept(queue[at], {x, y}, d_.px(15));
-    if (has_notes)
-      signs_.beside({x + d_.px(26), y}, 13, theme_.faint, queue_note(queue[at]), false,
-                    box.to.x - x - d_.px(32));
-  }
-  if (shown < queue.size())
-    signs_.centred({has_notes ? box.middle().x : x, box.to.y - d_.px(24)}, 14, theme_.faint,
-                   say("+{1}", {queue.size() - shown}), true);
-}
-
-void RunPainter::draw_kept(const Kept& kept, ImVec2 at, float radius) {
-  if (kept.is_out) return signs_.ring(at, radius, job_number(kept.job), theme_.border);
-  signs_.payment(at, radius, job_number(kept.job));
-  if (kept.deliveries > 0) d_.list.AddCircle(at, radius + d_.px(3), theme_.warning, 32, d_.px(2));
+  return lines_in(run_.playback.variant().document, board_.parts[index(worker_)].drafted, &queue_);
 }
 
 // ---- the ways between queue and worker ----
@@ -102,8 +65,8 @@ void RunPainter::draw_kept(const Kept& kept, ImVec2 at, float radius) {
 Track RunPainter::way(bool back) const {
   const Box &queue = d_.layout.queue, &worker = d_.layout.worker;
   if (d_.layout.is_stacked) {
-    const float x = back ? queue.from.x + queue.width() * 0.74F : queue.from.x + queue.width() * 0.26F;
-    const ImVec2 above(x, queue.to.y + d_.px(6)), below(x, worker.from.y - d_.px(6));
+    const float x = back ? queue.from.x + queue.width() * 0.8F : queue.from.x + queue.width() * 0.2F;
+    const ImVec2 above(x, queue.to.y + d_.px(4)), below(x, worker.from.y - d_.px(back ? 6 : 24));
     return back ? Track{below, above} : Track{above, below};
   }
   const int ack = step_with(steps_, StepRole::acknowledges);
@@ -129,7 +92,7 @@ void RunPainter::draw_buffer() {
   float along = d_.px(18);
   std::size_t more = 0;
   for (const Held& held : scene_.held) {
-    if (held.runs) continue;
+    if (held.runs || !is_on_stage(board_, held.part)) continue;
     const bool fits = along < (d_.layout.is_stacked ? d_.px(110) : std::abs(in.to.x - in.from.x) - d_.px(20));
     if (!fits) {
       ++more;
@@ -138,16 +101,19 @@ void RunPainter::draw_buffer() {
     const ImVec2 at = d_.layout.is_stacked ? ImVec2(in.to.x + d_.px(14) + along, in.to.y - d_.px(12))
                                            : ImVec2(in.to.x - along, in.to.y - d_.px(24));
     signs_.payment(at, d_.px(11), job_number(held.job), held.key.delivery > 1);
+    if (held.is_late) d_.list.AddCircle(at, d_.px(13), theme_.bad, 24, d_.px(2.5F));
     along += d_.px(27);
   }
   if (more > 0)
-    signs_.centred({in.from.x + d_.px(14), in.to.y - d_.px(24)}, 13, theme_.faint, say("+{1}", {more}), true);
+    signs_.centred({in.from.x + d_.px(14), in.to.y + d_.px(d_.layout.is_stacked ? -34 : 16)}, 13,
+                   theme_.faint, say("+{1}", {more}), true);
 }
 
 void RunPainter::draw_travel(const Travel& travel) {
   const Lane& lane = run_.flights.lanes()[travel.lane];
   const Flight& flight = lane.flights[travel.flight];
   const bool is_answer = lane.kind == Crossing::acknowledgment;
+  if (!is_on_stage(board_, board_.links[index(lane.link)].client)) return;
   if (lane.kind == Crossing::request || lane.kind == Crossing::answer)
     return draw_request(travel, lane, flight);
   if (!is_answer && lane.kind != Crossing::delivery) return;

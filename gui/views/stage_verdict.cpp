@@ -1,5 +1,6 @@
 // The verdict: what the board won, and why.
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <map>
 #include <utility>
@@ -18,25 +19,41 @@
 namespace ackboard {
 namespace {
 
+bool shows_stars(const StageDrawing& drawing) {
+  return drawing.player.levels.stars()[Star::goals] && !drawing.stage.is_disturbed();
+}
+
 class VerdictPainter {
  public:
-  explicit VerdictPainter(const StageDrawing& drawing)
+  VerdictPainter(const StageDrawing& drawing, Box box)
       : d_(drawing),
         theme_(drawing.theme),
         signs_(drawing.signs),
         levels_(drawing.player.levels),
-        run_(drawing.stage.run()) {
-    const StageLayout& layout = drawing.layout;
-    box_ = layout.is_stacked ? layout.worker : Box{layout.queue.from, layout.worker.to};
-    left_ = box_.from.x + d_.px(layout.is_stacked ? 62 : 96);
-    y_ = box_.from.y + d_.px(16);
-  }
+        run_(drawing.stage.run()),
+        box_(box),
+        left_(box.from.x + drawing.px(drawing.layout.is_stacked ? 50 : 76)) {}
 
+  // Where room is short, the squares take fewer rows, then the census goes, and then the text shrinks.
   void draw() {
     if (!d_.layout.is_stacked)
-      draw_title(d_, box_, won() && !d_.stage.is_disturbed() ? say("Your stars") : say("What happened"));
+      draw_title(d_, box_, shows_stars(d_) ? say("Your stars") : say("What happened"));
     signs_.panel(box_.from, box_.to, theme_.panel, theme_.border);
-    if (won() && !d_.stage.is_disturbed()) {
+    while (draw_from(kOffScreen) > box_.height() && zoom_ > 0.5F) {
+      if (square_rows_ > 1) {
+        --square_rows_;
+      } else if (!std::exchange(has_census_, false)) {
+        zoom_ -= 0.04F;
+      }
+    }
+    d_.ui.note("result", box_.from, {box_.to.x, box_.from.y + draw_from(box_.from.y)});
+  }
+
+ private:
+  // Returns the height that all takes.
+  float draw_from(float top) {
+    y_ = top + d_.px(12);
+    if (shows_stars(d_)) {
       draw_goals_star();
       separate();
       draw_faults_star();
@@ -46,46 +63,50 @@ class VerdictPainter {
       draw_missed();
     }
     draw_why();
+    return y_ + d_.px(4) - top;
   }
 
- private:
-  [[nodiscard]] bool won() const { return levels_.stars()[Star::goals]; }
+  [[nodiscard]] bool is_measuring() const { return y_ >= kOffScreen; }
+
+  void paragraph(float left, float size, ImU32 colour, const std::string& words, bool bold = false) {
+    if (!words.empty())
+      y_ += signs_.lines({left, y_}, size * zoom_, colour, words, box_.to.x - left - d_.px(10), bold) +
+            d_.px(2);
+  }
 
   void separate() {
-    y_ += d_.px(12);
-    signs_.line({left_, y_}, {box_.to.x - d_.px(24), y_}, theme_.border);
-    y_ += d_.px(14);
+    const float space = d_.px(square_rows_ > 3 ? 8 : 4);
+    signs_.line({left_, y_ + space - d_.px(2)}, {box_.to.x - d_.px(24), y_ + space - d_.px(2)},
+                theme_.border);
+    y_ += 2 * space;
   }
 
   // A star that another board has won before stays won.
   void heading(const std::string& words, Star star) {
     const bool now = levels_.stars()[star];
     const bool before = !now && d_.player.progress.progress.stars_of(*levels_.level())[star];
-    const float radius = d_.px(d_.layout.is_stacked ? 18 : 25);
+    const float radius = d_.px(d_.layout.is_stacked ? 16 : 22);
     signs_.star({(box_.from.x + left_) / 2 - d_.px(2), y_ + radius * 0.9F}, radius, now || before);
-    const float room = box_.to.x - left_ - d_.px(12);
-    const std::string all = before ? words + " " + say("(won before)") : words;
-    y_ += signs_.lines({left_, y_}, d_.layout.is_stacked ? 15 : 17, before ? theme_.faint : theme_.text, all,
-                       room, true);
-    y_ += d_.px(4);
+    paragraph(left_, d_.layout.is_stacked ? 15 : 17, before ? theme_.faint : theme_.text,
+              before ? words + " " + say("(won before)") : words, true);
   }
 
   // Short remarks, one beside the other as long as there is room.
   void remarks(const std::vector<std::pair<bool, std::string>>& all) {
-    float x = left_;
+    float x = left_, height = 0;
     for (const auto& [is_good, words] : all) {
-      const float width = d_.px(20) + signs_.size_of(14, words).x;
-      if (x > left_ && x + width > box_.to.x - d_.px(10)) x = left_, y_ += d_.px(22);
-      const ImVec2 sign(x + d_.px(6), y_ + d_.px(9));
+      const float width = d_.px(18) + signs_.size_of(14 * zoom_, words).x;
+      if (x > left_ && x + width > box_.to.x - d_.px(10)) x = left_, y_ += height;
+      const ImVec2 sign(x + d_.px(6), y_ + d_.px(7 * zoom_));
       if (is_good) {
-        signs_.tick(sign, d_.px(6), theme_.good);
+        signs_.tick(sign, d_.px(5), theme_.good);
       } else {
         signs_.cross(sign, d_.px(5), theme_.bad);
       }
-      signs_.words({x + d_.px(20), y_}, 14, theme_.faint, words, false, box_.to.x - x - d_.px(26));
-      x += width + d_.px(24);
+      height = signs_.lines({x + d_.px(18), y_}, 14 * zoom_, theme_.faint, words, box_.to.x - x - d_.px(24));
+      x += width + d_.px(16);
     }
-    y_ += d_.px(22);
+    y_ += height;
   }
 
   void draw_goals_star() {
@@ -103,8 +124,7 @@ class VerdictPainter {
     const std::vector<const FaultKind*>& kinds = levels_.level()->lesson.fault_kinds;
     const bool has_crashes =
         std::any_of(kinds.begin(), kinds.end(), [](const FaultKind* kind) { return kind->is_crash; });
-    heading(has_crashes ? say("Holds, whatever single thing goes wrong")
-                        : say("Holds, whatever single message gets lost"),
+    heading(has_crashes ? say("Survives any single fault") : say("Survives any single lost message"),
             Star::faults);
     const std::optional<FinishedSearch>& found = levels_.found();
     std::uint64_t tried = levels_.search().judged(),
@@ -115,18 +135,34 @@ class VerdictPainter {
     }
     const std::uint64_t each = mishaps_each(all);
     std::string words =
-        found ? star_summary(found->result) : say("{1} of {2} mishaps tried, no harm so far", {tried, all});
+        found ? star_summary(found->result) : say("{1} of {2} faults tried, no harm so far", {tried, all});
     // A phone has no room for a second line.
     if (found && d_.layout.is_stacked && holds(found->result))
-      words = say("{1} mishaps tried, no harm", {all});
+      words = say("{1} faults tried, no harm", {all});
     if (each > 1) words += " " + say("(each square is {1})", {each});
-    y_ += signs_.lines({left_, y_}, 14, theme_.faint, words, box_.to.x - left_ - d_.px(12));
+    if (found) words += broken_goals(*found);
+    paragraph(left_, 14, theme_.faint, words);
     draw_squares(tried, all, broken);
+  }
+
+  [[nodiscard]] std::string broken_goals(const FinishedSearch& found) const {
+    std::string names;
+    const std::vector<Goal>& goals = found.variant.goals;
+    for (const Break& broken : found.result.breaks) {
+      const auto at = static_cast<std::size_t>(std::countr_zero(broken.bit));
+      if (at < goals.size())
+        names.append(names.empty() ? "" : ", ") += measure_words(*goals[at].measure, run_.playback.board());
+    }
+    return names.empty() ? names : " " + say("At risk: {1}.", {names});
+  }
+
+  [[nodiscard]] std::size_t square_columns() const {
+    return static_cast<std::size_t>(std::max(1.0F, (box_.to.x - left_ - d_.px(16)) / d_.px(15)));
   }
 
   // How many mishaps a square stands for: fewer squares are larger ones, for a finger.
   [[nodiscard]] std::uint64_t mishaps_each(std::uint64_t all) const {
-    const std::uint64_t most = d_.layout.is_stacked ? 88 : 200;
+    const std::uint64_t most = square_columns() * square_rows_;
     return std::max<std::uint64_t>(1, (all + most - 1) / most);
   }
 
@@ -135,9 +171,8 @@ class VerdictPainter {
     if (all == 0) return;
     const std::uint64_t each = mishaps_each(all);
     const auto squares = static_cast<std::size_t>((all + each - 1) / each);
-    const float room = box_.to.x - left_ - d_.px(20);
-    const float step = std::max(d_.px(13), std::min(d_.px(18), room / 38));
-    const auto columns = static_cast<std::size_t>(std::max(1.0F, std::floor(room / step)));
+    const float step = d_.px(15);
+    const std::size_t columns = square_columns();
     const auto red = static_cast<std::size_t>((broken + each - 1) / each),
                green = static_cast<std::size_t>(tried / each);
     const std::size_t breaks = levels_.found() ? levels_.found()->result.breaks.size() : 0;
@@ -153,7 +188,7 @@ class VerdictPainter {
         d_.list.AddRect(from, to, theme_.border, d_.px(2));
       }
     }
-    if (red > 0 && breaks > 0) {
+    if (red > 0 && breaks > 0 && !is_measuring()) {
       const std::size_t rows = (red + columns - 1) / columns;
       const Box reds{
           {left_, y_},
@@ -172,19 +207,19 @@ class VerdictPainter {
 
   void draw_par_star() {
     const Level& level = *levels_.level();
-    heading(say("Holds, and wastes nothing"), Star::par);
+    heading(say("Wastes nothing"), Star::par);
     const Board& board = run_.playback.board();
     const Par& par = level.lesson.par;
     std::vector<std::pair<bool, std::string>> all;
     if (par.steps) {
       const std::size_t steps = handler_steps(board);
-      all.emplace_back(steps <= *par.steps, say("{1} steps, at most {2}", {steps, *par.steps}));
+      const std::size_t fixed = fixed_steps(level);
+      all.emplace_back(steps <= *par.steps,
+                       say("{1} steps (needs: at most {2})", {steps - fixed, *par.steps - fixed}));
     }
     for (const Goal& goal : par.goals) {
       const std::optional<std::int64_t> value = value_in(run_.playback.report(), *goal.measure);
-      all.emplace_back(goal.met_by(value),
-                       say("{1}: {2}, {3}", {measure_words(*goal.measure, board), measure_text(goal, value),
-                                             goal_phrase(goal)}));
+      all.emplace_back(goal.met_by(value), goal_words({goal, value, goal.met_by(value)}, board));
     }
     const bool is_at_par = std::all_of(all.begin(), all.end(), [](const auto& each) { return each.first; });
     if (is_at_par && levels_.found() && !levels_.stars()[Star::faults])
@@ -221,17 +256,19 @@ class VerdictPainter {
   void draw_census() {
     const Census* census = census_of(levels_.level()->name);
     const bool is_known = census != nullptr && !census->counts.empty() && levels_.stars()[Star::faults];
-    if (!is_known || y_ + d_.px(150) > box_.to.y) return;
+    if (!is_known || !has_census_) return;
+    const Level& level = *levels_.level();
+    const std::size_t fixed = fixed_steps(level);
     std::map<std::int64_t, std::uint64_t> by_steps, by_cost;
     std::uint64_t all = 0;
     for (const CensusCount& each : census->counts) {
-      by_steps[static_cast<std::int64_t>(each.steps)] += each.boards;
+      by_steps[static_cast<std::int64_t>(each.steps - fixed)] += each.boards;
       by_cost[each.monthly_cost_micro_usd] += each.boards;
       all += each.boards;
     }
     const Board& board = run_.playback.board();
     // A board that was not among those counted would stand nowhere.
-    const auto own_steps = static_cast<std::int64_t>(handler_steps(board));
+    const auto own_steps = static_cast<std::int64_t>(handler_steps(board) - fixed);
     const bool compares_steps = by_steps.size() > 1, compares_cost = by_cost.size() > 1;
     const bool is_counted =
         by_steps.count(own_steps) > 0 && by_cost.count(board.monthly_cost_micro_usd()) > 0;
@@ -240,7 +277,11 @@ class VerdictPainter {
       signs_.beside({x, y_ + d_.px(d_.layout.is_stacked ? 11 : 16)}, 13, theme_.faint, words);
       return x + signs_.size_of(13, words).x + d_.px(10);
     };
-    float x = tell(left_, say_count(all, "{1} board holds here.", "{1} boards hold here."));
+    // The census tries no longer handlers.
+    paragraph(left_, 13, theme_.faint,
+              say("Boards of up to {1} steps that win two stars: {2}",
+                  {handler_steps(level.solution.board) - fixed + 1, all}));
+    float x = left_;
     if (compares_steps) {
       x = tell(x, say("Steps:"));
       x = draw_bars(by_steps, own_steps, Quantity::count, {x, y_}) + d_.px(16);
@@ -256,84 +297,37 @@ class VerdictPainter {
 
   // Without the first star: what was wanted, and what it came to.
   void draw_missed() {
-    signs_.right({box_.to.x - d_.px(16), y_}, 12, theme_.faint, say("wanted"));
-    y_ += d_.px(10);
+    const float x = box_.from.x + d_.px(d_.layout.is_stacked ? 16 : 24),
+                size = d_.layout.is_stacked ? 15 : 17;
     for (const GoalResult& goal : run_.playback.report().goals) {
       if (!goal.is_shown()) continue;
-      const float x = box_.from.x + d_.px(24);
-      const ImVec2 sign(x + d_.px(8), y_ + d_.px(12));
-      if (goal.met) {
-        signs_.tick(sign, d_.px(7), theme_.good);
-      } else {
-        signs_.cross(sign, d_.px(6), theme_.bad);
-      }
-      const float size = d_.layout.is_stacked ? 14 : 16, middle = y_ + d_.px(12);
-      const std::string value = measure_text(goal.goal, goal.value), wanted = goal_phrase(goal.goal);
-      const float right = box_.to.x - d_.px(16);
-      signs_.right({right, middle}, 13, theme_.faint, wanted);
-      const float end = std::min(right - signs_.size_of(13, wanted).x - d_.px(12), x + d_.px(330));
-      signs_.right({end, middle}, size, goal.met ? theme_.faint : theme_.bad, value, !goal.met);
-      signs_.beside({x + d_.px(26), middle}, size, goal.met ? theme_.faint : theme_.text,
-                    measure_words(*goal.goal.measure, run_.playback.board()), !goal.met,
-                    end - signs_.size_of(size, value, true).x - x - d_.px(32));
-      y_ += d_.px(d_.layout.is_stacked ? 30 : 36);
+      y_ += d_.px(6 * zoom_);
+      const ImVec2 sign(x + d_.px(8), y_ + d_.px(size * zoom_ / 2));
+      goal.met ? signs_.tick(sign, d_.px(7), theme_.good) : signs_.cross(sign, d_.px(6), theme_.bad);
+      paragraph(x + d_.px(26), size, goal.met ? theme_.faint : theme_.text,
+                goal_words(goal, run_.playback.board()), !goal.met);
     }
-    y_ += d_.px(8);
-  }
-
-  struct Paragraph {
-    float size;
-    ImU32 colour;
-    std::string words;
-    bool bold = false;
-  };
-
-  // From what matters most to what can be left out.
-  [[nodiscard]] std::vector<Paragraph> reasons() const {
-    const bool won_all = levels_.stars().count() == kStars && !levels_.is_shown_solution(),
-               is_small = d_.layout.is_stacked;
-    // What the level teaches is told to who has won all of it; before, it would give the rest away.
-    if (won_all)
-      return {{is_small ? 14.0F : 15.0F, theme_.text, say(levels_.level()->lesson.idea), true},
-              {14, theme_.text, d_.stage.why().sentence},
-              {12, theme_.faint, say(levels_.level()->lesson.debrief.where)}};
-    return {{is_small ? 14.0F : 16.0F, theme_.text, d_.stage.why().sentence},
-            {13, theme_.faint, tell_reach(run_.playback.board())}};
   }
 
   void draw_why() {
     const Telling& why = d_.stage.why();
-    const float left = won() && !d_.layout.is_stacked ? left_
-                                                      : box_.from.x + d_.px(d_.layout.is_stacked ? 16 : 24),
-                width = box_.to.x - left - d_.px(16);
-    std::string watch = why.moment == kNoEntry ? std::string() : say("Watch that moment");
-    float for_watch = watch.empty() ? 0 : d_.px(26);
-    // As many as there is room for, at the bottom.
-    float room = box_.to.y - y_ - d_.px(14) - for_watch, height = 0;
-    std::vector<Paragraph> told;
-    for (Paragraph& each : reasons()) {
-      if (each.words.empty()) continue;
-      const float lines = signs_.height_of_lines(each.size, each.words, width, each.bold) + d_.px(3);
-      if (!told.empty() && height + lines > room) break;
-      if (height + lines > room) watch.clear(), room += std::exchange(for_watch, 0.0F);
-      if (height + lines > room) return;
-      height += lines;
-      told.push_back(std::move(each));
-    }
-    if (told.empty()) return;
-    const float top = std::max(y_ + d_.px(4), box_.to.y - height - for_watch - d_.px(18));
-    signs_.line({box_.from.x, top}, {box_.to.x, top}, theme_.border);
-    float y = top + d_.px(8);
-    for (const Paragraph& each : told)
-      y += signs_.lines({left, y}, each.size, each.colour, each.words, width, each.bold) + d_.px(3);
-    if (!watch.empty()) draw_watch({left, y}, watch);
-  }
-
-  void draw_watch(ImVec2 at, const std::string& words) {
-    const ImVec2 room = signs_.size_of(15, words, true);
-    const Touched touched = touch(d_, "Watch that moment", {at, {at.x + room.x, at.y + room.y + d_.px(4)}});
-    signs_.words(at, 15, touched.hovered ? theme_.text : theme_.accent, words, true);
-    if (touched.pressed) watches_ = d_.stage.film().beat_of(d_.stage.why().moment).from;
+    const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_), has_idea = is_won && !is_small;
+    const std::string reach = is_incorrect(run_) ? tell_reach(run_.playback.board()) : "";
+    if (why.sentence.empty() && reach.empty() && !has_idea) return;
+    y_ += d_.px(6);
+    signs_.line({box_.from.x, y_}, {box_.to.x, y_}, theme_.border);
+    y_ += d_.px(is_won ? 8 : 16);
+    const float left = box_.from.x + d_.px(is_small ? 12 : 24);
+    if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
+    paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why.sentence);
+    paragraph(left, 14, theme_.faint, reach);
+    if (why.moment == kNoEntry) return;
+    const std::string watch = say("Watch that moment");
+    const Box link{{left, y_}, {left + signs_.size_of(15, watch, true).x, y_ + d_.px(22)}};
+    const Touched touched = is_measuring() ? Touched{} : touch(d_, "Watch that moment", link);
+    signs_.words(link.from, 15, touched.hovered ? theme_.text : theme_.accent, watch, true);
+    if (touched.pressed) watches_ = d_.stage.film().beat_of(why.moment).from;
+    y_ = link.to.y;
   }
 
  public:
@@ -347,15 +341,29 @@ class VerdictPainter {
   const LevelPlay& levels_;
   const BoardRun& run_;
   Box box_;
-  float left_ = 0, y_ = 0;
+  float left_ = 0, y_ = 0, zoom_ = 1;
+  std::size_t square_rows_ = 4;
+  bool has_census_ = true;
 };
 
 }  // namespace
 
 void draw_verdict(const StageDrawing& drawing) {
-  VerdictPainter painter(drawing);
+  const StageLayout& layout = drawing.layout;
+  Box stars = layout.is_stacked ? layout.worker : Box{layout.queue.from, layout.worker.to};
+  Box customers = layout.customers;
+  if (shows_stars(drawing) && layout.is_stacked) {
+    stars.to.y = draw_concept(drawing, {stars.from, customers.to}).from.y - drawing.px(8);
+    customers = {};
+  } else if (shows_stars(drawing)) {
+    stars.to.x = std::round(stars.from.x + (customers.to.x - stars.from.x) * 0.52F);
+    customers.from.x = stars.to.x + drawing.px(16);
+    customers.from.y = draw_concept(drawing, customers).to.y + drawing.px(32);
+  }
+  VerdictPainter painter(drawing, stars);
   painter.draw();
-  draw_customers(drawing, *drawing.stage.last_scene(), Customers::verdict);
+  if (customers.height() >= drawing.px(54))
+    draw_customers(drawing, customers, *drawing.stage.last_scene(), Customers::verdict);
   if (painter.plays_break_) return play_break(drawing.player, 0);
   if (painter.watches_) drawing.stage.watch(*painter.watches_);
 }

@@ -13,6 +13,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/lesson.hpp"
+#include "sim/parts/consumer.hpp"
 
 namespace ackboard {
 
@@ -42,29 +43,63 @@ Touched touch(const StageDrawing& drawing, const std::string& name, Box box, con
 
 void draw_title(const StageDrawing& drawing, const Box& column, const std::string& words) {
   Signs signs = drawing.signs;
-  if (drawing.layout.is_stacked)
-    return signs.words({column.from.x, column.from.y - drawing.px(22)}, 14, drawing.theme.text, words, true);
-  signs.words({column.from.x, drawing.layout.titles}, 16, drawing.theme.text, words, true);
+  const bool is_small = drawing.layout.is_stacked || column.from.y > drawing.layout.titles + drawing.px(40);
+  signs.beside({column.from.x, column.from.y - drawing.px(is_small ? 14 : 22)}, is_small ? 14 : 16,
+               drawing.theme.text, words, true, column.width());
 }
 
-Rows rows_of(const StageDrawing& drawing, std::size_t steps, float reserved_below) {
+std::string worker_title(const Board& board) {
+  const auto& worker = board.params<ConsumerParams>(worker_of(board));
+  if (worker.workers == 1)
+    return worker.replicas == 1 ? say("Worker") : say("Worker: {1} replicas", {worker.replicas});
+  return worker.replicas == 1 ? say("Worker: {1} threads", {worker.workers})
+                              : say("Worker: {1} replicas of {2} threads", {worker.replicas, worker.workers});
+}
+
+void draw_step_words(const StageDrawing& drawing, const StepLine& line, Box area, ImU32 colour, ImU32 faint) {
+  Signs signs = drawing.signs;
+  const float width = area.width(), left = area.from.x;
+  const bool is_roomy = area.height() >= drawing.px(40) && width >= drawing.px(240);
+  const float size = is_roomy ? 16 : 14, small = is_roomy ? 14 : 12;
+  const float title = signs.size_of(size, line.title, true).x + drawing.px(8), row = drawing.px(size);
+  const bool is_beside = title + signs.size_of(12, line.term).x <= width || area.height() < 2 * row;
+  const float head = is_beside ? row : row + drawing.px(13);
+  const bool is_one_line = signs.size_of(12, line.does).x <= width;
+  const float wrapped_gloss = signs.height_of_lines(12, line.does, width);
+  const bool wraps = !is_one_line && head + wrapped_gloss <= area.height();
+  const float gloss = wraps                                    ? wrapped_gloss
+                      : head + drawing.px(12) <= area.height() ? drawing.px(small + 2)
+                                                               : 0;
+  const float top = area.middle().y - (head + gloss) / 2;
+  signs.beside({left, top + row / 2}, size, colour, line.title, true, width);
+  signs.beside(is_beside ? ImVec2(left + title, top + row / 2) : ImVec2(left, top + row + drawing.px(6.5F)),
+               small, colour, line.term, false, std::max(1.0F, is_beside ? width - title : width));
+  if (wraps) {
+    signs.lines({left, top + head + drawing.px(2)}, 12, faint, line.does, width);
+  } else if (gloss > 0) {
+    signs.beside({left, top + head + gloss / 2 + drawing.px(1)}, small, faint, line.does, false, width);
+  }
+}
+
+Rows rows_of(const StageDrawing& drawing, std::size_t steps, float reserved_below, std::size_t lanes) {
   const Box& box = drawing.layout.worker;
   const bool is_stacked = drawing.layout.is_stacked;
-  const float most = drawing.px(is_stacked ? 48 : 66);
-  const float room = box.height() - reserved_below - drawing.px(16);
+  const float most = drawing.px(is_stacked ? 52 : 66), above = drawing.px(lanes > 1 ? 22 : 8);
+  const float room = box.height() - reserved_below - above - drawing.px(4);
   Rows rows;
   rows.between = std::min(most, room / static_cast<float>(std::max<std::size_t>(steps, 1)));
-  rows.first = box.from.y + drawing.px(8) + rows.between / 2;
-  rows.dot = box.from.x + drawing.px(is_stacked ? 46 : 52);
-  rows.name = rows.dot + drawing.px(26);
-  rows.does = rows.name + drawing.px(is_stacked ? 72 : 92);
+  rows.first = box.from.y + above + rows.between / 2;
+  rows.dot = box.from.x + drawing.px(is_stacked || lanes > 1 ? 44 : 52);
+  rows.lanes = lanes;
+  rows.lane = drawing.px(std::min(42.0F, 150 / static_cast<float>(lanes)));
+  rows.name = rows.x(lanes - 1) + std::min(drawing.px(28), rows.lane * 0.7F);
   return rows;
 }
 
 void draw_steps_frame(const StageDrawing& drawing, const Rows& rows, const std::vector<StepLine>& steps) {
   Signs signs = drawing.signs;
-  if (steps.size() > 1)
-    signs.line({rows.dot, rows.y(0)}, {rows.dot, rows.y(static_cast<int>(steps.size()) - 1)},
+  for (std::size_t lane = 0; lane < rows.lanes && steps.size() > 1; ++lane)
+    signs.line({rows.x(lane), rows.y(0)}, {rows.x(lane), rows.y(static_cast<int>(steps.size()) - 1)},
                drawing.theme.border, 2);
   int open = -1;
   const float x = rows.dot - drawing.px(34);
@@ -96,7 +131,7 @@ Saying arrival_saying(const StageDrawing& drawing) {
   const bool is_touched = drawing.layout.is_stacked;
   if (drawing.stage.to_lose() != nullptr)
     return {is_touched ? say("Tap the green triangle. Lose it.") : say("Click the green triangle. Lose it."),
-            say("It tells the queue: “payment 4 is done”.")};
+            say("It is the acknowledgment, or ack, which tells the queue: “payment 4 is done”.")};
   return drawing.stage.saying({say("Ten people pay."), say("Watch one payment after the other.")});
 }
 
@@ -159,7 +194,7 @@ float draw_voice(const StageDrawing& drawing) {
   add(drawing.layout.is_stacked ? 14 : 16, saying.sentence);
   // Elsewhere it stands beside "Run".
   if (drawing.layout.is_stacked && drawing.stage.act() == Act::build)
-    add(12, say("{1}: {2}", {say("For the third star"), par_words(*drawing.player.levels.level())}));
+    add(13, say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
   return height;
 }
 
@@ -214,9 +249,13 @@ Saying verdict_saying(const StageDrawing& drawing) {
   if (drawing.stage.is_challenge() && run.playback.report().met)
     return {say("The design held."), say("One fault does break it. Run it again and try another place.")};
   if (drawing.stage.is_disturbed()) {
+    if (is_incorrect(run))
+      return {outcome.headline, say("One fault did it. Build a board that survives it.")};
     if (!run.playback.report().met)
-      return {outcome.headline, say("One mishap did it. Build a worker that survives it.")};
-    return {say("Your mishap did no harm."), say("Run it again without, to win stars.")};
+      return {outcome.headline,
+              outcome.sentence + " " +
+                  say("The fault duplicated and lost nothing, so look at the settings too.")};
+    return {say("The fault you made did no harm."), say("Run it again without, to win stars.")};
   }
   if (run.playback.report().met && !levels.stars()[Star::goals] && !levels.not_judged().empty())
     return {say("Nothing was put to the test."), levels.not_judged()};
@@ -246,9 +285,11 @@ void draw_stage(Player& player, ImVec2 room) {
     player.shown_act = player.stage.act();
   }
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  StageLayout layout = lay_out_stage(ui, room, player.stage.act(), 0, 0);
+  StageLayout layout = lay_out_stage(ui, room, player.stage.act(), 0, 0, false);
   const StageDrawing drawing{player, ui, ui.theme, player.stage, layout, list, Signs(ui, list)};
-  layout = lay_out_stage(ui, room, player.stage.act(), draw_voice(drawing), palette_height(player));
+  layout = lay_out_stage(ui, room, player.stage.act(), draw_voice(drawing),
+                         palette_height(player, layout.palette.width()),
+                         relay_of(player.levels.level()->untouched.board) != kNoPart);
   switch (player.stage.act()) {
     case Act::arrival:
     case Act::run:

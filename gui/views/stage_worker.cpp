@@ -4,49 +4,74 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/run_painter.hpp"
+#include "sim/parts/consumer.hpp"
 
 namespace ackboard {
-namespace {
-
-constexpr std::size_t kMostSeats = 3;  // of attempts that are drawn one by one; more are a number on the step
-
-}  // namespace
-
 // ---- the worker ----
 
-float RunPainter::notes_height() const { return has_notes() ? d_.px(62) : d_.px(10); }
+float RunPainter::notes_height() const {
+  const float notes = d_.layout.is_stacked ? 38 : 56;
+  return d_.px((has_notes() ? notes : 6) + (board_.has_entities ? 28 : 0));
+}
+
+std::size_t RunPainter::lanes_of_replica() const {
+  constexpr std::int64_t kMostLanes = 6;
+  const auto& worker = board_.params<ConsumerParams>(worker_);
+  return worker.replicas * worker.workers <= kMostLanes ? static_cast<std::size_t>(worker.workers) : 1;
+}
+
+std::size_t RunPainter::first_lane(PartId replica) const {
+  return replica_index(board_, replica) * lanes_of_replica();
+}
+
+float RunPainter::disc() const { return std::min({d_.px(kDisc), rows_.lane * 0.42F, rows_.between * 0.48F}); }
+
+void RunPainter::draw_lane_names() {
+  const std::size_t threads = lanes_of_replica();
+  for (std::size_t lane = 0; lane < rows_.lanes && rows_.lanes > 1; ++lane) {
+    const bool is_down = std::any_of(scene_.broken.begin(), scene_.broken.end(), [&](const Broken& each) {
+      return is_on_stage(board_, each.part) && first_lane(each.part) == lane - lane % threads;
+    });
+    std::string name = threads < rows_.lanes ? "#" + std::to_string(lane / threads + 1) : "";
+    if (threads > 1) name += static_cast<char>('A' + lane % threads);
+    const ImVec2 at(rows_.x(lane), d_.layout.worker.from.y + d_.px(12));
+    is_down ? signs_.cross(at, d_.px(5), theme_.bad) : signs_.centred(at, 12, theme_.faint, name);
+  }
+}
 
 bool RunPainter::has_notes() const {
-  return step_with(steps_, StepRole::records) >= 0 || step_with(steps_, StepRole::looks_up) >= 0;
+  return step_with(steps_, StepRole::records) >= 0 || step_with(steps_, StepRole::looks_up) >= 0 ||
+         step_with(steps_, StepRole::custom) >= 0;
 }
 
 const Broken* RunPainter::dead_worker() const {
   for (const Broken& each : scene_.broken) {
-    if (board_.parts[index(each.part)].role == Role::consumer) return &each;
+    if (is_on_stage(board_, each.part)) return &each;
   }
   return nullptr;
 }
 
 void RunPainter::draw_worker() {
   Box box = d_.layout.worker;
-  if (!has_notes())
+  if (!has_notes() && !board_.has_entities)
     box.to.y = std::min(box.to.y, rows_.y(static_cast<int>(steps_.size()) - 1) + rows_.between * 0.8F);
   const Broken* dead = dead_worker();
-  draw_title(d_, box, say("Worker"));
+  draw_title(d_, box, worker_title(board_));
   signs_.panel(box.from, box.to, theme_.panel, dead != nullptr ? theme_.bad : theme_.border, 8,
                dead != nullptr ? 2 : 1);
-  // Where others go on, one that is down is told in the title once its crash was seen.
+  // Where others go on, one that is down is marked above its lane once its crash was seen.
   const bool others_work = dead != nullptr && entry_.what != What::crashed &&
                            entry_.what != What::rolled_back && !attempts_.empty();
-  if (dead != nullptr && !d_.layout.is_stacked)
-    signs_.right({box.to.x, d_.layout.titles + d_.px(10)}, 14, theme_.bad,
-                 others_work ? say("one machine is down") : say("starts again soon"));
+  if (dead != nullptr && !d_.layout.is_stacked && rows_.lanes == 1)
+    signs_.right({box.to.x, d_.layout.titles + d_.px(10)}, 14, theme_.bad, say("down"));
   if (others_work) dead = nullptr;
   draw_steps_frame(d_, rows_, steps_);
+  draw_lane_names();
   for (std::size_t at = 0; at < steps_.size(); ++at) draw_step(static_cast<int>(at), dead);
   draw_attempts();
   if (dead != nullptr) draw_crash(*dead);
   if (has_notes()) draw_notes();
+  if (board_.has_entities) draw_versions(box.to.y - notes_height() + d_.px(14));
 }
 
 void RunPainter::draw_step(int step, const Broken* dead) {
@@ -63,27 +88,16 @@ void RunPainter::draw_step(int step, const Broken* dead) {
   const ImU32 colour = is_dim                                    ? faded(theme_.faint, 0.5F)
                        : was_done || is_now || attempts_.empty() ? theme_.text
                                                                  : theme_.faint;
-  if (was_done) {
-    d_.list.AddCircleFilled({rows_.dot, y}, d_.px(6), theme_.faint, 20);
-  } else {
-    d_.list.AddCircleFilled({rows_.dot, y}, d_.px(5.5F), theme_.panel, 20);
-    d_.list.AddCircle({rows_.dot, y}, d_.px(5.5F), theme_.faint, 20, d_.px(2));
+  for (std::size_t lane = 0; lane < rows_.lanes; ++lane) {
+    const bool is_past = std::any_of(attempts_.begin(), attempts_.end(), [&](const Standing& each) {
+      return each.lane == lane && each.held.done >= step;
+    });
+    d_.list.AddCircleFilled({rows_.x(lane), y}, d_.px(5), is_past ? theme_.faint : theme_.panel, 20);
+    d_.list.AddCircle({rows_.x(lane), y}, d_.px(5), theme_.faint, 20, d_.px(2));
   }
-  const StepLine& line = steps_[static_cast<std::size_t>(step)];
-  const float size = d_.layout.is_stacked ? 15 : 17;
-  signs_.beside({rows_.name, y}, size, colour, line.name, true);
-  // Others that run at the same time stand at the end of the row.
-  std::size_t seats = 0;
-  for (const Standing& each : attempts_) seats = std::max(seats, std::min(each.held.seat, kMostSeats - 1));
-  const bool has_more = attempts_.size() > kMostSeats;
-  const float room =
-      box.to.x - rows_.does - d_.px(10) - d_.px(42) * static_cast<float>(seats + (has_more ? 1 : 0));
-  const bool fits = signs_.size_of(12, line.does).x <= room;
-  signs_.remark({rows_.does, y}, 14,
-                is_dim   ? faded(theme_.faint, 0.5F)
-                : is_now ? theme_.text
-                         : theme_.faint,
-                fits ? line.does : line.tag, room);
+  draw_step_words(d_, steps_[static_cast<std::size_t>(step)],
+                  {{rows_.name, y - rows_.between / 2}, {box.to.x - d_.px(10), y + rows_.between / 2}},
+                  colour, is_dim ? colour : theme_.faint);
 }
 
 float RunPainter::work_share(const Held& held) const {
@@ -101,11 +115,10 @@ std::vector<RunPainter::Standing> RunPainter::attempts() const {
   for (const Held& held : scene_.held) {
     const bool is_dead = std::any_of(scene_.broken.begin(), scene_.broken.end(),
                                      [&](const Broken& each) { return each.part == held.part; });
-    const bool is_here =
-        board_.parts[index(held.part)].first_replica == board_.parts[index(worker_)].first_replica;
-    if (!held.runs || is_dead || !is_here) continue;
+    if (!held.runs || is_dead || !is_on_stage(board_, held.part)) continue;
     const int last = static_cast<int>(steps_.size()) - 1;
-    Standing standing{held, static_cast<float>(std::clamp(scene_.standing(held), 0, last))};
+    Standing standing{held, static_cast<float>(std::clamp(scene_.standing(held), 0, last)),
+                      first_lane(held.part) + std::min(held.seat, lanes_of_replica() - 1)};
     if (entry_.message == held.key.message && entry_.delivery == held.key.delivery && share_ < 1) {
       after = scene_;
       after->take(entry_);
@@ -123,45 +136,47 @@ std::vector<RunPainter::Standing> RunPainter::attempts() const {
 }
 
 void RunPainter::draw_attempts() {
-  std::vector<std::size_t> more(steps_.size());
   for (const Standing& standing : attempts_) {
-    if (standing.held.seat < kMostSeats) {
-      draw_attempt(standing);
-    } else {
-      ++more[static_cast<std::size_t>(standing.step())];
-    }
-  }
-  for (std::size_t step = 0; step < more.size(); ++step) {
-    if (more[step] > 0)
-      signs_.right({d_.layout.worker.to.x - d_.px(94), rows_.y(static_cast<int>(step))}, 14, theme_.accent,
-                   say("+{1}", {more[step]}), true);
+    const auto is_beside = [&](const Standing& each) {
+      return each.lane == standing.lane && each.step() == standing.step();
+    };
+    if (&*std::find_if(attempts_.begin(), attempts_.end(), is_beside) != &standing) continue;
+    draw_attempt(standing);
+    // Threads that share a lane.
+    if (const auto count = std::count_if(attempts_.begin(), attempts_.end(), is_beside); count > 1)
+      signs_.centred({rows_.x(standing.lane), rows_.y(standing.step()) + disc() + d_.px(9)}, 12,
+                     theme_.accent, say("+{1}", {count - 1}), true);
   }
 }
 
 void RunPainter::draw_attempt(const Standing& standing) {
   const Held& held = standing.held;
-  const float right = d_.layout.worker.to.x - d_.px(28);
-  const float x = held.seat == 0 ? rows_.dot : right - d_.px(40) * static_cast<float>(held.seat - 1);
+  const float x = rows_.x(standing.lane);
   const float y = rows_.first + rows_.between * standing.row;
   if (held.opened >= 0) draw_open(standing);
   const bool is_long =
       standing.step() > held.done && has_effect(steps_[static_cast<std::size_t>(standing.step())].role);
-  if (is_long && !d_.stage.run().playback.trace().empty()) {
+  if (is_long && rows_.lanes == 1) {
     const float half = std::min(rows_.between * 0.46F, d_.px(30)), from = rows_.dot - d_.px(22);
     const float to = from + (d_.layout.worker.to.x - d_.px(8) - from) * work_share(held);
     signs_.line({from, y + half - d_.px(1)}, {to, y + half - d_.px(1)}, theme_.accent, 3);
   }
   if (held.is_known) draw_skip(held);
-  signs_.payment({x, y}, d_.px(kDisc), job_number(held.job), held.key.delivery > 1);
-  if (held.opened >= 0 && held.seat > 0) signs_.dashed_circle({x, y}, d_.px(kDisc + 5), theme_.pencil, 2);
+  signs_.payment({x, y}, disc(), job_number(held.job), held.key.delivery > 1);
+  for (const Kept& kept : scene_.queue) {
+    if (kept.message == held.key.message && kept.is_out && kept.deliveries == held.key.delivery)
+      draw_lease(kept, {x, y}, disc() + d_.px(1));
+  }
+  if (held.is_late) d_.list.AddCircle({x, y}, disc() + d_.px(1), theme_.bad, 32, d_.px(3.5F));
   if (held.failed) signs_.cross({x, y}, d_.px(10), theme_.bad);
-  if (held.waits) signs_.centred({x, y - d_.px(31)}, 13, theme_.warning, say("waits"), true);
+  if (held.waits || (held.is_late && rows_.lane > d_.px(36)))
+    signs_.centred({x, y + disc() + d_.px(12)}, 12, held.waits ? theme_.warning : theme_.bad,
+                   held.waits ? say("waits") : say("late"), true);
 }
 
 void RunPainter::draw_open(const Standing& standing) {
   const Held& held = standing.held;
-  if (held.seat != 0) return;
-  const float x = rows_.dot - d_.px(34);
+  const float x = rows_.lanes > 1 ? rows_.x(standing.lane) : rows_.dot - d_.px(34);
   const float from = rows_.y(held.opened), to = rows_.first + rows_.between * standing.row;
   signs_.line({x, from - d_.px(2)}, {x, to}, theme_.pencil, 4);
   signs_.line({x, from}, {x + d_.px(12), from}, theme_.pencil, 4);
@@ -184,16 +199,17 @@ void RunPainter::draw_crash(const Broken& dead) {
   const bool is_crash = entry_.what == What::crashed;
   const float share = is_crash && !d_.ui.reduced_motion ? share_ : 1;
   if (dead.opened >= 0) {
-    const float x = rows_.dot - d_.px(34), from = rows_.y(dead.opened);
+    const float x = rows_.lanes > 1 ? rows_.x(first_lane(dead.part)) : rows_.dot - d_.px(34),
+                from = rows_.y(dead.opened);
     signs_.dashed({x, y - d_.px(6)}, {x, from + d_.px(8)}, theme_.pencil, 4);
     d_.list.AddTriangleFilled({x, from - d_.px(6)}, {x - d_.px(8), from + d_.px(8)},
                               {x + d_.px(8), from + d_.px(8)}, theme_.pencil);
   }
   signs_.zigzag({box.from.x - d_.px(12), y}, {box.to.x + d_.px(12), y}, share, theme_.bad);
   if (dead.job != kNoJob && dead.after >= 0) {
-    const ImVec2 at(rows_.dot, rows_.y(dead.after));
-    d_.list.AddCircleFilled(at, d_.px(kDisc), theme_.panel, 32);
-    d_.list.AddCircle(at, d_.px(kDisc), theme_.bad, 32, d_.px(2));
+    const ImVec2 at(rows_.x(first_lane(dead.part)), rows_.y(dead.after));
+    d_.list.AddCircleFilled(at, disc(), theme_.panel, 32);
+    d_.list.AddCircle(at, disc(), theme_.bad, 32, d_.px(2));
     signs_.cross(at, d_.px(7), theme_.bad);
   }
   const ImVec2 room = signs_.size_of(15, say("CRASH"), true);
@@ -209,30 +225,41 @@ void RunPainter::draw_notes() {
   const Box& box = d_.layout.worker;
   std::vector<PartId> keepers;
   for (const Note& note : scene_.notes) {
+    if (board_.parts[index(note.keeper)].role == Role::consumer && !is_on_stage(board_, note.keeper))
+      continue;
     if (std::find(keepers.begin(), keepers.end(), note.keeper) == keepers.end())
       keepers.push_back(note.keeper);
   }
   std::sort(keepers.begin(), keepers.end());
-  const float top = box.to.y - d_.px(62);
+  if (keepers.empty()) keepers.push_back(kNoPart);
+  const float all = d_.px(d_.layout.is_stacked ? 38 : 56), top = box.to.y - all;
   signs_.line({box.from.x + d_.px(16), top}, {box.to.x - d_.px(16), top}, theme_.border, 1.5F);
-  if (keepers.empty()) {
-    signs_.words({box.from.x + d_.px(18), top + d_.px(24)}, 14, theme_.text, say("Written down"), true);
-    signs_.words({box.from.x + d_.px(144), top + d_.px(24)}, 13, theme_.faint, say("nothing yet"));
-    return;
-  }
-  const float height = d_.px(56) / static_cast<float>(keepers.size());
+  const float height = (all - d_.px(4)) / static_cast<float>(keepers.size());
   for (std::size_t at = 0; at < keepers.size(); ++at)
-    draw_notes_of(keepers[at], keepers.size() > 1, top + d_.px(3) + height * (static_cast<float>(at) + 0.5F),
-                  std::min(height - d_.px(3), d_.px(28)));
+    draw_notes_of(keepers[at], keepers.size() > 1, top + d_.px(2) + height * (static_cast<float>(at) + 0.5F),
+                  std::min(height - d_.px(2), d_.px(28)));
+}
+
+// A value is named after the event that wrote it.
+void RunPainter::draw_versions(float y) {
+  std::string events;
+  for (const JobId job : scene_.versions)
+    events.append(events.empty() ? "" : ", ") += job == kNoJob ? "–" : std::to_string(job_number(job));
+  const bool is_stale =
+      entry_.what == What::overwrote || std::any_of(scene_.customers.begin(), scene_.customers.end(),
+                                                    [](const Customer& each) { return each.overwrote; });
+  signs_.beside({d_.layout.worker.from.x + d_.px(18), y}, 14, is_stale ? theme_.bad : theme_.text,
+                say("Stored version: event {1}", {events}), true, d_.layout.worker.width() - d_.px(30));
 }
 
 void RunPainter::draw_notes_of(PartId keeper, bool is_one_of_several, float y, float side) {
   const Box& box = d_.layout.worker;
-  const std::string label =
-      is_one_of_several ? with_words(board_.parts[index(keeper)].name) : say("Written down");
+  const std::string label = is_one_of_several                          ? board_.parts[index(keeper)].name
+                            : step_with(steps_, StepRole::custom) >= 0 ? say("Cache keys")
+                                                                       : say("Dedup table");
   signs_.beside({box.from.x + d_.px(18), y}, is_one_of_several ? 12 : 14, theme_.text, label, true,
-                d_.px(118));
-  const float from = box.from.x + d_.px(140);
+                d_.px(100));
+  const float from = box.from.x + d_.px(122);
   std::vector<const Note*> notes;
   for (const Note& note : scene_.notes) {
     if (note.keeper == keeper) notes.push_back(&note);
@@ -250,7 +277,11 @@ void RunPainter::draw_note(const Note& note, Box box) {
   const std::string number = std::to_string(job_number(note.job));
   const float size = number.size() > 2 ? 10 : 13;
   // The number that stopped a repeat flashes.
-  const bool flashes = entry_.what == What::suppressed && entry_.job == note.job;
+  const bool flashes = finds_key(entry_.what) && entry_.job == note.job;
+  if (note.is_claim) {
+    d_.list.AddRect(box.from, box.to, theme_.warning, d_.px(3), 0, d_.px(2));
+    return signs_.centred(box.middle(), size, theme_.warning, number, true);
+  }
   if (note.ink == Writing::ink) {
     d_.list.AddRectFilled(box.from, box.to, flashes ? theme_.text : theme_.ink, d_.px(3));
     return signs_.centred(box.middle(), size, flashes ? theme_.background : theme_.text, number, true);

@@ -224,6 +224,7 @@ void Driver::build_solution() {
   const Level& level = *player.levels.level();
   for (const Change& change : changes_between(level, level.solution.board)) {
     const ChangeRule& rule = level.lesson.may_change[change.rule];
+    if (sees("page steps")) click(rule.steps.empty() ? "page settings" : "page steps");
     if (rule.steps.empty()) {
       turn_to(*this, level, change);
     } else {

@@ -100,7 +100,7 @@ void add_levels(Texts& texts) {
     REQUIRE(read.level);
     const Lesson& lesson = read.level->lesson;
     for (const std::string& text :
-         {lesson.title, lesson.task, lesson.story, lesson.idea, lesson.debrief.why, lesson.debrief.where})
+         {lesson.title, lesson.task, lesson.story, lesson.idea, lesson.debrief.where})
       add(texts, text);
     if (lesson.at_work) add(texts, lesson.at_work->term), add(texts, lesson.at_work->meaning);
     if (!lesson.break_first.empty()) add(texts, lesson.break_first);

@@ -2,7 +2,9 @@
 #include "gui/logic/scene.hpp"
 
 #include "gui/logic/film.hpp"
+#include "gui/logic/partitions.hpp"
 #include "gui/logic/voice.hpp"
+#include "levels/level/level.hpp"
 #include "tests/catch.hpp"
 #include "tests/player/open_board.hpp"
 
@@ -36,6 +38,10 @@ Scene after(const BoardRun& run, What what, int nth = 1) {
   }
   FAIL("that never happened");
   return scene;
+}
+
+Level level_of(std::string_view name) {
+  return read_level(level_files()[find_level(name).value()].text).level.value();
 }
 
 constexpr const char* kTransaction = R"(["begin", "record", "effect", "commit", "ack"])";
@@ -123,6 +129,64 @@ TEST_CASE("a film of 2,000 payments with 200 mishaps ends in time", "[player][st
   const Film film(run);
   CHECK(film.lasts() <= kLongestFilm);
   CHECK(film.lasts() > 20s);
+}
+
+TEST_CASE("an outbox row goes through the relay to the second queue, and not to the worker",
+          "[player][stage]") {
+  const BoardRun run(level_of("the-out-tray").solution, 1);
+  CHECK(after(run, What::effect_done).outbox.empty());
+  CHECK(after(run, What::put_in_outbox).outbox == std::vector{JobId{0}});
+  const Scene relayed = after(run, What::published, 2);
+  CHECK(relayed.outbox.empty());
+  CHECK(relayed.relayed == std::vector{JobId{0}});
+  const Scene consumed = after(run, What::attempt_started, 2);
+  CHECK(consumed.relayed.empty());
+  CHECK(consumed.queue.back().broker != broker_of(run.playback.board()));
+  CHECK(consumed.held.size() == 1);
+  CHECK(consumed.latest() == nullptr);
+}
+
+TEST_CASE("a rebalance finds each partition at its committed offset", "[player][stage]") {
+  const Level level = level_of("the-pile-that-moved");
+  for (const Variant* variant : {&level.untouched, &level.solution}) {
+    const BoardRun run(*variant, 1);
+    const std::span<const Entry> trace = run.playback.trace();
+    const auto moved = std::find_if(trace.begin(), trace.end(),
+                                    [](const Entry& each) { return each.what == What::partition_moved; });
+    REQUIRE(moved != trace.end());
+    const auto partitions = topic_partitions(run, static_cast<std::size_t>(moved - trace.begin()));
+    REQUIRE(partitions.size() == 2);
+    CHECK(partitions[0].log.size() == 6);
+    CHECK(partitions[0].committed == moved->delivery);
+    CHECK((moved->delivery == 0) == (variant == &level.untouched));
+    CHECK(partitions[0].reader != partitions[1].reader);
+  }
+}
+
+TEST_CASE("a lease runs out while its worker still works, and the film takes the time to show it",
+          "[player][stage]") {
+  const BoardRun run(level_of("slow-hands").untouched, 1);
+  CHECK(lease_of(run.playback.board(), 1) == 1s);
+  const Scene expired = after(run, What::lease_ended);
+  CHECK(expired.held.front().runs);
+  CHECK(expired.held.front().is_late);
+  CHECK_FALSE(expired.queue.front().is_out);
+  const Film film(run);
+  const auto wait = std::find_if(film.beats().begin(), film.beats().end(), [&](const Beat& beat) {
+    return run.playback.entry(beat.entry).at >= kStart + 1s;
+  });
+  CHECK(wait->lasts > 500ms);
+}
+
+TEST_CASE("the threads of a race have a seat each, and so has each replica", "[player][stage]") {
+  const BoardRun threads(level_of("two-hands").untouched, 1), replicas(level_of("slow-hands").untouched, 1);
+  const Scene race = after(threads, What::attempt_started, 2);
+  CHECK(race.held[0].job == race.held[1].job);
+  CHECK(race.held[0].seat + race.held[1].seat == 1);
+  const Scene apart = after(replicas, What::attempt_started, 2);
+  const Board& board = replicas.playback.board();
+  CHECK(replica_index(board, apart.held[0].part) + replica_index(board, apart.held[1].part) == 1);
+  CHECK(apart.held[0].seat + apart.held[1].seat == 0);
 }
 
 }  // namespace ackboard::scene_test

@@ -53,7 +53,7 @@ TEST_CASE("a pass shows its margins, and the fault just beyond each of them repl
   FinishedSearch& found = search_in(driver, {});
   CHECK(driver.sees("holds"));
   CHECK(driver.sees("margin"));
-  CHECK(star_summary(found.result).starts_with("36 mishaps and "));
+  CHECK(star_summary(found.result).starts_with("36 faults and "));
   int replayed = 0;
   for (const ExplainedMargin& margin : found.margins) {
     if (margin.limit.faults.empty()) continue;
@@ -72,7 +72,7 @@ TEST_CASE("a failure that only a timing shows is counted as such, and loads", "[
   Driver driver;
   const FinishedSearch& found = search_in(driver, {.keys_kept_for = "1 min"});
   CHECK(failure_summary(found.result).starts_with("A single fault breaks a goal in "));
-  CHECK(star_summary(found.result).starts_with("A mishap does harm if its timing is unlucky."));
+  CHECK(star_summary(found.result).starts_with("A fault breaks a goal if its timing is unlucky."));
   CHECK_FALSE(driver.sees("holds"));
   driver.click("load break 1");
   CHECK_FALSE(passes_its_run(driver));
@@ -116,7 +116,7 @@ TEST_CASE("the star's verdict does not call an endless search harmless", "[playe
   result.depths.resize(2);
   result.depths[1].schedules = 7;
   result.endless = true;
-  CHECK(star_summary(result) == "One run never ends, so not every mishap could be tried.");
+  CHECK(star_summary(result) == "One run never ends, so not every fault could be tried.");
 }
 
 TEST_CASE("the stage tells a freeze, a pause and a delayed return", "[player][stage]") {

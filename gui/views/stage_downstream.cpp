@@ -1,0 +1,85 @@
+// What lies behind the worker: its outbox, the relay, the second queue and the consumer of that queue.
+#include <algorithm>
+
+#include "gui/logic/texts.hpp"
+#include "gui/views/stage_drawing.hpp"
+
+namespace ackboard {
+namespace {
+
+struct Station {
+  std::string term, gloss;
+  PartId part = kNoPart;
+  std::vector<JobId> jobs{};
+  JobId uncommitted = kNoJob;
+};
+
+void draw_station(const StageDrawing& drawing, const Station& station, Box box, bool is_down) {
+  const Theme& theme = drawing.theme;
+  Signs signs = drawing.signs;
+  const bool is_small = drawing.layout.is_stacked;
+  signs.panel(box.from, box.to, theme.panel, is_down ? theme.bad : theme.border);
+  const float left = box.from.x + drawing.px(is_small ? 4 : 10), room = box.to.x - left - drawing.px(2);
+  signs.beside({left, box.from.y + drawing.px(is_small ? 11 : 14)}, is_small ? 13 : 15, theme.text,
+               station.term, true, room);
+  signs.beside({left, box.from.y + drawing.px(is_small ? 25 : 31)}, 13, theme.faint, station.gloss, false,
+               room);
+  const float radius = drawing.px(is_small ? 11 : 14);
+  ImVec2 at(left + radius, box.to.y - radius - drawing.px(6));
+  for (const JobId job : station.jobs) {
+    if (at.x + radius < box.to.x) signs.payment(at, radius, job_number(job));
+    at.x += radius * 2.2F;
+  }
+  if (station.uncommitted == kNoJob || at.x + radius >= box.to.x) return;
+  signs.dashed_circle(at, radius, theme.pencil, 2);
+  signs.centred(at, 13, theme.pencil, std::to_string(job_number(station.uncommitted)), true);
+}
+
+}  // namespace
+
+void draw_downstream(const StageDrawing& drawing, const Board& board, const Scene* scene) {
+  const Box& row = drawing.layout.downstream;
+  if (row.width() <= 0) return;
+  const PartId relay = relay_of(board);
+  PartId broker = kNoPart, consumer = kNoPart;
+  for (const Link& link : board.links) {
+    if (link.client == relay && link.talk == Talk::publishing) broker = link.server;
+  }
+  for (const Link& link : board.links) {
+    if (link.server == broker && link.talk == Talk::consuming) consumer = link.client;
+  }
+  if (consumer == kNoPart) return;
+  Station stations[] = {{say("Outbox"), say("a table")},
+                        {say("Relay"), say("publishes it"), relay},
+                        {say("Queue"), board.parts[index(broker)].drafted, broker},
+                        {say("Consumer"), board.parts[index(consumer)].drafted, consumer}};
+  if (scene != nullptr) {
+    stations[0].jobs = scene->outbox;
+    stations[1].jobs = scene->relayed;
+    for (const Kept& kept : scene->queue) {
+      const bool has_arrived = scene->attempt({kept.message, kept.deliveries}) != nullptr;
+      if (kept.broker == broker) stations[has_arrived ? 3 : 2].jobs.push_back(kept.job);
+    }
+    // The trace has no event for a row until it is committed.
+    const Held* writer = scene->latest();
+    if (writer != nullptr && writer->opened >= 0) {
+      const int step = step_with(scene->steps_of(writer->part), StepRole::publishes);
+      if (step > writer->opened && scene->standing(*writer) >= step && !writer->is_known)
+        stations[0].uncommitted = writer->job;
+    }
+  }
+  Signs signs = drawing.signs;
+  const float gap = drawing.px(drawing.layout.is_stacked ? 14 : 44), width = (row.width() - 3 * gap) / 4;
+  float x = row.from.x;
+  for (const Station& station : stations) {
+    const bool is_down =
+        scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
+                                        [&](const Broken& each) { return each.part == station.part; });
+    draw_station(drawing, station, {{x, row.from.y}, {x + width, row.to.y}}, is_down);
+    if (x > row.from.x)
+      signs.arrow({x - gap * 0.9F, row.middle().y}, {x - gap * 0.1F, row.middle().y}, drawing.theme.faint);
+    x += width + gap;
+  }
+}
+
+}  // namespace ackboard
