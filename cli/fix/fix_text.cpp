@@ -89,8 +89,7 @@ std::string headline(const VariantFix& fix, const std::string& subject, const St
       return line(Ink::red, "NO REPAIR FOUND: " + violates + ". None of " +
                                 counted(report.designs_tried, "changed design") + " passes.");
     case RepairOutcome::inconclusive:
-      return verdict_paragraph(ExitStatus::inconclusive,
-                               "no change to the design can make " + subject + " pass.", style);
+      return verdict_paragraph(ExitStatus::inconclusive, subject + " cannot be judged as it is.", style);
     case RepairOutcome::stopped:
       return verdict_paragraph(ExitStatus::budget_ended, subject + ": stopped before a repair was confirmed.",
                                style);
