@@ -281,7 +281,8 @@ TEST_CASE("nothing that a click leads to is drawn without being said", "[player]
     reader.look();
     // And what a menu that has opened leads to.
     const std::vector<Widget> opened = driver.player.ui.widgets;
-    if (opened.size() > widgets.size()) driver.click_at(opened.back().from);
+    const bool would_write_file = driver.player.overlay == Overlay::save_file;
+    if (opened.size() > widgets.size() && !would_write_file) driver.click_at(opened.back().from);
     driver.frames(3);
     reader.look();
     driver.key(Key::escape);
