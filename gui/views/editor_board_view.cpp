@@ -132,7 +132,7 @@ void draw_sketch_card(Player& player, const SketchPart& part, const ImRect& card
   list.AddRectFilled(card.Min, card.Max, ImGui::IsItemHovered() ? ui.theme.card_hovered : ui.theme.card,
                      ui.px(8));
   list.AddRect(card.Min, card.Max, faded(border, alpha), ui.px(8), 0,
-               (accepts || is_selected ? 2 : 1) * ui.theme.border_width);
+               (accepts || is_selected ? 2.0F : 1.0F) * ui.theme.border_width);
   if (ImGui::IsItemFocused() && ImGui::GetIO().NavVisible)
     list.AddRect({card.Min.x + ui.px(3), card.Min.y + ui.px(3)},
                  {card.Max.x - ui.px(3), card.Max.y - ui.px(3)}, ui.theme.accent, ui.px(6), 0, ui.px(2));

@@ -84,7 +84,8 @@ TEST_CASE("the links of a broker follow each of its products", "[player][editor]
   for (const std::string_view name : product.choices) {
     INFO(name);
     board = with_part_value(board, "broker", "product", string_node(name));
-    CHECK(errors_of(board) == "");
+    INFO(errors_of(board));
+    CHECK(errors_of(board).empty());
   }
 }
 
@@ -95,7 +96,7 @@ TEST_CASE("each part of each template can be renamed and removed", "[player][edi
     for (const Member& part : node_at(document, "board").members) {
       INFO(file.name << " " << part.name);
       const Node renamed = with_part_renamed(document, part.name, "other");
-      CHECK(errors_of(renamed) == "");
+      CHECK(errors_of(renamed).empty());
       CHECK(document_text(with_part_renamed(renamed, "other", part.name)) == document_text(document));
       if (kind_of_part(scenario_of(document, variant), part.name) == nullptr) continue;
       const Node removed =

@@ -392,8 +392,7 @@ TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[
       }
       if (revision == user.player.session.revision()) continue;
       INFO("seed " << seed << "\n" << user.text());
-      const std::vector<Problem> problems = Session().open(user.text(), {});
-      REQUIRE((problems.empty() ? "" : problems.front().path + problems.front().message) == "");
+      for (const Problem& problem : Session().open(user.text(), {})) FAIL(problem.path << problem.message);
     }
   }
 }
