@@ -156,11 +156,10 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
   CHECK(result_of(redis.trial("naive", "twin before the charge")) == kTwice);
   CHECK(result_of(redis.trial("keyed", "fail before the charge", "ATTEMPTS=1")) == kLost);
   CHECK(failures_in(redis.trial("keyed", "")) == kNoFailures);
-  // With the default timers, the library would redeliver after a minute.
+  // By its own timers, the library would redeliver only after ten minutes.
   for (const char* const fault : {"kill after the charge", "twin before the charge"}) {
     TrialOptions options = redis.trial("naive", fault);
-    options.environment = {{"DEFAULT_TIMERS", "1"}};
-    options.budget = std::chrono::seconds(25);
+    options.environment = {{"LOCK", "600000"}, {"STALLED_INTERVAL", "600000"}};
     CHECK(result_of(options) == kTwice);
   }
   // Ackboard ends no lock if the user lists the jobs. This one outlasts its patience, so a charge is still to

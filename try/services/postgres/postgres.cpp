@@ -230,7 +230,6 @@ class PostgresProxy : public Service, private ServiceContext {
   // job.
   void learn_queue_id(Job& job, std::string_view row) {
     constexpr std::string_view kLengthOfUuid("\0\0\0\x24", 4);
-    if (options.setting("enqueue").empty()) return;
     const std::size_t column = row.find(kLengthOfUuid, 5);
     const std::string_view id = column == row.npos ? "" : row.substr(column + 4, 0x24);
     if (std::ranges::count(id, '-') == 4) queue_ids_[std::string(id)] = &job;
@@ -364,7 +363,10 @@ class PostgresProxy : public Service, private ServiceContext {
       held += link->errors.rewrite(*message);
       if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run);
       Job* const found = message->type == 'D' ? recorder.job_named_in(message->bytes) : nullptr;
-      if (found != nullptr && found->run == link->run.index) learn_queue_id(*found, message->bytes);
+      if (found != nullptr && found->run == link->run.index && !options.setting("enqueue").empty()) {
+        learn_queue_id(*found, message->bytes);
+        if (link->job == nullptr) ++found->attempts;  // this is the queue's delivery
+      }
       if (found != nullptr && link->job == nullptr &&
           (found == link->run.current() || !found->missed.empty()))
         link->job = found;  // by a relay

@@ -246,7 +246,9 @@ class AnyProxy : public Service, private ServiceContext {
     ProxyLink::Request request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
-    if (named != nullptr && named->run == link.client->consumer->run->index) request.job = named;
+    if (named == nullptr || named->run != link.client->consumer->run->index) return request;
+    request.job = named;
+    if (!options.setting("enqueue").empty()) ++named->attempts;  // this is the queue's delivery
     return request;
   }
 

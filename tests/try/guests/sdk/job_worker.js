@@ -16,7 +16,7 @@ async function bullmq() {
     await queue.add("pay", JSON.parse(process.env.PAYLOAD), { attempts: Number(process.env.ATTEMPTS ?? 5) });
     return queue.close();
   }
-  const options = { connection, ...shortened({ lockDuration: Number(process.env.LOCK ?? 1000), stalledInterval: 500, maxStalledCount: 5 }) };
+  const options = { connection, lockDuration: Number(process.env.LOCK ?? 1000), stalledInterval: Number(process.env.STALLED_INTERVAL ?? 500), maxStalledCount: 5 };
   new Worker("payments", (job) => charge(job.data), options).on("error", console.error);
 }
 
