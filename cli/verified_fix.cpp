@@ -23,7 +23,7 @@ bool can_be_set(const Remedy& change) {
 std::vector<FixSetting> settings_of(const Repair& repair) {
   const Variant& fixed = repair.design.variant;
   std::vector<FixSetting> settings;
-  const auto add = [&settings](const std::string& part, const std::string& name, std::string value) {
+  const auto add = [&settings](const std::string& part, const std::string& name, const std::string& value) {
     const std::string path = "board." + part + "." + name;
     std::erase_if(settings, [&path](const FixSetting& each) { return each.path == path; });
     settings.push_back({path, std::string(trimmed(value.substr(0, value.find('\n'))))});

@@ -234,9 +234,9 @@ Screening Screener::examine(const TriedDesign& design) {
   if (variant.goals.size() > kMostSearchedGoals) return {};
   if (const std::optional<Violation> failure = replay_all(design)) return {failure};
   // A change often only moves a counterexample to another job or moment, so its places are searched first.
-  for (std::size_t at = 0, count = known_.size(); at < count; ++at) {
-    const auto faults = carried_over(known_[at].faults, *known_[at].board, variant.board);
-    if (!known_[at].is_set || known_[at].needs_burst || !faults) continue;
+  for (const Counterexample& known : std::vector(known_)) {  // a copy, because a search adds to the list
+    const auto faults = carried_over(known.faults, *known.board, variant.board);
+    if (!known.is_set || known.needs_burst || !faults) continue;
     SearchOptions alike = limited_options(variant);
     alike.most_faults = std::min(options_.search.most_faults, static_cast<std::uint32_t>(faults->size()));
     alike.timings = Timings::none;
