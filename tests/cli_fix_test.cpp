@@ -66,6 +66,15 @@ TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment
   CHECK_FALSE(contains(advice, "deduplication table"));
 }
 
+TEST_CASE("a suggested fix never trades a duplicate for a loss") {
+  std::string board = worker_board(R"(["call", "ack"])", crash_after("call"));
+  const std::string provider = R"("kind": "payment_provider")";
+  board.replace(board.find(provider), provider.size(), R"("kind": "service")");
+  const Answer answer = ackboard_says({"run", "-"}, board);
+  CHECK(answer.status == 1);
+  CHECK_FALSE(contains(answer.out, "Fix:"));
+}
+
 TEST_CASE("no fix is suggested for a violation that no known change removes") {
   const Answer answer =
       ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals.monthly_cost=< 1 USD"});

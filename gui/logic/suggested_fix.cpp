@@ -23,7 +23,7 @@ std::optional<QuickRepair> repair_within(std::chrono::seconds time, const Varian
   options.search.stop = [end = std::chrono::steady_clock::now() + time] {
     return std::chrono::steady_clock::now() > end;
   };
-  return quick_repair(variant, std::move(options), allows);
+  return quick_repair(variant, std::move(options), allows, 300);
 }
 
 }  // namespace

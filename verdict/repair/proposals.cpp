@@ -83,11 +83,15 @@ void Proposals::tune(std::span<const Tuning> tunings) {
   }
 }
 
-void Proposals::change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
-                               const char* reason, const std::string& value) {
+Remedy* Proposals::change_handler(std::string_view topic, Symptoms helps,
+                                  std::function<void(Handler&)> change, const char* reason,
+                                  const std::string& value) {
   Handler changed = handler();
   change(changed);
-  if (changed != handler()) add(topic, helps, reason, value).change_handler = std::move(change);
+  if (changed == handler()) return nullptr;
+  Remedy& remedy = add(topic, helps, reason, value);
+  remedy.change_handler = std::move(change);
+  return &remedy;
 }
 
 std::string param_text(const Part& part, std::string_view param) {

@@ -42,8 +42,8 @@ class Proposals {
   // These add nothing if the part has no such parameter, or if nothing would change.
   void tune(std::span<const Tuning> tunings);
   void set(std::string_view param, const std::string& value, Symptoms helps, const char* reason);
-  void change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
-                      const char* reason, const std::string& value = {});
+  Remedy* change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
+                         const char* reason, const std::string& value = {});
 
  private:
   const Board& board_;

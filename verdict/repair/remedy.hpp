@@ -34,7 +34,8 @@ struct Remedy {
   std::function<void(Handler&)> change_handler{};
   std::function<void(Node& document)> change_structure{};
   bool is_foreign =
-      false;  // it changes somebody else's system, so it can only explain why there is no repair
+      false;              // it changes somebody else's system, so it can only explain why there is no repair
+  bool may_lose = false;  // it prevents a duplicate by risking a loss, which only the goals can allow
 
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {
     return part == other.part && topic == other.topic;

@@ -122,10 +122,10 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
 }
 
 std::optional<QuickRepair> quick_repair(const Variant& variant, ScreenOptions options,
-                                        bool (*allows)(const Remedy&)) {
+                                        bool (*allows)(const Remedy&), std::size_t designs) {
   options.samples_sets = true;
   options.search.progress = nullptr;
-  RepairLimits limits{.confirms = false, .work = 12'000'000, .designs = 120, .allows = allows};
+  RepairLimits limits{.confirms = false, .work = 12'000'000, .designs = designs, .allows = allows};
   RepairSearch whole(variant, options, limits);
   std::vector<Repair> repairs = whole.run();
   MeasureList violated = whole.original().violated;

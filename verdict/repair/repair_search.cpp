@@ -32,6 +32,7 @@ void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& 
   for (Remedy& change : candidate_changes(design.variant.board)) {
     if ((change.helps & symptoms_of(failure.measure)) == 0) continue;
     if (limits_.allows != nullptr ? !limits_.allows(change) : change.is_foreign) continue;
+    if (change.may_lose && !limits_.confirms) continue;  // a partial check could miss the loss
     Extension attempt{changes, failure, is_idle, queued_++};
     // A later value of a parameter replaces the earlier one.
     const auto replaced =

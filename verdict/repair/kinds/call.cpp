@@ -57,13 +57,14 @@ void propose_for_calls(Proposals& proposals) {
     if (step.role != StepRole::calls) continue;
     const Part& called = proposals.server_of(step.link);
     if (param_text(called, "idempotency_keys") == "true") continue;
-    proposals.change_handler(
-        "once " + called.drafted, kDuplicated,
-        [name = called.drafted, database = database_to_name(proposals)](Handler& handler) {
-          call_at_most_once(handler, name, database);
-        },
+    const auto once = [name = called.drafted, database = database_to_name(proposals)](Handler& handler) {
+      call_at_most_once(handler, name, database);
+    };
+    Remedy* remedy = proposals.change_handler(
+        "once " + called.drafted, kDuplicated, once,
         later("make the call that has no idempotency key once, after the deduplication key is committed, so "
               "that a crash may lose it but never repeats it."));
+    if (remedy != nullptr) remedy->may_lose = true;
   }
 }
 
