@@ -60,6 +60,13 @@ Look look_of(What what) {
   }
 }
 
+// The scene includes these events while their beat lasts, and all others only after it.
+bool is_shown_as_done(What what) {
+  return what == What::crashed || what == What::put_in_outbox || what == What::waiting_for_key ||
+         what == What::dead_lettered || what == What::lease_ended || what == What::overwrote ||
+         what == What::kept_newer;
+}
+
 // What crosses the way between queue and worker comes to its end here.
 bool ends_a_way(What what) { return what == What::received || what == What::settled; }
 
@@ -140,10 +147,7 @@ void Film::add_beats(const BoardRun& run, double pace) {
       look.lasts = at_pace(look.lasts, (look.is_news ? paces.of_news(entry.what) : usual) * pace);
     }
     if (entry.what == What::stored && entry.part != broker) look.lasts = at_pace(kFlightTime, usual * pace);
-    // These are shown as done while their beat lasts.
-    bool is_sudden = entry.what == What::crashed || entry.what == What::put_in_outbox ||
-                     entry.what == What::waiting_for_key || entry.what == What::dead_lettered ||
-                     entry.what == What::lease_ended;
+    bool is_sudden = is_shown_as_done(entry.what);
     // A lease is seen to run out: the whole of it takes a little longer than a flight.
     if (lease > Duration{} && at > 0 && leased > 0 && entry.what != What::crashed) {
       const Duration waited = std::min(entry.at - trace[at - 1].at, lease);

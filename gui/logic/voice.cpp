@@ -87,7 +87,7 @@ constexpr EventLine kEventLines[] = {
     {"overwrote", Weight::money, later("The older event {1} overwrites a newer one.")},
     {"kept_newer", Weight::again, later("Event {1} is out of date."),
      later("The conditional write keeps the newer version.")},
-    {"claim_busy", Weight::again, later("Payment {1} is claimed already."),
+    {"claim_busy", Weight::money, later("Payment {1} is claimed already."),
      later("A claim shows that a worker started, not that it finished.")},
     {"claim_expired", Weight::again, later("The key of {1} has expired."),
      later("Its TTL is over, so the next claim succeeds.")},
@@ -228,12 +228,11 @@ class Teller {
     const Part& part = board_.parts[index(entry.part)];
     if (part.role != Role::consumer) {
       return Said{Weight::crash,
-                  {say("{1} is down.", {capitalized(part.name)}),
+                  {say("{1} is down.", {part.name}),
                    part.kind->is_transactional ? say("Its open transactions are rolled back.") : ""}};
     }
     const Held* attempt = scene.latest(entry.part);
-    if (attempt == nullptr)
-      return Said{Weight::crash, {say("Crash!"), say("{1} is down.", {capitalized(part.name)})}};
+    if (attempt == nullptr) return Said{Weight::crash, {say("Crash!"), say("{1} is down.", {part.name})}};
     const Filling number(job_number(attempt->job));
     const std::string who = customer_name(attempt->job);
     const std::vector<Taken>& taken = scene.customers[index(attempt->job)].taken;

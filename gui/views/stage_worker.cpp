@@ -245,9 +245,9 @@ void RunPainter::draw_versions(float y) {
   std::string events;
   for (const JobId job : scene_.versions)
     events.append(events.empty() ? "" : ", ") += job == kNoJob ? "–" : std::to_string(job_number(job));
-  const bool is_stale =
-      entry_.what == What::overwrote || std::any_of(scene_.customers.begin(), scene_.customers.end(),
-                                                    [](const Customer& each) { return each.overwrote; });
+  const bool is_stale = std::any_of(scene_.versions.begin(), scene_.versions.end(), [&](JobId job) {
+    return job != kNoJob && scene_.customers[index(job)].overwrote;
+  });
   signs_.beside({d_.layout.worker.from.x + d_.px(18), y}, 14, is_stale ? theme_.bad : theme_.text,
                 say("Stored version: event {1}", {events}), true, d_.layout.worker.width() - d_.px(30));
 }

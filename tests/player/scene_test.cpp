@@ -189,4 +189,16 @@ TEST_CASE("the threads of a race have a seat each, and so has each replica", "[p
   CHECK(apart.held[0].seat + apart.held[1].seat == 0);
 }
 
+TEST_CASE("the stage never shows the older version while a conditional write skips it", "[player][stage]") {
+  const Level level = level_of("the-older-event-wins");
+  const BoardRun broken(level.untouched, 1), run(level.solution, 1);
+  CHECK(after(broken, What::overwrote).versions == std::vector{JobId{1}});
+  CHECK(after(run, What::kept_newer).versions == std::vector{JobId{5}});
+  const Film film(run);
+  for (const Beat& beat : film.beats()) {
+    if (run.playback.entry(beat.entry).what == What::kept_newer)
+      CHECK(film.entries_at(beat.from) >= index(beat.entry));
+  }
+}
+
 }  // namespace ackboard::scene_test

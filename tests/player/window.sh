@@ -47,8 +47,8 @@ xdotool windowfocus --sync "$window" 2>/dev/null || true
 file=$folder/data/ackboard/progress.json
 press equal # fast
 for _ in $(seq 30); do
-  at 312 283   # the green triangle, as soon as the clock waits there
-  at 1172 684  # "Mend it", once Dan has paid twice
+  at 300 283   # the green triangle, as soon as the clock waits there
+  at 1172 684  # "Fix it", once Dan has paid twice
   press ctrl+BackSpace  # whatever clicks of too early have left
   at 200 284   # record, to the end of the steps
   press ctrl+Up ctrl+Up
