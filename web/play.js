@@ -227,7 +227,8 @@ function keyOf(event) {
 
 function listenToKeys() {
   const hand = (event, down) => {
-    const key = keyOf(event);
+    // The player learns the modifiers with each key, so the release of a modifier is sent as that of an idle key.
+    const key = !down && /^(Control|Meta|Shift|Alt)$/.test(event.key) ? kNamedKeys.Insert : keyOf(event);
     const control = event.ctrlKey || event.metaKey;
     const writes = program._ackboard_takes_text() === 1;
     if (event.key === 'Tab' && !writes) return;  // leaves the board for the rest of the page
@@ -235,7 +236,7 @@ function listenToKeys() {
     if (key) program._ackboard_key(key, down, event.repeat ? 1 : 0, (control ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0));
     if (down && event.key.length === 1 && !control) program._ackboard_character(event.key.codePointAt(0));
     // The browser keeps its own: reload, new tab, copy and paste, the developer's tools.
-    if (key && (!control || /^[sozyhqSOZY]$|^Arrow|^Backspace$/.test(event.key))) event.preventDefault();
+    if (key && (!control || /^[asozyhqSOZY]$|^Arrow|^Backspace$/.test(event.key))) event.preventDefault();
   };
   canvas.addEventListener('keydown', event => hand(event, 1));
   canvas.addEventListener('keyup', event => hand(event, 0));

@@ -10,6 +10,9 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const site = process.env.ACKBOARD_SITE ?? join(root, 'build/web/site');
 export const program = process.env.ACKBOARD ?? join(root, 'build/release/ackboard');
 
+// How long a test waits before it fails, in milliseconds. A busy machine draws slowly without a graphics card.
+export const kPatience = 90_000;
+
 const types = {'.html': 'text/html', '.js': 'text/javascript', '.json': 'application/json', '.wasm': 'application/wasm'};
 
 // Folders by the first part of the path: {site: '/path'} is /site/...
@@ -42,7 +45,7 @@ export const open = () => process.env.ACKBOARD_BROWSER === 'firefox'
 export async function visit(browser, address, options, look) {
   const context = await browser.newContext({viewport: {width: 1280, height: 800}, ...options});
   const page = await context.newPage();
-  page.setDefaultTimeout(15_000);
+  page.setDefaultTimeout(kPatience);
   const said = [];
   const {origin} = new URL(address);
   // Without a graphics card Chromium's own driver complains of each picture that is taken.

@@ -2,11 +2,12 @@
 //
 //   node --test tests/web/player_test.mjs        after ./dev web --build
 import assert from 'node:assert/strict';
+import {spawnSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {gzipSync} from 'node:zlib';
-import {open, root, serve, site, visit} from './browser.mjs';
+import {kPatience, open, program, root, serve, site, visit} from './browser.mjs';
 
 let server, browser;
 before(async () => {
@@ -43,7 +44,7 @@ class Play {
   }
   // Waits until it can be clicked; the middle of it, on the page.
   async place(name) {
-    const latest = Date.now() + 15_000;
+    const latest = Date.now() + kPatience;
     while (Date.now() < latest) {
       const found = (await this.widgets()).find(each => each.name === name);
       if (found) {
@@ -59,6 +60,25 @@ class Play {
   async click(name) {
     const {x, y} = await this.place(name);
     await this.page.mouse.click(x, y);
+  }
+  async drag(from, to) {
+    const [start, end] = [await this.place(from), await this.place(to)];
+    await this.page.mouse.move(start.x, start.y);
+    await this.page.mouse.down();
+    await this.page.mouse.move(end.x, end.y);
+    await this.widgets();
+    await this.page.mouse.up();
+  }
+  async type(field, text) {
+    await this.click(field);
+    await this.widgets();
+    await this.page.keyboard.press('Control+a');
+    await this.page.keyboard.type(text);
+    await this.page.keyboard.press('Enter');
+  }
+  // Waits until the text for screen readers has these words.
+  reads(words) {
+    return this.page.locator('#screen').getByText(words).first().waitFor({state: 'attached'});
   }
   async tap(name) {
     const {x, y} = await this.place(name);
@@ -78,7 +98,7 @@ class Play {
     assert.fail(`the arrows do not lead to "${name}"`);
   }
   async tells(words) {
-    const latest = Date.now() + 15_000;
+    const latest = Date.now() + kPatience;
     do await this.widgets(); while (!words.test(this.told) && Date.now() < latest);
     assert.match(this.told, words);
   }
@@ -96,7 +116,7 @@ class Play {
     }, [kKeyOfProgress, level]);
   }
   async wins(level, stars) {
-    for (let tries = 0; tries < 200 && await this.stars(level) < stars; ++tries) await this.page.waitForTimeout(100);
+    for (let tries = 0; tries < kPatience / 100 && await this.stars(level) < stars; ++tries) await this.page.waitForTimeout(100);
     assert.equal(await this.stars(level), stars);
   }
 }
@@ -200,6 +220,51 @@ test('Share makes a link to any board, even where the browser refuses to copy', 
     assert.match(player.told, /damaged or cut off/);
   }));
 
+test('a shop is built from the empty board, broken and fixed, and its link opens in another profile', async () => {
+  let link, saved;
+  const save = async player => {
+    const [download] = await Promise.all([player.page.waitForEvent('download'), player.click('save board')]);
+    return readFileSync(await download.path(), 'utf8');
+  };
+  await play('?level=1', {permissions: ['clipboard-read', 'clipboard-write']}, async (player, page) => {
+    const click = async (...names) => { for (const name of names) await player.click(name); };
+    await click('Menu', 'Free play', 'Empty board');
+    for (const kind of ['users', 'broker', 'worker', 'database', 'payment_provider', 'service']) await click('add part ' + kind);
+    await click('part service');
+    await player.type('part name', 'mail');
+    for (const part of ['database', 'payment_provider', 'mail']) await player.drag('part worker', 'part ' + part);
+    await player.drag('part users', 'part broker');
+    await player.drag('part broker', 'part worker');
+    await click('Try every fault', 'load break 1', 'Edit', 'part worker', 'tab settings');
+    await player.type('worker requeue_after', '2 s');
+    await click('tab handler', 'Deduplicate in a transaction', 'Send idempotency keys');
+    await click('part mail', 'tab settings', 'mail idempotency_keys', 'Try every fault');
+    await player.place('holds');
+    await click('share board');
+    await player.tells(/link to this board is copied/);
+    link = await page.evaluate(() => navigator.clipboard.readText());
+    await page.waitForURL(link);  // so a reload keeps the board too
+    saved = await save(player);
+  });
+  assert.deepEqual(Object.keys(JSON.parse(saved).board), ['users', 'broker', 'worker', 'database', 'payment_provider', 'mail']);
+  assert.equal(spawnSync(program, ['search', '-', '--faults', '1', '--threads', '1'], {input: saved}).status, 0);
+  await play(new URL(link).hash, {}, async player => {
+    await player.reads(/mail/i);
+    assert.equal(await save(player), saved);
+  });
+});
+
+test('a part is renamed with the keyboard of a phone', () =>
+  play('?level=1', {viewport: {width: 360, height: 740}, hasTouch: true, isMobile: true}, async (player, page) => {
+    for (const name of ['Menu', 'Free play', 'Empty board', 'add part worker', 'part worker', 'part name']) await player.tap(name);
+    await page.locator('#typing:focus').waitFor({state: 'attached'});
+    await page.keyboard.press('Control+a');
+    await page.keyboard.insertText('billing');  // such a keyboard sends text, and no keys
+    await page.keyboard.press('Enter');
+    await player.tap('page board');
+    await player.place('part billing');
+  }));
+
 test('the address follows the level, and a reload returns to it', () => play('?level=1&theme=light', {}, async (player, page) => {
   const visited = await page.evaluate(() => history.length);
   await page.keyboard.press('n');
@@ -213,9 +278,10 @@ test('the address follows the level, and a reload returns to it', () => play('?l
 test('a screen reader gets the text of the game, the focus and the keys', () => play('?level=2', {}, async (player, page) => {
   await page.getByText('Arrow keys move').waitFor();
   const {title} = JSON.parse(readFileSync(join(root, 'levels/data/charged-once.json'), 'utf8').replace(/^ *\/\/.*/gm, '')).level;
-  await page.getByRole('region', {name: 'Text on the screen'}).getByText(title).first().waitFor({state: 'attached'});
-  await player.press('add begin');
-  await page.locator('#focus').getByText(/begin/i).waitFor({state: 'attached'});
+  await player.reads(title);
+  assert.equal(await page.getByRole('region', {name: 'Text on the screen'}).count(), 1);
+  await player.press('add check');
+  await page.locator('#focus').getByText(/check/i).waitFor({state: 'attached'});
   await player.paste('no code');
   await page.getByRole('status').getByText('not a code').waitFor({state: 'attached'});
 }));
@@ -242,7 +308,7 @@ test('a link that is pasted opens its board', () =>
   }));
 
 test('it speaks the language of the browser', () => play('?level=2', {locale: 'id-ID'}, async (player, page) => {
-  const latest = Date.now() + 10_000;
+  const latest = Date.now() + kPatience;
   do {  // its catalog comes a moment later
     await page.evaluate(() => ackboardPlayer().ccall('ackboard_pasted', null, ['string'], ['bukan kode']));
     await player.widgets();
