@@ -34,6 +34,7 @@ struct ScenarioFix {
   std::string file, name;
   SearchOptions options;
   std::vector<VariantFix> variants{};
+  bool was_asked_to_write = false;
   std::string written{};  // the file that --out wrote
   ExitStatus status = ExitStatus::all_met;
 };

@@ -107,6 +107,7 @@ class FileFixer {
 
   // Writes the first repair of each variant. Returns what went wrong, if anything did.
   std::string write_repairs(const std::string& out) {
+    fix_.was_asked_to_write = true;
     std::string text = text_;
     for (const VariantFix& each : fix_.variants) {
       if (!each.repairs.empty()) text = text_with(text, each, each.report.repairs.front());

@@ -55,14 +55,13 @@ std::string repair_body(const ShownRepair& shown, const Style& style) {
                 style.columns);
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
   std::vector<std::string> margins;
-  Duration without_limit = kEndless;
   for (const ExplainedMargin& margin : search.margins) {
-    if (margin.limit.faults.empty()) without_limit = std::min(without_limit, margin.safe_up_to);
-    if (!margin.limit.faults.empty()) margins.push_back(margin_sentence(margin));
+    if (!margin.limit.faults.empty() || margin.safe_up_to < kLongestMargin)
+      margins.push_back(margin_sentence(margin));
   }
-  if (without_limit != kEndless) {
+  if (margins.size() < search.margins.size()) {
     margins.push_back(std::string(margins.empty() ? "Safe under every" : "Safe under every other") +
-                      " outage, pause and late retry that was tried, up to " + exact_text(without_limit) +
+                      " outage, pause and late retry that was tried, up to " + exact_text(kLongestMargin) +
                       ".");
   }
   for (const std::string& margin : margins)
@@ -176,8 +175,12 @@ std::string fix_text(const ScenarioFix& fix, const Style& style) {
     has_repair = has_repair || !each.repairs.empty();
   }
   if (!fix.written.empty())
-    return text + "\nWrote the first repair. Check it: ackboard search " + printable(file_word(fix.written)) +
-           "\n";
+    return text +
+           "\nWrote the first repair. Comments are unchanged; an imported value must change in its template "
+           "too.\nCheck it: ackboard search " +
+           printable(file_word(fix.written)) + "\n";
+  if (fix.was_asked_to_write)
+    return has_repair ? text : text + "\nThere is no repair to write, so --out wrote no file.\n";
   return has_repair ? text + "\nSave the file with the first repair with --out FILE.\n" : text;
 }
 

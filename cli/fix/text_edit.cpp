@@ -154,6 +154,11 @@ class EditedText {
     return std::string(line().substr(0, line().find_first_not_of(" \t")));
   }
 
+  // Entries align with the first one, unless that leaves too little room.
+  [[nodiscard]] std::string margin_at(std::size_t column) const {
+    return column <= kWidestEditedLine / 2 ? std::string(column, ' ') : indentation() + "  ";
+  }
+
   void begin_line(const std::string& margin) {
     if (line().find_first_not_of(" \t") != std::string_view::npos) out_ += line_break_;
     out_.resize(out_.size() - line().size());
@@ -176,8 +181,7 @@ class EditedText {
     if (entry_count(node) == 0 || line().size() + text.size() <= kWidestEditedLine) return write(text);
     const bool is_array = node.kind == Node::Kind::array;
     write(is_array ? "[" : "{");
-    const Layout layout{std::string(line().size(), ' '),
-                        is_array && node.items.front().find("from") != nullptr};
+    const Layout layout{margin_at(line().size()), is_array && node.items.front().find("from") != nullptr};
     for (std::size_t at = 0; at < entry_count(node); ++at) {
       if (at > 0) write(",");
       if (at > 0) separate(layout, entry_text(node, at).size(), false);
@@ -208,7 +212,7 @@ class EditedText {
 
   [[nodiscard]] Layout layout_of(const WrittenContainer& container) const {
     const std::vector<WrittenEntry>& entries = container.entries;
-    Layout layout{std::string(line().size() + entries.front().lead.size(), ' '), true};
+    Layout layout{margin_at(line().size() + entries.front().lead.size()), true};
     for (const WrittenEntry& entry : entries) {
       const std::string_view last_line = entry.lead.substr(entry.lead.rfind('\n') + 1);
       if (has_line_break(entry.lead)) layout.margin = last_line.substr(0, last_line.find_first_not_of(" \t"));

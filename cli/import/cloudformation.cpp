@@ -5,6 +5,7 @@
 
 #include "cli/import/infrastructure.hpp"
 #include "cli/import/template_values.hpp"
+#include "io/text/nearest.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -96,7 +97,19 @@ class TemplateReader {
     return {Property::State::stated, value.text, block.path, block.place, value.origin};
   }
 
-  Property property(const Block& block, const std::string& name) { return as_property(inner(block, name)); }
+  // A misspelled property is unresolved, because the default is not what its author meant.
+  Property property(const Block& block, const std::string& name) {
+    Property found = as_property(inner(block, name));
+    if (found.state != Property::State::absent || block.value.object == nullptr) return found;
+    const std::string_view wanted[] = {name};
+    for (const Member& member : block.value.object->members) {
+      const bool is_as_long = member.name.size() + 1 >= name.size() && member.name.size() <= name.size() + 1;
+      if (member.name == name || !is_as_long || nearest_name(member.name, wanted).empty()) continue;
+      return {Property::State::unresolved, "", found.path, member.place,
+              member.name + " looks like a misspelling of " + name};
+    }
+    return found;
+  }
 
   // Whether the block has this list or object, and it is not empty.
   Property presence(const Block& block, const std::string& name) {

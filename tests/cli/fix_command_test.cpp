@@ -172,6 +172,13 @@ TEST_CASE("fix adds a dead-letter queue for a message that always fails") {
   CHECK(contains(first_repair(poisoned, 1), "dead-letter queue"));
 }
 
+TEST_CASE("fix proposes no timeout that AWS would reject", "[large]") {
+  const Shop lambda{.worker = R"("product": "aws-lambda", "batch": 1, "handling_time": "40 s")",
+                    .queue = R"(, "product": "sqs-standard")"};
+  CHECK(
+      contains(first_repair(lambda, 2), "the timeout to 80 s and the visibility timeout to six times that"));
+}
+
 TEST_CASE("fix adds a database that replicas can share") {
   CHECK(contains(first_repair({.has_database = false}, 2), "new database"));
 }
@@ -184,7 +191,9 @@ TEST_CASE("fix offers an outbox for a message that is published after the commit
                       "handler": ["begin", "record", {"step": "effect", "name": "parcel"}, "commit", "ack"]})",
       .links = R"(, {"from": "worker", "to": "events", "protocol": "amqp"},
                                 {"from": "events", "to": "packer", "protocol": "amqp"})"};
-  CHECK(contains(fixed(shop.text())["repairs"].dump(), "outbox"));
+  Json repairs = fixed(shop.text())["repairs"];
+  CHECK(contains(repairs[0].dump(), "although a rollback then leaves a message"));
+  CHECK(contains(repairs.dump(), "outbox"));
 }
 
 TEST_CASE("fix combines several changes, and repairs what only a pair of faults breaks", "[large]") {

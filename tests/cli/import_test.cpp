@@ -190,6 +190,12 @@ Conditions:
   CHECK(Imported(sam("'Fn::Transform': {Name: 'AWS::Include'}, DelaySeconds: 0"))["Q.lease"] == "open");
 }
 
+TEST_CASE("a misspelled property is open, and does not get the default") {
+  const Imported imported(sam("VisibiltyTimeout: 120"));
+  CHECK(imported["Q.lease"] == "open");
+  CHECK_THAT(imported.files, Contains("VisibiltyTimeout looks like a misspelling of VisibilityTimeout"));
+}
+
 TEST_CASE("Globals apply to SAM's functions only, and their own properties win") {
   const std::string globals = "Globals: {Function: {Timeout: 20, ReservedConcurrentExecutions: 2}}";
   CHECK(Imported(sam("", "", "", globals))["Q.F.timeout"] == "20 s");

@@ -199,7 +199,7 @@ TEST_CASE("the page of a report is that of the first file which is not as it sho
     ackboard_says(words);
     return file_text(page);
   };
-  CHECK(contains(page_of({mini_board()}), "1 card was charged twice</h1>"));
+  CHECK(contains(page_of({mini_board()}), "<h1>1 card was charged twice after"));
   CHECK(contains(page_of({mini_board()}), "<h2>PASS: 1 variant passes, 1 fails as expected</h2>"));
   // What could not be run is not passed over for what went well.
   CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h1>"));

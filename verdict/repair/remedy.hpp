@@ -32,7 +32,7 @@ struct Remedy {
   std::vector<ParamSetting> settings{};
   // These are functions, so that several changes can apply to one handler or to the list of links.
   std::function<void(Handler&)> change_handler{};
-  std::function<void(Node& document)> change_structure{};
+  std::function<void(Node& document)> change_structure{};  // whatever is outside the part itself
   bool is_foreign =
       false;              // it changes somebody else's system, so it can only explain why there is no repair
   bool may_lose = false;  // it prevents a duplicate by risking a loss, which only the goals can allow

@@ -31,6 +31,26 @@ std::vector<Goal> goals_of_pass(const Variant& variant) {
   return goals;
 }
 
+// Whether the real product would reject a stated value, as AWS does a timeout above the visibility timeout.
+bool is_rejected_by_product(const Variant& variant, const std::string& part_name, std::string_view param) {
+  const std::optional<PartId> id = variant.board.find_part(part_name);
+  const Node* stated = variant.document.find("board")->find(part_name);
+  if (!id || stated == nullptr || stated->find(param) == nullptr) return false;
+  const auto lacks = variant.board.parts[index(*id)].kind->lacks;
+  return lacks != nullptr && !lacks(variant.board, index(*id), param).empty();
+}
+
+bool is_newly_rejected(const Variant& before, const Variant& after) {
+  for (const Member& part : after.document.find("board")->members) {
+    for (const Member& param : part.value.members) {
+      if (is_rejected_by_product(after, part.name, param.name) &&
+          !is_rejected_by_product(before, part.name, param.name))
+        return true;
+    }
+  }
+  return false;
+}
+
 // Harm explains a violation better than a time that the harm has made undefined.
 bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
   const auto rank = [](const MeasureKind* measure) { return measure != nullptr && counts_harm(*measure); };
@@ -104,6 +124,7 @@ std::optional<TriedDesign> Screener::read(const Node& document, const std::vecto
       }
     }
     variant.board = std::move(result.scenario->variants.front().board);
+    if (is_newly_rejected(original_, variant)) return std::nullopt;
     const std::vector<std::string_view> before = effect_names(original_.board),
                                         after = effect_names(variant.board);
     if (!std::is_permutation(before.begin(), before.end(), after.begin(), after.end())) return std::nullopt;

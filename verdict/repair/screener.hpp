@@ -53,7 +53,7 @@ class Screener {
   [[nodiscard]] bool is_stopped() const { return options_.search.stop && options_.search.stop(); }
 
   // Nothing if the reader rejects the document, or notes that a changed parameter has no effect on this
-  // board or product, or if an effect is gone.
+  // board or product, if the real product would reject it, or if an effect is gone.
   std::optional<TriedDesign> read(const Node& document, const std::vector<Remedy>& changes);
 
   // Whether the design does better under the faults of this failure. It takes one run.

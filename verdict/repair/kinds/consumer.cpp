@@ -1,8 +1,10 @@
 // Candidate changes to the settings of a consumer.
 #include "sim/parts/consumer.hpp"
 
+#include <algorithm>
 #include <variant>
 
+#include "io/document/patch.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/broker.hpp"
@@ -14,15 +16,12 @@ namespace {
 
 constexpr Symptoms kAnyHarm = kDuplicated | kUnapplied | kReordered;
 constexpr const char* kSmallerBatch = later("reduce the batch to {1}, so that it finishes in time.");
-constexpr const char* kLongerTimeout =
-    later("raise the timeout to {1}, so that a full batch finishes within it.");
 
 constexpr Tuning kOfEveryConsumer[] = {
     {"auto_ack", "false", kUnapplied,
      later("let the handler send the <ack> instead of the client library, so that a message that was only "
            "received is redelivered.")},
     {"batch", kLower, kAnyHarm | kTooSlow, kSmallerBatch},
-    {"timeout", kHigher, kAnyHarm | kTooSlow, kLongerTimeout},
     {"lists_failures", "true", kDuplicated | kUnapplied,
      later("report which messages of a batch failed, so that only those are redelivered.")},
     {"blocks_connection", "false", kAnyHarm | kTooSlow,
@@ -63,6 +62,27 @@ constexpr Tuning kWithOffsets[] = {
     {"poll_timeout", kHigher, kAnyHarm,
      later("raise the <poll timeout> to {1}, so that a slow handler keeps its partitions.")},
 };
+
+// The lease grows with the timeout, because AWS requires that and advises six times as much.
+void propose_timeout(Proposals& proposals, const ConsumerParams& params, Duration timeout) {
+  constexpr Duration kLongestLambdaTimeout = 15min;
+  if (params.runtime) timeout = std::min(timeout, kLongestLambdaTimeout);
+  if (timeout <= params.timeout) return;
+  const Part& broker = proposals.server_of(proposals.part().links.front());
+  const bool outlasts_lease = broker.queue_kind->is_timed() && !broker.queue_kind->is_sender &&
+                              timeout > std::any_cast<const BrokerParams&>(broker.params).lease;
+  const char* reason = outlasts_lease
+                           ? later(
+                                 "raise the timeout to {1} and the <lease> to six times that, so that a full "
+                                 "batch finishes within both.")
+                           : later("raise the timeout to {1}, so that a full batch finishes within it.");
+  Remedy& remedy = proposals.add("timeout", kAnyHarm | kTooSlow, reason, exact_text(timeout));
+  remedy.settings = {{"timeout", exact_text(timeout)}};
+  if (!outlasts_lease) return;
+  remedy.change_structure = [name = broker.drafted, lease = exact_text(6 * timeout)](Node& document) {
+    set_path(*document.find("board")->find(name), "lease", string_node(lease));
+  };
+}
 
 void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, const Part& broker) {
   const auto& queue = std::any_cast<const BrokerParams&>(broker.params);
@@ -106,6 +126,10 @@ void propose_for_consumer(Proposals& proposals) {
   if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender)
     propose_renewal(proposals, params, std::any_cast<const BrokerParams&>(broker.params));
   proposals.tune(kOfEveryConsumer);
+  for (const int factor : {2, 8, 64}) {
+    if (params.timeout && *params.timeout <= 24h)
+      propose_timeout(proposals, params, round_duration(*params.timeout * factor));
+  }
 }
 
 // No change to the handler helps a batch that cannot finish, so these candidates come first.
@@ -121,8 +145,7 @@ void propose_for_full_batch(Proposals& proposals) {
   if (!params.timeout || each < *params.timeout / params.batch || each == Duration::zero()) return;
   if (const std::int64_t batch = *params.timeout / each / 2; batch > 0)
     proposals.set("batch", std::to_string(batch), kAnyHarm | kTooSlow, kSmallerBatch);
-  if (each <= 1h)
-    proposals.set("timeout", exact_text(each * params.batch * 2), kAnyHarm | kTooSlow, kLongerTimeout);
+  if (each <= 1h) propose_timeout(proposals, params, each * params.batch * 2);
 }
 
 }  // namespace ackboard

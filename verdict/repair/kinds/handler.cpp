@@ -38,6 +38,24 @@ void record_after_work(Handler& handler) {
   move_to_end(handler, "ack");
 }
 
+// A duplicate that slips between the two is left to the idempotency key of the call.
+void check_then_record(Handler& handler) {
+  handler.steps.insert(handler.steps.begin(), extract_step(handler, "check"));
+  move_to_end(handler, "record");
+  move_to_end(handler, "ack");
+}
+
+bool publishes_directly_after_commit(const Proposals& proposals) {
+  bool is_committed = false;
+  for (const BoardStep& step : proposals.part().steps) {
+    is_committed = is_committed || step.role == StepRole::closes;
+    if (is_committed && step.role == StepRole::publishes && step.link != kNoLink &&
+        proposals.server_of(step.link).role == Role::broker)
+      return true;
+  }
+  return false;
+}
+
 void write_only_if_newer(Handler& handler) {
   for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets;
 }
@@ -75,6 +93,14 @@ void propose_for_handler(Proposals& proposals) {
                                  "every copy of a job and different between jobs."));
   const Handler& handler = proposals.handler();
   if (has_step(handler, StepRole::applies) || has_step(handler, StepRole::records)) {
+    proposals.change_handler("transaction", kDuplicated | kUnapplied, use_one_transaction,
+                             publishes_directly_after_commit(proposals)
+                                 ? later("publish before the commit, so that a redelivery publishes again, "
+                                         "although a rollback then leaves a "
+                                         "message about work that is not done yet.")
+                                 : later("commit the deduplication key and the work in one transaction, and "
+                                         "send the <ack> after it, so that a "
+                                         "redelivery finds both or neither."));
     proposals.change_handler(
         "transaction", kDuplicated | kUnapplied,
         [database = database_to_name(proposals)](Handler& changed) {
@@ -82,9 +108,11 @@ void propose_for_handler(Proposals& proposals) {
         },
         later("insert the job's business ID into a deduplication table in the same transaction as the "
               "effect, and send the <ack> after the commit, so that a redelivery finds both or neither."));
-    proposals.change_handler("transaction", kDuplicated | kUnapplied, use_one_transaction,
-                             later("commit the deduplication key and the work in one transaction, and send "
-                                   "the <ack> after it, so that a redelivery finds both or neither."));
+  } else if (has_step(handler, StepRole::calls) && !has_step(handler, StepRole::custom)) {
+    proposals.change_handler("transaction", kDuplicated, check_then_record,
+                             later("skip a job whose business ID is in a deduplication table, and record it "
+                                   "after the call, so that a late "
+                                   "copy does not reach the service."));
   }
   proposals.change_handler("record", kUnapplied, record_after_work,
                            later("record the deduplication key after the work, so that the retry of an "

@@ -33,10 +33,13 @@ void add_new_link(Node& document, const std::string& from, const std::string& to
 
 void propose_database(Proposals& proposals) {
   const std::string worker = proposals.part().drafted, name = unused_part_name(proposals.board(), "database");
-  Remedy& change =
-      proposals.add("transaction", kDuplicated | kUnapplied,
-                    later("keep a deduplication table in a new database, and commit it with the work, so "
-                          "that every replica finds the key, also after a crash."));
+  Remedy& change = proposals.add(
+      "transaction", kDuplicated | kUnapplied,
+      has_step(proposals.handler(), StepRole::custom)
+          ? later("replace the claim with a deduplication table in a new database, and commit it with the "
+                  "work, so that a redelivery finds both or neither.")
+          : later("keep a deduplication table in a new database, and commit it with the work, so "
+                  "that every replica finds the key, also after a crash."));
   change.change_structure = [worker, name](Node& document) {
     add_new_part(document, name, "database");
     add_new_link(document, worker, name, "sql");
