@@ -215,7 +215,7 @@ TEST_CASE_METHOD(Shop, "a proxied HTTP service can fail, and can have a fixed po
         "payment 1 counted twice");
 }
 
-TEST_CASE_METHOD(Shop, "--listen needs a free port and the name of a service") {
+TEST_CASE_METHOD(Shop, "a fixed port must be free and name a service") {
   options.command = {"true"};
   const auto error_with = [this](const Names& pairs) {
     options.settings.erase("listen");
