@@ -189,6 +189,10 @@ constexpr std::array kAdviceRules{
 };
 
 std::string advice_on_unseen_effects(const TrialAnswer& answer) {
+  if (!answer.unchanged_states.empty()) {
+    return "Send an event that your consumer acts on with --event, or let --setup start from another value. "
+           "Otherwise a payment that is ignored looks like one that is processed.";
+  }
   const std::string servers =
       answer.other_servers.empty()
           ? ""

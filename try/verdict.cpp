@@ -163,6 +163,9 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
 
 std::string why_unseen(const TrialAnswer& answer) {
   if (answer.unseen_effects.empty()) return "";
+  if (!answer.unchanged_states.empty())
+    return "your consumer did not change the output of " + listed(answer.unchanged_states) +
+           " in the run without faults";
   return "the output of " + listed(answer.unseen_effects) +
          " changed without a write that Ackboard could observe";
 }

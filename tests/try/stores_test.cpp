@@ -81,6 +81,33 @@ TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another wr
   CHECK_FALSE(design_of(answer).has_value());
 }
 
+TEST_CASE_METHOD(Shop, "a file that is written inside a SQLite transaction is not taken for a row",
+                 "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  std::ofstream(folder.file("ledger")).close();
+  options.environment.emplace_back("LEDGER", folder.file("ledger"));
+  options.add_pair("effect", "ledger=cat " + folder.file("ledger"));
+  options.add_pair("effect", "record=" + sqlite("select id from seen"));
+  options.settings["skip"] = "kill, cut at, twin";
+  for (const std::string mode : {"delete", "wal"}) {
+    REQUIRE(works(sqlite("pragma journal_mode = " + mode)));
+    CHECK(trial("file_before_commit").unseen_effects == Names{"--effect ledger"});
+  }
+}
+
+TEST_CASE_METHOD(Shop, "a status that the consumer never changes is inconclusive", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.settings["setup"] = sqlite("insert into orders values ('{id}', 'active')");
+  options.add_pair("state", "status=" + sqlite("select id, status from orders"));
+  options.settings["skip"] = "kill, cut at, twin";
+  CHECK(verdict_line(trial("only_records")) ==
+        "INCONCLUSIVE: no fault caused a failure, but your consumer did not change the output of --state "
+        "status "
+        "in the run without faults.");
+}
+
 TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");

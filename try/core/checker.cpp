@@ -383,6 +383,8 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
       std::ranges::count(history.baseline.effects, Effect::Kind::state, &Effect::kind) > 0;
   answer.sees_commits = history.traits.sees_commits;
   answer.shares_transactions = history.traits.shares_transactions;
+  answer.unchanged_states.assign(history.traits.unchanged_states.begin(),
+                                 history.traits.unchanged_states.end());
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
   answer.auto_ack = history.traits.auto_ack;

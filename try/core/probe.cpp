@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "try/core/file_use.hpp"
+
 namespace ackboard::trial {
 
 EffectProbe::Readings EffectProbe::readings_of(const Job& job) const {
@@ -14,6 +16,7 @@ EffectProbe::Readings EffectProbe::readings_of(const Job& job) const {
 void EffectProbe::compare(const Job& job, bool is_explained) {
   for (auto& [title, reading] : readings_of(job)) {
     if (!is_explained && reading != last_[title]) traits.unseen_effects.insert(title);
+    if (is_explained && !has_other_write_ && reading != last_[title]) changed_with_sqlite_.insert(title);
     last_[title] = std::move(reading);
   }
 }
@@ -29,6 +32,9 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   const bool has_states = std::ranges::any_of(supervisor_.commands(), &EffectCommand::is_state);
   const bool reads_start = !std::exchange(has_started_, true) && has_states;
   has_seen_write_ = has_seen_write_ || is_after;
+  const bool is_other =
+      (is_before || is_after) && point != MomentKind::writing && point != MomentKind::written;
+  has_other_write_ = has_other_write_ || is_other;
   if (has_ended_ || !(is_before || is_after || reads_start)) co_return;
   // SQLite still holds its lock after a commit, and a concurrent write can take effect during a count.
   if (point == MomentKind::written || supervisor_.is_probing) {
@@ -45,7 +51,9 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   spent_ += pause;
   job.last_seen_at += pause;
   if (job.is_settled) job.settled_at += pause;
-  if (is_counted) compare(job, reads_start || was_writing || is_writing_ || is_after);
+  if (is_counted && reads_start) first_ = last_ = readings_of(job);
+  if (is_counted) compare(job, was_writing || is_writing_ || is_after);
+  has_other_write_ = (is_other && is_before) || (has_other_write_ && is_writing_);
   is_writing_ = is_writing_ || is_before;
   const auto is_complete = [&](const auto& usual) {
     return last_[usual.first].size() >= usual.second.size();
@@ -54,10 +62,22 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
                (!has_states && std::ranges::all_of(readings_of(run.jobs.front()), is_complete));
 }
 
-void EffectProbe::finish() {
-  if (!options.fault.empty()) return;
+Task<> EffectProbe::finish() {
+  if (!options.fault.empty()) co_return;
+  const Job& job = history.fault_free().jobs.back();
   if (!has_seen_write_) last_.clear();
-  compare(history.fault_free().jobs.back(), has_seen_write_ && (has_ended_ || is_writing_));
+  compare(job, has_seen_write_ && (has_ended_ || is_writing_));
+  for (const EffectCommand& command : supervisor_.commands()) {
+    const std::string title = command.title();
+    if (job.states.contains(command.name) && command.is_state() && first_[title] == last_[title]) {
+      traits.unchanged_states.insert(title);
+      traits.unseen_effects.insert(title);
+    }
+    if (!loop.is_ok() || !changed_with_sqlite_.contains(title)) continue;
+    const FileUse use(traits.sqlite_files);
+    co_await supervisor_.run_command(command.option, command.script, true);
+    if (!use.may_have_happened()) traits.unseen_effects.insert(title);
+  }
 }
 
 }  // namespace ackboard::trial

@@ -1,6 +1,6 @@
 // Finds effects that the consumer writes where Ackboard cannot inject a fault. In the fault-free run it
 // counts the last job's effects before and after each observed write. An effect that changes at another time
-// is unseen.
+// is unseen. So is one that changes during a SQLite transaction, if its command reads no SQLite file.
 #pragma once
 
 #include "try/process/supervisor.hpp"
@@ -15,7 +15,7 @@ class EffectProbe : private TrialContext {
   // The consumer stays paused at the point until this returns.
   Task<> at(MomentKind point, Job& job);
   // Call this when the effects of the fault-free run have been counted.
-  void finish();
+  Task<> finish();
 
  private:
   using Readings = std::map<std::string, std::map<std::string, std::string>>;  // by the command's title
@@ -24,7 +24,9 @@ class EffectProbe : private TrialContext {
   void compare(const Job& job, bool is_explained);
 
   Supervisor& supervisor_;
-  Readings last_;
+  Readings first_, last_;
+  std::set<std::string> changed_with_sqlite_;  // titles of the commands
+  bool has_other_write_ = false;               // an observed write that is not SQLite's, since the last count
   Elapsed spent_{0};
   bool has_started_ = false, has_seen_write_ = false;
   bool is_writing_ = false;  // an observed write may have taken effect since the last count

@@ -107,7 +107,7 @@ class Runner {
     co_await supervisor_.count_effects();
     history_.baseline = baseline_of(options_, run);
     reject_consumer(baseline_error(history_));
-    probe_.finish();
+    co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
   }
 

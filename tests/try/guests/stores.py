@@ -49,6 +49,20 @@ def file_inside_transaction(order):
         marks(store, order)
 
 
+def file_before_commit(order):
+    with lite() as store:
+        store.execute("begin immediate")
+        if marks(store, order):
+            with open(os.environ["LEDGER"], "a") as ledger:
+                ledger.write(order + "\n")
+        store.execute("commit")
+
+
+def only_records(order):
+    with lite() as store:
+        marks(store, order)
+
+
 def adds_to_balance(order):
     with lite() as store:
         store.execute("update account set cents = cents + 999")

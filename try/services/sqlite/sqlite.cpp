@@ -68,10 +68,16 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
       const std::optional<MomentKind> point = point_at(*call, writes);
+      if (point == MomentKind::writing) record_file(call->path());
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, *call, *point, job, consumer));
     }
+  }
+
+  void record_file(std::string path) {
+    if (path.ends_with("-shm")) path.resize(path.size() - 4);
+    traits.sqlite_files.insert(std::move(path));
   }
 
   // The runner starts the trial again, without this service.
