@@ -53,7 +53,7 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   if (job.is_settled) job.settled_at += pause;
   if (is_counted && reads_start) first_ = last_ = readings_of(job);
   if (is_counted) compare(job, was_writing || is_writing_ || is_after);
-  has_other_write_ = (is_other && is_before) || (has_other_write_ && is_writing_);
+  if (is_counted) has_other_write_ = (is_other && is_before) || (has_other_write_ && is_writing_);
   is_writing_ = is_writing_ || is_before;
   const auto is_complete = [&](const auto& usual) {
     return last_[usual.first].size() >= usual.second.size();
@@ -73,7 +73,7 @@ Task<> EffectProbe::finish() {
       traits.unchanged_states.insert(title);
       traits.unseen_effects.insert(title);
     }
-    if (!loop.is_ok() || !changed_with_sqlite_.contains(title)) continue;
+    if (!loop.is_ok() || traits.sqlite_files.empty() || !changed_with_sqlite_.contains(title)) continue;
     const FileUse use(traits.sqlite_files);
     co_await supervisor_.run_command(command.option, command.script, true);
     if (!use.may_have_happened()) traits.unseen_effects.insert(title);

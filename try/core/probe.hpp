@@ -3,6 +3,8 @@
 // is unseen. So is one that changes during a SQLite transaction, if its command reads no SQLite file.
 #pragma once
 
+#include <set>
+
 #include "try/process/supervisor.hpp"
 
 namespace ackboard::trial {
