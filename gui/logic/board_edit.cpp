@@ -250,6 +250,14 @@ Node with_link_value(Node scenario, std::size_t link, std::string_view parameter
   return scenario;
 }
 
+Node fault_without_first_replica(Node fault, const Node& scenario) {
+  for (const Member& part : node_at(scenario, "board").members) {
+    const std::string first = part.name + " 1";
+    Renaming{first, part.name}.in_fault(fault);
+  }
+  return fault;
+}
+
 std::string unused_part_name(const Node& document, const PartKind& kind) {
   std::string name(kind.name);
   for (int number = 2; is_part_name(document, name); ++number)

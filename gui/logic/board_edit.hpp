@@ -30,6 +30,8 @@ Node with_link(Node scenario, const std::string& from, const std::string& to);
 // Also removes the steps and faults that need the link.
 Node without_link(Node scenario, std::size_t link);
 Node with_link_value(Node scenario, std::size_t link, std::string_view parameter, Node value);
+// Returns the fault with "worker 1" changed to "worker", for each part of the scenario.
+Node fault_without_first_replica(Node fault, const Node& scenario);
 
 // The remaining functions take a whole file, because all its variants share the names of the parts.
 std::string unused_part_name(const Node& document, const PartKind& kind);

@@ -7,6 +7,7 @@
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/node_edit.hpp"
 #include "gui/logic/sketch.hpp"
+#include "gui/logic/stale_faults.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
@@ -79,8 +80,9 @@ void Session::change(Node document, std::string name) {
 
 Node Session::scenario() const { return scenario_of(edits_->document(), variant()); }
 
-void Session::change_variant(const Node& scenario, std::string name) {
-  change(with_scenario(edits_->document(), variant(), scenario), std::move(name));
+void Session::change_variant(Node edited, std::string name) {
+  removed_faults_ += remove_stale_faults(scenario(), edited);
+  change(with_scenario(edits_->document(), variant(), edited), std::move(name));
 }
 
 std::string Session::note_of(const std::string& path) const {

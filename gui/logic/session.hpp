@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "gui/logic/board_run.hpp"
@@ -43,7 +44,10 @@ class Session {
   void change(Node document, std::string name);
   // The variant in hand for the functions of board_edit.hpp, and the way to store their result.
   [[nodiscard]] Node scenario() const;
-  void change_variant(const Node& scenario, std::string name);
+  // Also removes the faults that the edit left without a target.
+  void change_variant(Node edited, std::string name);
+  // Returns how many faults change_variant() has removed since the last call.
+  std::size_t take_removed_faults() { return std::exchange(removed_faults_, 0); }
   // Counts the changes of the document and of the variant in hand.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   void undo();
@@ -123,6 +127,7 @@ class Session {
   std::uint64_t seed_ = 1;
   std::uint64_t generation_ = 0;
   std::uint64_t revision_ = 0;
+  std::size_t removed_faults_ = 0;
 };
 
 }  // namespace ackboard

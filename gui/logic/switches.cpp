@@ -13,10 +13,10 @@ namespace {
 
 constexpr std::array kWords{
     SwitchWords{
-        later("ID check"), later("each payment is remembered"), later("every delivery is handled anew"),
+        later("Deduplication"), later("each payment is remembered"), later("every delivery is handled anew"),
         later("Switch it (I). On: begin and record first, commit before the ack. Off: without these.")},
     SwitchWords{
-        later("Key of the call"), later("a repeated call charges nothing"),
+        later("Idempotency key"), later("a repeated call charges nothing"),
         later("a repeated call charges again"),
         later("Switch it (U). On: the call passes the payment's id as its idempotency key. Off: no key.")},
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
@@ -60,6 +61,10 @@ void change_step(Player& player, int by) {
   const std::string part = player.part_in_hand();
   if (!player.may_change(part, "handler")) return;
   const Node handler = handler_in(player.session.seen(), part);
+  if (by == 0 && player.levels.level() == nullptr)
+    return player.session.change_variant(
+        with_part_value(player.session.scenario(), part, "handler", without_step(handler, *step)),
+        say("a step less"));
   if (by == 0)
     return player.session.set_value({"board", part, "handler"}, without_step(handler, *step),
                                     say("a step less"));
@@ -177,9 +182,9 @@ const std::array kCommands{
                kNoKey, [](Player& p) { p.session.cursor().clock().slower(); }},
     KeyCommand{"Boards", "E", later("free play: edit the board, or watch it run"), plain('E'), kNoKey,
                toggle_editor},
-    KeyCommand{"Boards", "I", later("switch the ID check"), plain('I'), kNoKey,
+    KeyCommand{"Boards", "I", later("switch deduplication"), plain('I'), kNoKey,
                [](Player& p) { p.session.flip(Switch::id_check); }},
-    KeyCommand{"Boards", "U", later("switch the key of the call"), plain('U'), kNoKey,
+    KeyCommand{"Boards", "U", later("switch the idempotency key"), plain('U'), kNoKey,
                [](Player& p) { p.session.flip(Switch::call_key); }},
     KeyCommand{"Boards", "C", later("compare two boards on one clock"), plain('C'), kNoKey,
                [](Player& p) { p.compare(!p.session.compares()); }},

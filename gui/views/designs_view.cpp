@@ -20,8 +20,10 @@ namespace ackboard {
 std::string design_title(std::string_view name) {
   std::string title(name.substr(0, name.find('.')));
   std::replace(title.begin(), title.end(), '-', ' ');
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kProducts{
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kProducts{
       {{"rabbitmq", "RabbitMQ"},
+       {"redis", "Redis"},
+       {"jetstream", "JetStream"},
        {"sqs", "SQS"},
        {"postgres", "PostgreSQL"},
        {"lambda", "Lambda"},

@@ -300,6 +300,8 @@ void Player::frame(Duration passed) {
   if (won || (keeps_board_at_ && ui.seconds >= *keeps_board_at_)) keep_progress();
   if (std::optional<FinishedSearch> finished = search.take()) found = std::move(finished);
   if (notice && notice->until < ui.seconds) notice.reset();
+  if (session.take_removed_faults() > 0)
+    tell(say("Removed the faults that no longer fit this board. Undo restores them."));
   if (!warning_.empty()) tell(std::exchange(warning_, {}), true);
   if (!ui.area_wanted.empty()) focus_area(std::exchange(ui.area_wanted, {}));
   draw_main(*this);

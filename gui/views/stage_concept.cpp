@@ -41,7 +41,8 @@ float draw_concept_page(const StageDrawing& drawing, const Box& box, float top, 
   }
   const bool shows_rest = is_second || !lesson.at_work;
   if (is_stacked && shows_rest) add(15, theme.text, say(lesson.idea), true);
-  if (!is_stacked || shows_rest) add(14, theme.text, say(lesson.debrief.where));
+  if (!is_stacked || shows_rest)
+    add(14, theme.text, say("In real systems: {1}", {say(lesson.debrief.where)}));
   return y + drawing.px(4) - top;
 }
 

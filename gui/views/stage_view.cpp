@@ -150,7 +150,9 @@ Saying run_saying(const StageDrawing& drawing) {
                 ? say("Tap a message to lose it, or a cross in the worker to crash there.")
                 : say("Click a message to lose it, or a cross in the worker to crash there.")};
   }
-  if (is_to_break) return {say(level.lesson.break_first), {}};
+  if (is_to_break)
+    return {say(level.lesson.break_first),
+            say("Pause as a payment enters the worker, then choose a red cross to crash there.")};
   // The task would read like the answer to what was guessed.
   if (!drawing.stage.answers_guess()) return drawing.stage.saying({say(level.lesson.task), {}});
   const std::optional<std::int64_t> guessed = guessed_in(drawing);

@@ -108,6 +108,38 @@ TEST_CASE("each part of each template can be renamed and removed", "[player][edi
   }
 }
 
+TEST_CASE("an edit leaves no fault that names a missing replica, link, step or job", "[player][editor]") {
+  Node board = with_link(board_with({{"db", "database"}}), "worker", "db");
+  board = with_part_value(board, "worker", "replicas", value_from_text("2"));
+  board =
+      with_part_value(board, "worker", "handler", value_from_text(R"(["begin", "effect", "commit", "ack"])"));
+  set_member(board, "faults", value_from_text(R"([
+    {"kind": "lose", "what": "answer", "link": "worker 1->db", "job": 1, "delivery": 1},
+    {"kind": "lose", "what": "answer", "link": "worker 2->db", "job": 2, "delivery": 1},
+    {"kind": "crash", "part": "worker 2", "at": "1 s"},
+    {"kind": "crash", "part": "worker", "before": "commit", "job": 2, "delivery": 1},
+    {"kind": "repeat", "job": 5, "after": "1 s"},
+    {"kind": "repeat", "job": 99, "after": "1 s"}])"));
+  if (GENERATE(false, true)) board = with_variant_copied(board, "");
+  Session session;
+  REQUIRE(session.open(document_text(board), {}).empty());
+  const auto removed_by = [&](const char* part, const char* parameter, const char* value) {
+    session.change_variant(with_part_value(session.scenario(), part, parameter, value_from_text(value)), "");
+    CHECK(errors_of(session.edits().document()).empty());
+    return session.take_removed_faults();
+  };
+  const auto faults = [&] { return node_at(session.seen(), "faults").items; };
+  CHECK(removed_by("worker", "replicas", "3") == 0);
+  CHECK(removed_by("worker", "replicas", "1") == 2);
+  CHECK(text_at(faults()[0], "link") == "worker->db");
+  CHECK(removed_by("worker", "handler", R"(["effect", "ack"])") == 1);
+  CHECK(removed_by("users", "jobs", "4") == 1);
+  REQUIRE(faults().size() == 2);
+  CHECK(node_at(faults()[1], "job").text == "99");  // no edit caused this error
+  session.undo();
+  CHECK(faults().size() == 3);
+}
+
 TEST_CASE("a part cannot take a name that is used or that a file cannot have", "[player][editor]") {
   const Node board = board_with({});
   for (const char* name : {"broker", "", "a.b", "a->b"}) CHECK_FALSE(why_not_part_name(board, name).empty());

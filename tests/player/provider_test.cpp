@@ -136,17 +136,17 @@ TEST_CASE("the key of the call is a switch, with both outcomes side by side", "[
   Driver driver;
   open_in_player(driver, "dies-no-key");
   CHECK(duplicates(driver.player.session) == 1);
-  driver.click("Key of the call");
+  driver.click("Idempotency key");
   CHECK(duplicates(driver.player.session) == 0);
-  driver.click("both ways Key of the call");
+  driver.click("both ways Idempotency key");
   REQUIRE(driver.player.session.boards() == 2);
-  CHECK(driver.player.session.board(0).playback.variant().label == "Key of the call on");
-  CHECK(driver.player.session.board(1).playback.variant().label == "Key of the call off");
+  CHECK(driver.player.session.board(0).playback.variant().label == "Idempotency key on");
+  CHECK(driver.player.session.board(1).playback.variant().label == "Idempotency key off");
   CHECK(duplicates(driver.player.session, 1) == 1);
   driver.letter('U');
   CHECK(duplicates(driver.player.session, 0) == 1);
   CHECK(duplicates(driver.player.session, 1) == 0);
-  driver.click("both ways Key of the call");
+  driver.click("both ways Idempotency key");
   CHECK(driver.player.session.boards() == 1);
 }
 
@@ -155,13 +155,13 @@ TEST_CASE("the ID check takes out and puts in what it is about, and leaves the c
   Driver driver;
   open_in_player(driver, "confirm-lost-payment-id");
   const std::vector<std::string> before = steps_in_hand(driver);
-  driver.click("ID check");
+  driver.click("Deduplication");
   CHECK(steps_in_hand(driver) == std::vector<std::string>{"call · business_id", "effect · ledger", "ack"});
   CHECK(duplicates(driver.player.session) == 1);  // of the ledger row; the provider knows the key
-  driver.click("both ways ID check");
-  CHECK(driver.player.session.board(1).playback.variant().label == "ID check on");
+  driver.click("both ways Deduplication");
+  CHECK(driver.player.session.board(1).playback.variant().label == "Deduplication on");
   CHECK(duplicates(driver.player.session, 1) == 0);
-  driver.click("ID check");
+  driver.click("Deduplication");
   CHECK(steps_in_hand(driver) == before);
 }
 
