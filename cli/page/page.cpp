@@ -14,6 +14,7 @@
 #include "explain/playback/playback.hpp"
 #include "io/files/embedded.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {

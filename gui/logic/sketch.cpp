@@ -13,6 +13,7 @@
 #include "gui/logic/variant_edit.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/text/say.hpp"
 
 namespace ackboard {
 namespace {

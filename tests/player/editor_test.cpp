@@ -135,7 +135,7 @@ void fix_shop(User& user) {
 }  // namespace
 
 TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it and shares it",
-          "[player][editor]") {
+          "[player][editor][large]") {
   const ImVec2 size = GENERATE(ImVec2(1280, 720), ImVec2(768, 1024), ImVec2(360, 700));
   User user(size.x, size.y);
   Session& session = user.player.session;
