@@ -141,12 +141,12 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
       [&](const RunProgress&) { return (polled += kEventsPerProgress) < kEventsOfOneRun && !is_stopped(); });
   work_ += std::max(report.outcome.events, polled);
   Screening screening;
-  if (report.interrupted) return screening;
   if (run_length_ == 0) {
     // A run that goes on for ever says nothing about the length of the others.
     run_length_ = std::clamp<std::uint64_t>(report.outcome.events, 1, usual_run_length(variant.board));
     original_hits_ = report.faults;
   }
+  if (report.interrupted) return screening;
   for (const GoalResult& result : report.goals) {
     const MeasureKind* measure = result.goal.measure;
     if (result.met) continue;
