@@ -133,6 +133,7 @@ struct Traits {
   bool replica_fails = false;              // a second process cannot run beside the first
   bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
+  bool looks_up_work = false;     // a query that named no job returned one, as the poll of a relay does
   bool has_dead_letters = false;  // its queue keeps rejected messages
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};

@@ -149,7 +149,8 @@ Task<bool> LateWork::wait(Run& run) {
   }
   const bool is_done = co_await until_none_missing(run, missing);
   if (!run.is_serial()) co_return true;
-  if (is_done && works_after_ack(history)) co_await until_committed(run);
+  // A quick relay may have finished before each acknowledgment of the fault-free run.
+  if (is_done && (works_after_ack(history) || traits.looks_up_work)) co_await until_committed(run);
   run.gave_up_early = !is_done && !traits.has_relay;
   co_return is_done;
 }

@@ -471,6 +471,14 @@ def inbox_in_two_steps(channel, method, order):
     inbox(channel, method, order)
 
 
+def inbox_in_two_steps_acked_late(channel, method, order):
+    """Its relay has finished by the time that the message is acknowledged."""
+    rows(store, "insert into inbox values (?, now()) on conflict do nothing", order)
+    store.commit()
+    time.sleep(0.4)
+    acknowledge(channel, method)
+
+
 def empty_inbox(own):
     while True:
         time.sleep(0.2)
@@ -478,7 +486,7 @@ def empty_inbox(own):
         own.commit()
         for (order,) in leased:
             book(own, order)
-            if design == "inbox_in_two_steps":
+            if design.startswith("inbox_in_two_steps"):
                 own.commit()
             rows(own, "update inbox set due = null where id = ?", order)
             own.commit()

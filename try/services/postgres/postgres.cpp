@@ -368,8 +368,10 @@ class PostgresProxy : public Service, private ServiceContext {
         if (link->job == nullptr) ++found->attempts;  // this is the queue's delivery
       }
       if (found != nullptr && link->job == nullptr &&
-          (found == link->run.current() || !found->missed.empty()))
+          (found == link->run.current() || !found->missed.empty())) {
         link->job = found;  // by a relay
+        traits.looks_up_work = traits.looks_up_work || options.setting("enqueue").empty();
+      }
       if (link->session.tells_of_commit(message->type, message->body())) {
         const bool may_pass = co_await injector.at(MomentKind::committed, job_of_commit(*link), link->client);
         if (!may_pass) held.clear();
