@@ -95,6 +95,7 @@ class BoardComparison {
 
   void add_missing(const std::string& part, std::string message) {
     const Node* node = board_.find(part);
+    drift_.paths.insert("board." + part);
     add({Mismatch::drift, "board." + part, (node != nullptr ? *node : board_).place, "", "",
          std::move(message)});
   }
@@ -136,6 +137,7 @@ class BoardComparison {
                           stated,
                           "",
                           ""};
+    drift_.paths.insert({"board." + part.name, difference.path});
     if (field.json.empty()) {
       difference.kind = is_open ? Mismatch::open : Mismatch::unverified;
       difference.message = source;

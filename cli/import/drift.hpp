@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,7 @@ struct Drift {
   std::vector<std::string> queues;  // the names of the imported queues that it models
   std::size_t compared = 0;         // values
   std::vector<Difference> differences{};
+  std::set<std::string> paths{};  // that --ignore can name
 
   [[nodiscard]] ExitStatus status() const;
 };

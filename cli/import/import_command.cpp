@@ -38,6 +38,19 @@ struct ImportArguments {
   Format format = Format::text;
 };
 
+// Returns false after reporting an --ignore that names nothing that is compared.
+bool knows_ignored(const std::vector<Drift>& drifts, const ImportArguments& arguments, Console& console) {
+  std::vector<std::string_view> paths;
+  for (const Drift& drift : drifts) paths.insert(paths.end(), drift.paths.begin(), drift.paths.end());
+  for (const std::string& path : arguments.ignored) {
+    if (std::find(paths.begin(), paths.end(), path) != paths.end()) continue;
+    report_bad_input("--ignore " + in_quotes(path) + " names no part or setting that --check compares",
+                     nearest_name(path, paths), arguments.format, console);
+    return false;
+  }
+  return true;
+}
+
 ExitStatus check_scenarios(const Import& imported, const ImportArguments& arguments, Console& console) {
   const GivenFiles given = files_of(arguments.checked);
   if (!given.empty.empty()) {
@@ -54,6 +67,9 @@ ExitStatus check_scenarios(const Import& imported, const ImportArguments& argume
     drifts.push_back(find_drift(imported, file, arguments.ignored));
     status = worse(status, drifts.back().status());
   }
+  // After a drift, the ignored part may be the one that is gone.
+  if (status != ExitStatus::goal_missed && !knows_ignored(drifts, arguments, console))
+    return ExitStatus::bad_input;
   if (arguments.format == Format::json) {
     write_json(console.out, drift_json(imported, drifts, status));
   } else {

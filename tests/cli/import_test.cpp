@@ -413,6 +413,9 @@ TEST_CASE("a check fails on drift, and not on the user's own edits") {
   const std::string unresolved = sam("VisibilityTimeout: !ImportValue x");
   CHECK(check(edited, unresolved).status == 3);
   CHECK(check(edited, unresolved, {"--ignore", "board.Q.lease"}).status == 0);
+  const Answer mistyped = check(edited, unresolved, {"--ignore", "board.Q.leas"});
+  CHECK(mistyped.status == 2);
+  CHECK_THAT(mistyped.error, Contains("\"board.Q.lease\""));
   CHECK(check(Imported(unresolved).files, infrastructure).status == 1);
 }
 
