@@ -64,6 +64,8 @@ std::vector<CostChange> cost_changes(const Variant& before, const Variant& after
   std::vector<CostChange> costs;
   for (const char* name : {"monthly_cost", "latency_p99", "record_peak"})
     costs.push_back({find_measure_kind(name), value_of(one, name), value_of(other, name)});
+  // The latency of a run that applied fewer jobs covers only those, so it is no basis for a comparison.
+  if (value_of(one, "applied") < value_of(other, "applied")) costs[1].before.reset();
   return costs;
 }
 

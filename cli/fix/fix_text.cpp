@@ -36,7 +36,7 @@ std::string cost_sentence(const std::vector<CostChange>& costs) {
             : is_rows                         ? "; deduplication rows "
                                               : "; p99 latency without faults ";
     text += after;
-    text.append(before == after ? " (unchanged" : " (was ").append(before == after ? "" : before).append(")");
+    if (cost.before) text.append(before == after ? " (unchanged" : " (was " + before).append(")");
   }
   return text + ".";
 }

@@ -165,6 +165,14 @@ TEST_CASE("fix finds the one change that a design lacks") {
   CHECK(contains(first_repair({.worker = R"("requeue_after": "2 s", "on_failure": "ack")"}, 1), "requeue"));
 }
 
+TEST_CASE("fix does not compare the latency with that of a run which lost jobs") {
+  const Shop shop{.worker = R"("prefetch": 1, "requeue_after": "2 s", "handling_time": "3 s")",
+                  .queue = R"(, "time_to_live": "1 s")"};
+  Json latency = fixed(shop.text())["repairs"][0]["cost"]["latency_p99"];
+  CHECK(latency["before"].is_null());
+  CHECK(latency["after"] > 5);
+}
+
 TEST_CASE("fix adds a dead-letter queue for a message that always fails") {
   const Shop poisoned{
       .faults = R"({"kind": "fail", "part": "worker", "step": "effect", "job": 1, "delivery": "any"})",
