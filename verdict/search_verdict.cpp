@@ -48,11 +48,12 @@ WideResult search_with_duplicates(const Variant& variant, const SearchOptions& o
   SearchResult wide = search(variant.board, goals, singles);
   if (wide.breaks.empty() && !is_stopped(wide)) wide = search(variant.board, goals, options);
   if (wide.breaks.empty()) return {std::move(wide), true};
+  std::erase_if(wide.breaks, [added](const Break& found) { return (found.bit & added) != 0; });
+  wide.exhausted = false;
+  if (options.ends_at_violation && !wide.breaks.empty()) return {std::move(wide)};
   SearchResult own = search(variant.board, variant.goals, options);
   if (!own.breaks.empty() || !is_stopped(own)) return {std::move(own)};
   // A stop must not lose a counterexample.
-  std::erase_if(wide.breaks, [added](const Break& found) { return (found.bit & added) != 0; });
-  wide.exhausted = false;
   return {wide.breaks.empty() ? std::move(own) : std::move(wide)};
 }
 

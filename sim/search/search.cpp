@@ -53,7 +53,8 @@ class Search {
     for (std::uint32_t depth = 1; depth <= options_.most_faults && complete; ++depth) {
       for (const SearchNode& node : frontier) result_.endless = result_.endless || node.is_endless;
       try {
-        complete = search_depth(frontier, depth) && (depth > 1 || add_timings());
+        complete =
+            !may_end() && search_depth(frontier, depth) && (depth > 1 || (!may_end() && add_timings()));
       } catch (const std::bad_alloc&) {
         complete = false;
         result_.out_of_memory = true;
@@ -69,6 +70,12 @@ class Search {
   }
 
  private:
+  [[nodiscard]] bool may_end() const {
+    return options_.ends_at_violation &&
+           std::any_of(reported_.begin(), reported_.end(),
+                       [](const Reported& each) { return !each.broken.empty(); });
+  }
+
   // All that adds one fault to the schedules of the frontier, which becomes that of the next depth. False if
   // the search was stopped.
   bool search_depth(std::vector<SearchNode>& frontier, std::uint32_t depth) {

@@ -60,6 +60,8 @@ struct SearchOptions {
   Duration restart_after = 1s;  // of crashes, unless `assume` has an outage
   Assumptions assume{};
   Timings timings = Timings::none;
+  // True skips the remaining phases (timings, more faults) once a goal is violated.
+  bool ends_at_violation = false;
   bool reuses_episodes = true;    // false simulates every schedule, with the same results
   std::uint64_t event_limit = 0;  // of a run; 0: default_event_limit(board)
   // At most so many are judged, the run without a fault included. Always the same ones.

@@ -71,6 +71,12 @@ bool RepairSearch::is_covered(const std::vector<Remedy>& changes, std::size_t si
          });
 }
 
+// Races and other timings cost far more than single faults, and a confirmation searches them anyway. The
+// screen leaves them out until a confirmation has failed on one.
+Screening RepairSearch::examine(const TriedDesign& design) {
+  return screen_.examine(design, screens_timings_ ? Timings::until_violation : Timings::none);
+}
+
 void RepairSearch::try_attempt(const Extension& attempt) {
   const bool has_repair = !promising_.empty() || !confirmed_.empty();
   if (is_covered(attempt.changes, 0) || (has_repair && attempt.follows_idle_change && !limits_.is_thorough))
@@ -90,7 +96,7 @@ void RepairSearch::try_attempt(const Extension& attempt) {
     if (!attempt.follows_idle_change) extend(*design, attempt.changes, attempt.parent_failure, true);
     return;
   }
-  Screening screening = screen_.examine(*design);
+  Screening screening = examine(*design);
   if (screening.failure) extend(*design, attempt.changes, *screening.failure, false);
   if (screening.passes) add_promising({attempt.changes, std::move(*design), size, std::move(screening)});
 }
@@ -101,7 +107,7 @@ void RepairSearch::add_promising(Repair repair) {
     std::vector<Remedy> fewer = repair.changes;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
     std::optional<TriedDesign> design = screen_.read(changed_document(screen_.original(), fewer), fewer);
-    Screening screening = design ? screen_.examine(*design) : Screening{};
+    Screening screening = design ? examine(*design) : Screening{};
     if (!design || !screening.passes) continue;
     const std::size_t size = edit_count(screen_.original(), design->variant);
     repair = {std::move(fewer), std::move(*design), size, std::move(screening)};
@@ -139,6 +145,7 @@ void RepairSearch::confirm_smallest() {
       confirm_until_ = std::max((screen_.work() - before) * 7 / 4, 2 * kWorkForAlternatives);
     return confirmed_.push_back(std::move(repair));
   }
+  screens_timings_ = screens_timings_ || repair.screening.search.result.timings.broken > 0;
   if (repair.screening.failure) extend(repair.design, repair.changes, *repair.screening.failure, false);
   queue_.insert(queue_.end(), covered_.begin(), covered_.end());
   covered_.clear();
@@ -150,10 +157,11 @@ std::vector<Repair> RepairSearch::run() {
   const std::optional<TriedDesign> design = screen_.read(screen_.original().document, {});
   if (!design) return {};
   seen_.insert(document_text(design->variant.document));
-  original_ = screen_.examine(*design);
+  original_ = screen_.examine(*design, Timings::until_violation);
   // The screen gives up on runs that the complete search follows to their end.
   if (limits_.confirms && !original_.failure) original_ = screen_.confirm(*design);
   if (!original_.failure) return {};
+  screens_timings_ = !limits_.confirms || original_.search.result.timings.broken > 0;
   if (limits_.is_thorough) {
     limits_.work *= kThoroughFactor;
     limits_.designs *= kThoroughFactor;

@@ -62,6 +62,7 @@ class RepairSearch {
               bool is_idle);
   void explore();
   Extension take_next();
+  Screening examine(const TriedDesign& design);
   void try_attempt(const Extension& attempt);
   void add_promising(Repair repair);
   [[nodiscard]] bool is_covered(const std::vector<Remedy>& changes, std::size_t size) const;
@@ -75,6 +76,7 @@ class RepairSearch {
   std::set<std::string> seen_;      // documents
   std::vector<Repair> promising_, confirmed_;
   std::size_t queued_ = 0;
+  bool screens_timings_ = false;
   std::uint64_t explore_until_ = 0, confirm_until_ = UINT64_MAX;  // in Screener::work()
 };
 

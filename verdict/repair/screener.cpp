@@ -170,7 +170,7 @@ Duration Screener::assumed_pause(const Variant& variant) const {
 SearchOptions Screener::limited_options(const Variant& variant) const {
   SearchOptions options = options_for(variant, options_.search);
   options.most_faults = 1;
-  options.timings = Timings::until_violation;
+  options.timings = Timings::none;
   options.most_schedules = std::max<std::uint64_t>(kEventsOfOneSearch / run_length_, 1);
   options.event_limit = run_length_ * 20 + 100'000;
   // The default pause follows the longest lease, and a shorter lease must not weaken that assumption.
@@ -248,7 +248,7 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
   return learn(variant, goals, {search(variant.board, goals, options)}, is_burst);
 }
 
-Screening Screener::examine(const TriedDesign& design) {
+Screening Screener::examine(const TriedDesign& design, Timings timings) {
   Screening screening = run_with_own_faults(design);
   const Variant& variant = design.searched;
   if (!screening.passes || options_.search.most_faults == 0) return screening;
@@ -260,27 +260,32 @@ Screening Screener::examine(const TriedDesign& design) {
     if (!known.is_set || known.needs_burst || !faults) continue;
     SearchOptions alike = limited_options(variant);
     alike.most_faults = std::min(options_.search.most_faults, static_cast<std::uint32_t>(faults->size()));
-    alike.timings = Timings::none;
     for (const Injection& fault : *faults) alike.only_alike.push_back(fault.point);
     if (screening = search_variant(variant, alike, false); screening.failure) return screening;
   }
-  screening = search_variant(variant, limited_options(variant), false);
+  const auto search_singles = [this, timings](const Variant& searched, bool is_burst) {
+    SearchOptions options = limited_options(searched);
+    options.timings = timings;
+    return search_variant(searched, options, is_burst);
+  };
+  screening = search_singles(variant, false);
   if (!screening.passes) return screening;
   if (const std::optional<Variant> burst = with_enough_jobs(variant, options_.search.seed)) {
-    if (Screening more = search_variant(*burst, limited_options(*burst), true); !more.passes) return more;
+    if (Screening more = search_singles(*burst, true); !more.passes) return more;
   }
   if (!options_.samples_sets || options_.search.most_faults < 2) return screening;
   SearchOptions sets = limited_options(variant);
   sets.most_faults = options_.search.most_faults;
-  sets.timings = Timings::none;
-  const SafeAndBroken timings = screening.search.result.timings;
+  const SafeAndBroken counts = screening.search.result.timings;
   screening = search_variant(variant, sets, false);
-  screening.search.result.timings = timings;
+  screening.search.result.timings = counts;
   return screening;
 }
 
 Screening Screener::confirm(const TriedDesign& design) {
-  JudgedSearch judged = judge_search(design.searched, options_.search);
+  SearchOptions options = options_.search;
+  options.ends_at_violation = true;
+  JudgedSearch judged = judge_search(design.searched, options);
   const Conclusion conclusion = conclusion_of(judged);
   const std::shared_ptr<const Variant> burst = judged.with_more_jobs;
   const Variant& variant = searched_variant(judged, design.searched);
@@ -289,8 +294,7 @@ Screening Screener::confirm(const TriedDesign& design) {
   if (conclusion != Conclusion::inconclusive || goals_on_uncovered_duplicates(variant).empty())
     return screening;
   // The doubt may be a duplicate that no goal covers, which gives a counterexample to work with.
-  Screening duplicates =
-      search_variant(variant, options_for(variant, options_.search), &variant == burst.get());
+  Screening duplicates = search_variant(variant, options_for(variant, options), &variant == burst.get());
   return duplicates.failure ? std::move(duplicates) : std::move(screening);
 }
 

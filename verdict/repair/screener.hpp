@@ -61,8 +61,8 @@ class Screener {
   // Replays the known counterexamples. Returns the first that the design fails.
   std::optional<Violation> replay_all(const TriedDesign& design);
   // Runs the design with its own faults, replays the known counterexamples and searches single faults.
-  Screening examine(const TriedDesign& design);
-  // The complete search of `ackboard search`. Precondition: examine() passed.
+  Screening examine(const TriedDesign& design, Timings timings);
+  // The complete search of `ackboard search`, up to the first violation. Precondition: examine() passed.
   Screening confirm(const TriedDesign& design);
 
  private:
