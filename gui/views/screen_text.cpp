@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cfloat>
 #include <cmath>
-#include <map>
+#include <cstdint>
+#include <cstring>
+#include <unordered_map>
 #include <utility>
 
 #include "gui/views/imgui_compat.hpp"
@@ -14,12 +16,18 @@ namespace ackboard {
 namespace {
 
 // Each glyph of each font has its own place in the texture, which tells it from all others.
-using TexturePlace = std::pair<float, float>;
-std::map<TexturePlace, const ImFontGlyph*> glyphs_by_place() {
-  std::map<TexturePlace, const ImFontGlyph*> glyphs;
+std::uint64_t texture_place(float u, float v) {
+  const float both[] = {u, v};
+  std::uint64_t place = 0;
+  std::memcpy(&place, both, sizeof place);
+  return place;
+}
+
+std::unordered_map<std::uint64_t, const ImFontGlyph*> glyphs_by_place() {
+  std::unordered_map<std::uint64_t, const ImFontGlyph*> glyphs;
   for (ImFont* font : ImGui::GetIO().Fonts->Fonts) {
     for (const ImFontGlyph& glyph : glyphs_of(font)) {
-      if (glyph.Visible != 0) glyphs.emplace(TexturePlace{glyph.U0, glyph.V0}, &glyph);
+      if (glyph.Visible != 0) glyphs.emplace(texture_place(glyph.U0, glyph.V0), &glyph);
     }
   }
   return glyphs;
@@ -75,14 +83,14 @@ std::vector<std::string> lines_on_screen() {
 }
 
 std::vector<std::string> lines_on_screen(ImVec2 from, ImVec2 to) {
-  const std::map<TexturePlace, const ImFontGlyph*> glyphs = glyphs_by_place();
+  const auto glyphs = glyphs_by_place();
   std::vector<std::string> lines;
   const ImDrawData& drawn = *ImGui::GetDrawData();
   for (int at = 0; at < drawn.CmdListsCount; ++at) {
     const ImVector<ImDrawVert>& points = drawn.CmdLists[at]->VtxBuffer;
     LineReader reader(lines);
     for (int point = 0; point + 3 < points.Size; ++point) {
-      const auto found = glyphs.find({points[point].uv.x, points[point].uv.y});
+      const auto found = glyphs.find(texture_place(points[point].uv.x, points[point].uv.y));
       if (found == glyphs.end() || points[point + 1].uv.x != found->second->U1) continue;
       const ImVec2 corner = points[point].pos;
       if (corner.x >= from.x && corner.x < to.x && corner.y >= from.y && corner.y < to.y)

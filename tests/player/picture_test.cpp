@@ -37,11 +37,11 @@ double share_far_off(const Picture& a, const Picture& b) {
   if (a.width != b.width || a.height != b.height || !a.pixels || !b.pixels) return 1;
   const std::size_t all = static_cast<std::size_t>(a.width) * static_cast<std::size_t>(a.height);
   std::size_t far_off = 0;
-  for (std::size_t at = 0; at < all; ++at) {
-    int most = 0;
-    for (std::size_t channel = 3 * at; channel < 3 * at + 3; ++channel)
-      most = std::max(most, std::abs(a.pixels.get()[channel] - b.pixels.get()[channel]));
-    if (most > kFarOff) ++far_off;
+  const unsigned char *one = a.pixels.get(), *other = b.pixels.get();
+  for (std::size_t at = 0; at < 3 * all; at += 3) {
+    if (std::abs(one[at] - other[at]) > kFarOff || std::abs(one[at + 1] - other[at + 1]) > kFarOff ||
+        std::abs(one[at + 2] - other[at + 2]) > kFarOff)
+      ++far_off;
   }
   return static_cast<double>(far_off) / static_cast<double>(all);
 }
