@@ -82,6 +82,19 @@ if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize")
   set(ackboard_is_sanitized ON)
 endif()
 
+# Calls into a sanitizer's shared library cost a fifth of the tests' time.
+if(ackboard_is_sanitized AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  add_link_options(-static-libasan -static-libubsan)
+endif()
+# gold links in half the time of the default linker.
+if(NOT ACKBOARD_OPTIMIZE_ALL AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
+  find_program(GOLD_PROGRAM ld.gold)
+  mark_as_advanced(GOLD_PROGRAM)
+  if(GOLD_PROGRAM AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    add_link_options(-fuse-ld=gold)
+  endif()
+endif()
+
 # A static library that is compiled as one translation unit. Most of a file's compile time goes into the headers and
 # templates that all files share, so names in unnamed namespaces must differ within a library. CI also checks each
 # file alone, so that a missing include shows.
@@ -144,9 +157,10 @@ ackboard_library(ackboard_sim SOURCES ${sim_sources} LINK ackboard_headers Threa
 target_compile_options(ackboard_sim PRIVATE
   $<$<CONFIG:Release>:$<IF:$<BOOL:${EMSCRIPTEN}>,$<IF:$<BOOL:${ACKBOARD_FOR_NODE}>,-O2,-Os>,-O3 -fno-tree-vectorize>>
   $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:--param=inline-unit-growth=80 --param=max-inline-insns-auto=60>)
-# The preset `asan` leaves out the checks of pointers, which take long to compile. The engine has them.
+# The preset `asan` leaves out the checks of pointers, which take long to compile. The engine has them. It lacks the check
+# for uses of a stack frame after its return, which halves the speed of a search; the fuzzers' build has that one.
 if(ackboard_is_sanitized AND CMAKE_CXX_FLAGS_DEBUG MATCHES "-fno-sanitize=null")
-  target_compile_options(ackboard_sim PRIVATE -fsanitize=undefined)
+  target_compile_options(ackboard_sim PRIVATE -fsanitize=undefined --param=asan-use-after-return=0)
 endif()
 ackboard_library(ackboard_io QUICK -Og SOURCES ${io_sources} LINK ackboard_sim nlohmann_json::nlohmann_json)
 ackboard_library(ackboard_explain QUICK -Og SOURCES ${explain_sources} LINK ackboard_io)

@@ -26,7 +26,8 @@ check() {
 unit_of() {
   case $1 in
     cli/try_*) echo cli-try ;;
-    tests/try/* | tests/player/* | tests/package/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    tests/package/*) tr / - <<<"$1" ;; # each has a main()
+    tests/try/* | tests/player/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     *) echo "${1%%/*}" ;;
   esac
 }

@@ -36,3 +36,8 @@ cmake --build "$folder/build"
   echo "every-delivery: 13 deliveries, 10 applied, 1 twice"
   echo "id-check: 13 deliveries, 10 applied, 0 twice"
 )
+
+# The project has no build type, so a fetched engine is not optimized. It must give the same fingerprints as every other build.
+cd "$root"
+cut -d ' ' -f 1 tests/data/fingerprints.txt | uniq | xargs "$folder/build/fingerprints" | sort |
+  diff - <(cut -d ' ' -f 1-3 tests/data/fingerprints.txt | sort)
