@@ -84,7 +84,7 @@ bool is_burst_of(const Part& part, std::uint32_t jobs) {
          (part.jobs == jobs && part.entities <= 1 && users->arrivals.shape == Arrivals::Shape::at_once);
 }
 
-void set_member(Node& object, const std::string& name, const std::string& text) {
+void append_member(Node& object, const std::string& name, const std::string& text) {
   std::erase_if(object.members.own(), [&name](const Member& each) { return each.name == name; });
   object.members.own().push_back({name, {}, value_from_text(text)});
 }
@@ -95,8 +95,8 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
     if (goal.is_implied || goal.is_any() || counts_harm(*goal.measure) || is_order_goal(goal)) continue;
     const std::string name(goal.measure->name);
     std::erase_if(goals.members.own(), [&name](const Member& each) { return each.name == name; });
-    if (name.starts_with("effects") && goal.most) set_member(goals, "duplicates" + name.substr(7), "none");
-    if (name == "applied" && goal.met_by(variant.board.jobs - 1)) set_member(goals, name, "any");
+    if (name.starts_with("effects") && goal.most) append_member(goals, "duplicates" + name.substr(7), "none");
+    if (name == "applied" && goal.met_by(variant.board.jobs - 1)) append_member(goals, name, "any");
   }
 }
 
@@ -114,9 +114,9 @@ std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t se
   for (const Part& part : variant.board.parts) {
     Node* users = part.role == Role::publisher && parts != nullptr ? parts->find(part.drafted) : nullptr;
     if (users == nullptr) continue;
-    set_member(*users, "jobs", std::to_string(needed));
-    set_member(*users, "arrivals", "at once");
-    if (part.entities > 0) set_member(*users, "entities", "1");
+    append_member(*users, "jobs", std::to_string(needed));
+    append_member(*users, "arrivals", "at once");
+    if (part.entities > 0) append_member(*users, "entities", "1");
   }
   if (Node* goals = burst.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   std::erase_if(burst.document.members.own(), [](const Member& each) { return each.name == "until"; });

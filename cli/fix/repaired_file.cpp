@@ -4,20 +4,11 @@
 #include <utility>
 
 #include "cli/fix/text_edit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 
 namespace ackboard {
 namespace {
-
-void erase_named(Node& object, std::string_view name) {
-  if (object.find(name) == nullptr) return;
-  std::erase_if(object.members.own(), [name](const Member& member) { return member.name == name; });
-}
-
-Node& member_or_new(Node& object, const std::string& name) {
-  if (object.find(name) == nullptr) object.members.push_back({name, {}, empty_node(Node::Kind::object)});
-  return *object.find(name);
-}
 
 // `patch`, merged into `base`, gives `before`. Afterwards it gives `after`.
 void record_difference(Node& patch, const Node* base, const Node& before, const Node& after) {
@@ -26,13 +17,13 @@ void record_difference(Node& patch, const Node* base, const Node& before, const 
   };
   for (const Member& member : before.members) {
     if (after.find(member.name) != nullptr) continue;
-    erase_named(patch, member.name);
-    if (inherited(member.name) != nullptr) member_or_new(patch, member.name) = Node{};
+    set_member(patch, member.name, {});
+    if (inherited(member.name) != nullptr) object_at(patch, member.name) = Node{};
   }
   for (const Member& member : after.members) {
     const Node* old = before.find(member.name);
     if (old != nullptr && is_same_value(*old, member.value)) continue;
-    Node& own = member_or_new(patch, member.name);
+    Node& own = object_at(patch, member.name);
     if (old != nullptr && old->kind == Node::Kind::object && member.value.kind == Node::Kind::object) {
       record_difference(own, inherited(member.name), *old, member.value);
     } else {
@@ -56,15 +47,15 @@ std::string repaired_file(const std::string& text, const Variant& repaired, std:
   const Variant& filed = scenario.variants.front();
   Node wanted = repaired.document;
   if (Node* search = wanted.find("search"); search != nullptr && filed.search_expects_miss) {
-    erase_named(*search, "expect");
-    if (search->members.empty()) erase_named(wanted, "search");
+    set_member(*search, "expect", {});
+    if (search->members.empty()) set_member(wanted, "search", {});
   }
   const Node before = parse_document(text).root.value_or(Node{});
   Node after = before;
-  if (seed != scenario.seed) member_or_new(after, "seed") = value_from_text(std::to_string(seed));
+  if (seed != scenario.seed) object_at(after, "seed") = value_from_text(std::to_string(seed));
   Node& patch = scenario.states_variants ? *after.find("variants")->find(repaired.name) : after;
   record_difference(patch, scenario.states_variants ? &before : nullptr, filed.document, wanted);
-  if (filed.expect_miss && passes_run) erase_named(patch, "expect");
+  if (filed.expect_miss && passes_run) set_member(patch, "expect", {});
   std::string edited = edited_text(text, before, after);
   if (!is_same_value(only_variant(edited, repaired.name).variants.front().document, wanted))
     throw std::logic_error("the repaired file differs from the design that was searched");

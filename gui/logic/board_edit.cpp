@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "gui/logic/handler_edit.hpp"
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/step_words.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/logic/node_edit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/scenario/variants.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/node_edit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/text/say.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/node_edit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/scenario/scenario.hpp"
 
 namespace ackboard {

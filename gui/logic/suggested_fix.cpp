@@ -3,9 +3,9 @@
 #include <chrono>
 #include <utility>
 
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/session.hpp"
 #include "gui/logic/step_words.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/text/say.hpp"
 #include "io/values/goal_text.hpp"
 #include "verdict/repair/repair.hpp"

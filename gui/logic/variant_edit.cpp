@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "gui/logic/document_edit.hpp"
-#include "gui/logic/node_edit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/scenario/variants.hpp"
 
 namespace ackboard {

@@ -1,11 +1,11 @@
 // The editor's page of goals: each with its bound, which can be typed, and its value in the current run.
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/values/goal_text.hpp"
 

@@ -1,12 +1,12 @@
 // The editor's page for the selected part: its name, problems, settings, links and handler.
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/scenario/board_reader.hpp"
 
 namespace ackboard {

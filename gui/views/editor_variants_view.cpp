@@ -1,10 +1,10 @@
 // The editor's page for the scenario's name and its variants.
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
+#include "io/document/node_edit.hpp"
 
 namespace ackboard {
 namespace {

@@ -4,12 +4,12 @@
 
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/step_kind.hpp"
 

@@ -4,13 +4,13 @@
 #include <string>
 
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/node_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/values/value_text.hpp"
 

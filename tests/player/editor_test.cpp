@@ -4,10 +4,10 @@
 
 #include "gui/app/picture.hpp"
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/node_edit.hpp"
 #include "gui/views/commands.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/screen_text.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/files/embedded.hpp"
 #include "io/files/whole_file.hpp"
 #include "tests/catch.hpp"

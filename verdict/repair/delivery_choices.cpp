@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/counterexample/counterexample.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "verdict/repair/kinds/all.hpp"
@@ -31,11 +32,6 @@ void push_once(std::vector<std::string>& list, const std::string& entry) {
   if (std::find(list.begin(), list.end(), entry) == list.end()) list.push_back(entry);
 }
 
-void state_goal(Node& goals, const std::string& name, const Node& value) {
-  if (goals.find(name) == nullptr) goals.members.push_back({name, {}, value});
-  *goals.find(name) = value;
-}
-
 // `is_complete` is false for the goals under "search", which only change the others.
 void relax_goals(Node& goals, bool is_complete, const Board& board, const std::vector<std::string>& effects,
                  bool allows_missing) {
@@ -44,8 +40,8 @@ void relax_goals(Node& goals, bool is_complete, const Board& board, const std::v
   const std::vector<std::string_view> all = effect_names(board);
   const std::optional<Node> stated =
       goals.find(family) != nullptr ? std::optional(*goals.find(family)) : std::nullopt;
-  if (stated || is_complete) state_goal(goals, family, any);
-  if (allows_missing && is_complete) state_goal(goals, "applied", any);
+  if (stated || is_complete) set_member(goals, family, any);
+  if (allows_missing && is_complete) set_member(goals, "applied", any);
   std::vector<std::string> relaxed{"effects"};
   for (const std::string_view effect : all) {
     const std::string of_effect = " of " + std::string(effect), name = family + of_effect;
@@ -53,12 +49,12 @@ void relax_goals(Node& goals, bool is_complete, const Board& board, const std::v
       relaxed.insert(relaxed.end(), {name, "effects" + of_effect});
       if (effect == "charge" && !allows_missing) relaxed.emplace_back("jobs_charged_twice");
     } else if (goals.find(name) == nullptr && (stated || is_complete)) {
-      state_goal(goals, name, stated.value_or(string_node("none")));
+      set_member(goals, name, stated.value_or(string_node("none")));
     }
   }
   if (allows_missing) relaxed.insert(relaxed.end(), {"applied", "half_done", "completion_time"});
   for (const std::string& name : relaxed) {
-    if (goals.find(name) != nullptr) state_goal(goals, name, any);
+    if (goals.find(name) != nullptr) set_member(goals, name, any);
   }
 }
 
@@ -89,9 +85,7 @@ std::optional<Variant> with_relaxed_goals(const Variant& variant, const std::vec
                                           bool allows_missing) {
   Variant relaxed = variant;
   Node& document = relaxed.document;
-  if (document.find("goals") == nullptr)
-    document.members.push_back({"goals", {}, empty_node(Node::Kind::object)});
-  relax_goals(*document.find("goals"), true, variant.board, effects, allows_missing);
+  relax_goals(object_at(document, "goals"), true, variant.board, effects, allows_missing);
   Node* search = document.find("search");
   if (Node* goals = search != nullptr ? search->find("goals") : nullptr)
     relax_goals(*goals, false, variant.board, effects, allows_missing);

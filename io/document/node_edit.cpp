@@ -1,4 +1,4 @@
-#include "gui/logic/node_edit.hpp"
+#include "io/document/node_edit.hpp"
 
 #include <utility>
 
