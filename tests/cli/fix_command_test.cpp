@@ -250,6 +250,13 @@ TEST_CASE("fix does not give up a goal that is out of reach, and shows the close
   CHECK(report["closest"]["violated"] == Json::array({"latency_max"}));
 }
 
+TEST_CASE("fix does not take a long series of retries for a violation", "[long]") {
+  const Shop shop{.worker = R"("replicas": 1)",
+                  .queue = R"(, "product": "kafka-librdkafka", "begins_at": "earliest")"};
+  CHECK(ackboard_says({"search", "-", "--faults", "1"}, shop.text()).status == 0);
+  CHECK(fixed(shop.text())["outcome"] == "passes");
+}
+
 TEST_CASE("fix says when there is nothing to repair, nothing to judge or no time") {
   CHECK(ackboard_says({"fix", "-", "--faults", "1"}, Shop{}.text()).out == "PASS: shop needs no repair.\n");
   const Answer aimless = ackboard_says({"fix", "-"}, Shop{.goals = ""}.text());

@@ -245,7 +245,17 @@ Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals
 
 Screening Screener::search_variant(const Variant& variant, const SearchOptions& options, bool is_burst) {
   const std::vector<Goal> goals = goals_of_pass(variant);
-  return learn(variant, goals, {search(variant.board, goals, options)}, is_burst);
+  SearchResult result = search(variant.board, goals, options);
+  // A run that the screen cut short, such as one that retries without a pause, may still end well.
+  SearchOptions unlimited = options;
+  unlimited.event_limit = 0;
+  std::erase_if(result.breaks, [&](const Break& found) {
+    const bool ends_well = options.event_limit != 0 &&
+                           (judge_schedule(variant.board, goals, unlimited, found.faults) & found.bit) == 0;
+    if (ends_well) work_ += options.event_limit;
+    return ends_well && !is_stopped();
+  });
+  return learn(variant, goals, {std::move(result)}, is_burst);
 }
 
 Screening Screener::examine(const TriedDesign& design, Timings timings) {

@@ -23,7 +23,7 @@ constexpr Tuning kOfEveryBroker[] = {
     {"unsettled_limit", kHigher, kTooSlow,
      later("allow {1} unacknowledged messages, so that no worker stands idle.")},
     {"memory", kLower, kTooCostly, later("lower the memory to {1}, which costs less.")},
-    {"vcpu", kLower, kTooCostly, later("lower the size to {1}, which costs less.")},
+    {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},
 };
 
 constexpr Tuning kOfQueues[] = {

@@ -96,11 +96,18 @@ void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, 
     proposals.add("on_failure", kUnapplied | kTooSlow, reason).settings = {{"on_failure", "requeue"}};
   }
   if (broker.queue_kind->is_sender) return;
+  const bool runs_out =
+      broker.queue_kind->has_positions ? params.gives_up_after.has_value() : queue.tries != INT64_MAX;
+  const char* why =
+      runs_out ? later(
+                     "wait {1} before retrying a failed message, so that an outage does not use up every "
+                     "<attempt>.")
+               : later(
+                     "wait {1} before retrying a failed message, so that the worker does not retry in a "
+                     "tight loop.");
   for (const Duration pause : {Duration{2s}, Duration{15s}, Duration{2min}, Duration{15min}}) {
     if (pause <= params.requeue_after) continue;
-    proposals.set("requeue_after", exact_text(pause), kUnapplied,
-                  later("wait {1} before retrying a failed message, so that an outage does not use up every "
-                        "<attempt>."));
+    proposals.set("requeue_after", exact_text(pause), kUnapplied, why);
   }
 }
 

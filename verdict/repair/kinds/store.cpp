@@ -18,7 +18,7 @@ void propose_for_store(Proposals& proposals) {
        later("use serializable isolation, so that only one of two concurrent copies can commit.")},
       {"concurrency", kHigher, kTooSlow, later("allow {1} connections, so that fewer requests wait.")},
       {"memory", kLower, kTooCostly, later("lower the memory to {1}, which costs less.")},
-      {"vcpu", kLower, kTooCostly, later("lower the size to {1}, which costs less.")},
+      {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},
   };
   proposals.tune(kTunings);
 }
