@@ -1,6 +1,8 @@
 // Finds the queues, functions and event source mappings of a CloudFormation or SAM template.
 #include <algorithm>
+#include <cctype>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "cli/import/infrastructure.hpp"
@@ -9,6 +11,8 @@
 
 namespace ackboard::infra {
 namespace {
+
+constexpr const char* kNotExpanded = "Ackboard does not expand it; import the processed template";
 
 // The evaluated properties of a resource, a SAM event or a nested block.
 struct Block {
@@ -21,6 +25,20 @@ struct Block {
 std::string without_placeholder_marks(std::string text) {
   std::erase_if(text, [](char each) { return each == '$' || each == '{' || each == '}'; });
   return text;
+}
+
+// Adds the words of every string, such as the logical IDs in a Ref, GetAtt or Sub.
+void add_words(const Node& node, std::set<std::string>& words) {
+  std::string word;
+  for (const char each : node.text + " ") {
+    if (std::isalnum(static_cast<unsigned char>(each)) != 0) {
+      word += each;
+    } else if (!word.empty()) {
+      words.insert(std::exchange(word, {}));
+    }
+  }
+  for (const Node& item : node.items) add_words(item, words);
+  for (const Member& member : node.members) add_words(member.value, words);
 }
 
 class TemplateReader {
@@ -39,9 +57,13 @@ class TemplateReader {
       if (type == "AWS::Lambda::EventSourceMapping") read_mapping_resource(resource);
       if (type == "AWS::Serverless::Function") read_events(resource);
       if (type == "AWS::CloudFormation::Stack" || type == "AWS::Serverless::Application")
-        skip(resource, "it is a nested stack; import its own template");
-      if (resource.name.starts_with("Fn::") || type.ends_with("::MODULE"))
-        skip(resource, "Ackboard does not expand it; import the processed template");
+        skip_reader(resource, "it is a nested stack; import its own template");
+      if (type == "AWS::Pipes::Pipe") {
+        skip(resource, "EventBridge Pipes are not modeled");
+        note_reader(found_.skipped.back(), child(child(&resource.value, "Properties"), "Source"));
+      }
+      if (type.ends_with("::MODULE")) skip_reader(resource, kNotExpanded);
+      if (resource.name.starts_with("Fn::")) skip_generator(resource);
     }
     return std::move(found_);
   }
@@ -49,6 +71,31 @@ class TemplateReader {
  private:
   void skip(const Member& resource, std::string reason) {
     found_.skipped.push_back({resource.name, resource.place, std::move(reason)});
+  }
+
+  // Notes that something may read each queue that `definition` names.
+  void note_reader(const Skipped& reader, const Node* definition) {
+    std::set<std::string> words;
+    if (definition != nullptr) add_words(*definition, words);
+    for (const std::string& word : words) {
+      if (queues_.contains("${" + word + "}")) found_.possible_readers.push_back({reader, word});
+    }
+  }
+
+  void skip_reader(const Member& resource, std::string reason) {
+    skip(resource, std::move(reason));
+    note_reader(found_.skipped.back(), &resource.value);
+  }
+
+  // A loop builds its logical IDs, so a consumer in it may read any queue. So may one in an included file.
+  void skip_generator(const Member& resource) {
+    skip(resource, kNotExpanded);
+    std::set<std::string> words;
+    add_words(resource.value, words);
+    bool may_read = resource.name == "Fn::Transform";
+    for (const char* type : {"EventSourceMapping", "Serverless", "Pipe", "Stack", "MODULE"})
+      may_read = may_read || words.contains(type);
+    if (may_read) found_.possible_readers.push_back({found_.skipped.back(), ""});
   }
 
   void note_macros() {
@@ -61,6 +108,7 @@ class TemplateReader {
       macro_caveat_ = "The macro at line " + std::to_string(each.place.line) +
                       " may change any setting. Import the processed template to be sure.";
       found_.skipped.push_back({"Transform", each.place, "Ackboard does not run macros"});
+      found_.possible_readers.push_back({found_.skipped.back(), ""});
     }
   }
 
@@ -227,7 +275,8 @@ class TemplateReader {
   }
 
   // Returns false if the queue's condition is false.
-  bool attach_queue(Mapping& mapping, const Property& arn) {
+  bool attach_queue(Mapping& mapping, const Block& properties, const std::string& key) {
+    const Property arn = property(properties, key);
     if (arn.state == Property::State::absent) reject(arn.place, arn.path, "The ARN of the queue is missing.");
     const std::string name = parse_arn(arn.text).name;
     if (const Member* queue = look_up(queues_, name)) {
@@ -243,7 +292,9 @@ class TemplateReader {
                                                     : "";
     const bool is_named = !shown.empty() && !shown.starts_with("value at ");
     const std::string id = is_named ? shown : mapping.name + "-queue";
-    mapping.queue = foreign_queue({id, id, arn.place}, pointing_outside(arn, "queue"));
+    const Property link = pointing_outside(arn, "queue");
+    mapping.queue = foreign_queue({id, id, arn.place}, link);
+    note_reader({mapping.id, arn.place, link.remark}, child(properties.value.object, key));
     return true;
   }
 
@@ -317,11 +368,11 @@ class TemplateReader {
     if (!exists(resource, mapping.caveats)) return add(std::move(mapping), {}, false);
     const Block properties = properties_of(resource);
     if (!properties.value.unknown.empty())
-      return skip(resource, "its properties are unresolved, because " + properties.value.unknown);
+      return skip_reader(resource, "its properties are unresolved, because " + properties.value.unknown);
     const Property arn = property(properties, "EventSourceArn");
     if (reads_other_source(properties, arn)) return skip(resource, "its event source is not SQS");
-    const bool is_deployed =
-        attach_queue(mapping, arn) && attach_function(mapping, property(properties, "FunctionName"));
+    const bool is_deployed = attach_queue(mapping, properties, "EventSourceArn") &&
+                             attach_function(mapping, property(properties, "FunctionName"));
     add(std::move(mapping), properties, is_deployed);
   }
 
@@ -330,17 +381,20 @@ class TemplateReader {
 
     const Block events = checked(inner(own, "Events"));
     if (!events.value.unknown.empty())
-      return skip(function, "its events are unresolved, because " + events.value.unknown);
+      return skip_reader(function, "its events are unresolved, because " + events.value.unknown);
     if (events.value.object == nullptr) return;
     for (const Member& event : events.value.object->members) {
       if (event.name.starts_with("Fn::")) {
         found_.skipped.push_back({events.path, event.place, "Ackboard does not expand " + event.name});
+        note_reader(found_.skipped.back(), &event.value);
         continue;
       }
       const Block block = checked(inner(events, event.name));
       const Property type = property(block, "Type");
-      if (type.is_unresolved())
+      if (type.is_unresolved()) {
         found_.skipped.push_back({block.path, block.place, "its type is unresolved, because " + type.remark});
+        note_reader(found_.skipped.back(), &event.value);
+      }
       if (type.text == "SQS" || type.text == "SNS")
         read_event(function, event.name, block, type.text == "SNS");
     }
@@ -366,7 +420,7 @@ class TemplateReader {
       const std::string id = mapping.name + "Queue";
       mapping.queue = read_queue({id, id, event.place}, {id, event.place, {}});
     } else {
-      is_deployed = attach_queue(mapping, property(properties, is_sns ? "QueueArn" : "Queue"));
+      is_deployed = attach_queue(mapping, properties, is_sns ? "QueueArn" : "Queue");
     }
     add(std::move(mapping), properties, is_deployed);
   }

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <any>
+#include <array>
 #include <optional>
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/open_values.hpp"
@@ -17,6 +19,10 @@ namespace ackboard::infra {
 namespace {
 
 using Mismatch = Difference::Kind;
+
+// A broker's members that producers, handlers and scheduled jobs decide, or that only affect its size.
+constexpr std::array<std::string_view, 7> kUpToTheUser{
+    "kind", "message_groups", "returns_after", "redrive_every", "vcpu", "memory", "price"};
 
 const ParamSpec* spec_named(const PartDraft& part, std::string_view name) {
   for (const ParamSpec& spec : part.kind->params()) {
@@ -41,7 +47,11 @@ class BoardComparison {
  public:
   BoardComparison(const Import& imported, const Node& document, const BoardDraft& draft,
                   const std::vector<std::string>& ignored)
-      : imported_(imported), board_(*document.find("board")), draft_(draft), ignored_(ignored) {}
+      : imported_(imported),
+        document_(document),
+        board_(*document.find("board")),
+        draft_(draft),
+        ignored_(ignored) {}
 
   Drift compare() {
     std::vector<std::string> names;
@@ -104,6 +114,8 @@ class BoardComparison {
                      std::vector<const PartDraft*> consumers) {
     drift_.queues.push_back(queue.name);
     for (const Field& field : queue.fields) compare_field(field, broker);
+    compare_with_product(queue, broker);
+    add_possible_readers(queue);
     for (const ImportedConsumer& consumer : queue.consumers) {
       const auto part = std::find_if(consumers.begin(), consumers.end(), [&consumer](const PartDraft* each) {
         return each->name == consumer.name;
@@ -121,6 +133,46 @@ class BoardComparison {
       if (is_lambda(*extra))
         add_missing(extra->name,
                     "the infrastructure has no active mapping from " + queue.name + " to this function");
+    }
+  }
+
+  // No template can change how SQS itself works, so every other setting must be that of the product.
+  void compare_with_product(const ImportedQueue& queue, const PartDraft& broker) {
+    const Node& stated = *board_.find(broker.name);
+    Node document = document_;
+    Node& plain = object_at(object_at(document, "board"), broker.name);
+    std::vector<const Member*> others;
+    for (const Member& member : stated.members) {
+      const auto is_it = [&member](const Field& field) { return field.parameter == member.name; };
+      if (std::count(kUpToTheUser.begin(), kUpToTheUser.end(), member.name) > 0 ||
+          std::any_of(queue.fields.begin(), queue.fields.end(), is_it))
+        continue;
+      others.push_back(&member);
+      set_member(plain, member.name, {});
+    }
+    std::vector<Problem> problems;
+    const std::optional<BoardDraft> draft = read_board_draft({document, {}, problems});
+    for (const Member* member : others) {
+      const std::string path = "board." + broker.name + "." + member->name;
+      const std::string own = effective_text(broker, member->name);
+      const std::size_t at = static_cast<std::size_t>(&broker - draft_.parts.data());
+      const std::string usual = draft ? effective_text(draft->parts.at(at), member->name) : "";
+      drift_.paths.insert(path);
+      if (draft && own == usual) continue;
+      add({Mismatch::drift, path, member->value.place, own, "",
+           "the scenario changes this, but SQS has no such setting"});
+    }
+  }
+
+  void add_possible_readers(const ImportedQueue& queue) {
+    for (const PossibleReader& reader : imported_.possible_readers) {
+      const auto is_it = [&reader](const ImportedConsumer& each) { return each.mapping.id == reader.id; };
+      const bool may_read = reader.queue.empty() || reader.queue == queue.resource.id;
+      if (!may_read || std::any_of(queue.consumers.begin(), queue.consumers.end(), is_it)) continue;
+      drift_.paths.insert(reader.id);
+      add({Mismatch::unverified, reader.id, board_.find(queue.name)->place, "", "",
+           location_text(imported_.file, reader.place) + " may add a consumer of " + queue.name + " (" +
+               reader.reason + ")"});
     }
   }
 
@@ -154,6 +206,7 @@ class BoardComparison {
   }
 
   const Import& imported_;
+  const Node& document_;
   const Node& board_;
   const BoardDraft& draft_;
   const std::vector<std::string>& ignored_;
@@ -185,7 +238,13 @@ Drift find_drift(const Import& imported, const ScenarioFile& file, const std::ve
       drift_of_board(imported, parse_scenario_document(file.text).root.value_or(Node{}), ignored);
   if (file.scenario && (!drift || drift->status() != ExitStatus::goal_missed)) {
     std::optional<Drift> closest;
-    for (const Variant& variant : file.scenario->variants) {
+    const std::vector<Variant>& variants = file.scenario->variants;
+    const auto should_pass = [](const Variant& each) {
+      return !each.expect_miss && !each.search_expects_miss;
+    };
+    const bool any_should_pass = std::any_of(variants.begin(), variants.end(), should_pass);
+    for (const Variant& variant : variants) {
+      if (any_should_pass && !should_pass(variant)) continue;
       std::optional<Drift> own = drift_of_board(imported, variant.document, ignored);
       if (!own || (closest && worse(own->status(), closest->status()) == own->status())) continue;
       closest = std::move(own);

@@ -15,7 +15,7 @@ namespace ackboard::infra {
 struct Difference {
   enum class Kind : std::uint8_t {
     drift,
-    unverified,  // the scenario states a value that the infrastructure leaves unresolved
+    unverified,  // the infrastructure leaves a stated value, or a possible consumer, unresolved
     open,        // neither knows the value
     ignored,     // the user asked not to compare it
   };
@@ -37,7 +37,7 @@ struct Drift {
   [[nodiscard]] ExitStatus status() const;
 };
 
-// The file's own board must agree, and so must one of its variants, since only variants are ever run.
+// The file's own board must agree, and so must a variant that should pass, since only those fail a CI job.
 // `ignored` has paths of parts or parameters. Precondition: the file has a scenario.
 Drift find_drift(const Import& imported, const ScenarioFile& file, const std::vector<std::string>& ignored);
 

@@ -44,7 +44,7 @@ bool knows_ignored(const std::vector<Drift>& drifts, const ImportArguments& argu
   for (const Drift& drift : drifts) paths.insert(paths.end(), drift.paths.begin(), drift.paths.end());
   for (const std::string& path : arguments.ignored) {
     if (std::find(paths.begin(), paths.end(), path) != paths.end()) continue;
-    report_bad_input("--ignore " + in_quotes(path) + " names no part or setting that --check compares",
+    report_bad_input("--ignore " + in_quotes(path) + " names nothing that --check compares",
                      nearest_name(path, paths), arguments.format, console);
     return false;
   }
@@ -198,7 +198,7 @@ CommandAction declare_import(CLI::App& app) {
                                 "Write nothing; compare this scenario or folder with FILE (repeatable)");
   check->excludes(out)->excludes(queue);
   add_list("--ignore", arguments->ignored, "PATH",
-           "With --check, accept any value of board.PART.KEY (repeatable)")
+           "With --check, accept board.PART.KEY or a resource (repeatable)")
       ->needs(check);
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(kImportFooter);

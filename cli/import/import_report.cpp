@@ -143,9 +143,8 @@ std::string one_drift_text(const Import& imported, const Drift& drift, const Sty
   }
   return verdict_paragraph(status, sentence, style) +
          titled_list("Differences:", entries_of_kind(drift, Difference::Kind::drift), style) +
-         titled_list(
-             "Stated in the scenario, but unresolved in the infrastructure (--ignore PATH accepts one):",
-             entries_of_kind(drift, Difference::Kind::unverified), style) +
+         titled_list("Unresolved in the infrastructure (--ignore PATH accepts one):",
+                     entries_of_kind(drift, Difference::Kind::unverified), style) +
          titled_list("Open in both:", entries_of_kind(drift, Difference::Kind::open), style) +
          titled_list("Ignored:", entries_of_kind(drift, Difference::Kind::ignored), style) +
          titled_list("Not modeled, so not compared:", omissions_in(imported, drift), style);

@@ -159,7 +159,11 @@ std::vector<const ImportedPart*> ImportedQueue::parts() const {
 }
 
 Import import_queues(std::string file, Infrastructure infrastructure) {
-  Import result{std::move(file), std::move(infrastructure.format), {}, std::move(infrastructure.skipped)};
+  Import result{std::move(file),
+                std::move(infrastructure.format),
+                {},
+                std::move(infrastructure.skipped),
+                std::move(infrastructure.possible_readers)};
   std::map<std::string, std::size_t> index;
   for (Mapping& each : infrastructure.mappings) {
     ImportedConsumer consumer = consumer_of(std::move(each));

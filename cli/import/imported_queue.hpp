@@ -60,6 +60,7 @@ struct Import {
   std::string format;
   std::vector<ImportedQueue> queues;
   std::vector<Skipped> skipped;
+  std::vector<PossibleReader> possible_readers;
 };
 
 // Throws InputError for a setting that is no number or flag, or is out of range.

@@ -62,11 +62,17 @@ struct Skipped {
   std::string reason;
 };
 
+// A resource that may read a queue, although no scenario has it as a consumer of that queue.
+struct PossibleReader : Skipped {
+  std::string queue;  // its ID; empty if it may be any queue
+};
+
 struct Infrastructure {
   std::string format;  // "cloudformation", "terraform-plan" or "terraform-state"
   std::vector<Mapping> mappings;
   std::vector<Resource> queues;  // all that the file defines
   std::vector<Skipped> skipped;
+  std::vector<PossibleReader> possible_readers;
 };
 
 using Parameters = std::map<std::string, std::string>;

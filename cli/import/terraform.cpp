@@ -148,8 +148,9 @@ class TerraformReader {
     for (const Instance& each : graph_.instances()) {
       if (each.is_data) continue;
       if (each.type == "aws_lambda_event_source_mapping") read_mapping(each);
-      if (each.type == "awscc_lambda_event_source_mapping" || each.type == "aws_cloudformation_stack")
-        found_.skipped.push_back({each.id, each.place, "Ackboard does not read this type of resource"});
+      if (each.type == "awscc_lambda_event_source_mapping") skip_reader(each, "event_source_arn");
+      if (each.type == "aws_pipes_pipe" || each.type == "awscc_pipes_pipe") skip_reader(each, "source");
+      if (each.type == "aws_cloudformation_stack") skip_reader(each, "");
     }
     return std::move(found_);
   }
@@ -173,6 +174,20 @@ class TerraformReader {
     if (target.instance != nullptr && target.instance->is_data)
       return {nullptr, "it is the data source " + target.instance->id};
     return target;
+  }
+
+  [[nodiscard]] Target queue_in(const Instance& instance, const std::string& attribute) const {
+    const std::string arn = link_text(instance, attribute);
+    return arn.empty() ? followed(instance, attribute, {"aws_sqs_queue"})
+                       : named(queues_, parse_arn(arn).name, arn);
+  }
+
+  // `source` is the attribute with the ARN of what it reads. Without a known ARN, that may be any queue.
+  void skip_reader(const Instance& instance, const std::string& source) {
+    found_.skipped.push_back({instance.id, instance.place, "Ackboard does not read this type of resource"});
+    const Instance* queue = source.empty() ? nullptr : queue_in(instance, source).instance;
+    if (queue != nullptr || link_text(instance, source).empty())
+      found_.possible_readers.push_back({found_.skipped.back(), queue != nullptr ? queue->id : ""});
   }
 
   void index_redrive_policy(const Instance& policy) {
@@ -228,16 +243,16 @@ class TerraformReader {
                               " by its key, because a plan omits index expressions.");
   }
 
-  void attach_queue(Mapping& mapping, const Instance& instance) const {
-    const std::string arn = link_text(instance, "event_source_arn");
-    const Target target = arn.empty() ? followed(instance, "event_source_arn", {"aws_sqs_queue"})
-                                      : named(queues_, parse_arn(arn).name, arn);
+  void attach_queue(Mapping& mapping, const Instance& instance) {
+    const Target target = queue_in(instance, "event_source_arn");
     if (target.instance != nullptr) {
       mapping.queue = read_queue(*target.instance);
       return note_key(mapping, target);
     }
     Property link = attribute_of(instance, "event_source_arn");
     link.remark = "the queue is not identified, because " + target.why_not;
+    if (link_text(instance, "event_source_arn").empty())
+      found_.possible_readers.push_back({{mapping.id, link.place, link.remark}, ""});
     const std::string name = parse_arn(link.text).name;
     mapping.queue = foreign_queue(
         name.empty() ? Resource{"the queue of " + mapping.id, mapping.name + "-queue", link.place}

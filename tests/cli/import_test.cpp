@@ -10,6 +10,7 @@
 #include "tests/catch.hpp"
 #include "tests/cli_session.hpp"
 #include "tests/temporary_folder.hpp"
+#include "tests/texts.hpp"
 
 namespace ackboard::testing::cli_import_test {
 namespace {
@@ -417,6 +418,40 @@ TEST_CASE("a check fails on drift, and not on the user's own edits") {
   CHECK(mistyped.status == 2);
   CHECK_THAT(mistyped.error, Contains("\"board.Q.lease\""));
   CHECK(check(Imported(unresolved).files, infrastructure).status == 1);
+}
+
+TEST_CASE("a check fails on a queue setting that SQS lacks, and on a variant that may fail") {
+  const std::string infrastructure = sam("VisibilityTimeout: 60");
+  const std::string fresh = stated(Imported(infrastructure).files);
+  const auto status_with = [&](const std::string& member) {
+    return check(replaced(fresh, "\"lease\"", member + ", \"lease\""), infrastructure).status;
+  };
+  CHECK(status_with(R"("backoff": ["10 min"])") == 1);
+  CHECK(status_with(R"("drops_repeats_for": "5 min")") == 1);
+  CHECK(status_with(R"("redelivery": "lease", "returns_after": "1 s")") == 0);
+  const std::string variants =
+      R"("variants": {"real": {"expect": "miss"}, "wished": {"board": {"Q": {"lease": "1 h"}}}}, "goals")";
+  CHECK(check(replaced(fresh, "\"goals\"", variants), infrastructure).status == 1);
+}
+
+TEST_CASE("a check is inconclusive beside a resource that may read the queue") {
+  const std::string fresh = Imported(sam("")).files;
+  const std::pair<std::string, const char*> readers[] = {
+      {"P", "{Type: 'AWS::Pipes::Pipe', Properties: {Source: !GetAtt Q.Arn}}"},
+      {"S", "{Type: 'AWS::CloudFormation::Stack', Properties: {Parameters: {In: !Sub '${Q.Arn}'}}}"},
+      {"Fn::ForEach::X", "[N, [A], {'M${N}': {Type: 'AWS::Lambda::EventSourceMapping'}}]"},
+      {"M",
+       "{Type: 'AWS::Lambda::EventSourceMapping', Properties: {FunctionName: other, EventSourceArn: !If [C, "
+       "!GetAtt Q.Arn, x]}}\nConditions: {C: !Equals [!Ref 'AWS::Region', eu-west-1]}"}};
+  for (const auto& [name, definition] : readers) {
+    INFO(name);
+    const std::string infrastructure = sam("").append("  ").append(name).append(": ").append(definition);
+    const Answer answer = check(fresh, infrastructure);
+    CHECK(answer.status == 3);
+    CHECK(says(answer.out, "may add a consumer of Q"));
+    CHECK(check(fresh, infrastructure, {"--ignore", name}).status == 0);
+  }
+  CHECK(check(fresh, sam("", "", "", "  S: {Type: 'AWS::CloudFormation::Stack'}\n")).status == 0);
 }
 
 }  // namespace ackboard::testing::cli_import_test
