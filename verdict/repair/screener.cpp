@@ -179,7 +179,8 @@ SearchOptions Screener::limited_options(const Variant& variant) const {
 }
 
 bool Screener::fails(const Variant& variant, const Counterexample& known) {
-  const SearchOptions options = limited_options(variant);
+  SearchOptions options = limited_options(variant);
+  if (known.is_long) options.event_limit = 0;
   const auto faults = carried_over(known.faults, *known.board, variant.board);
   if (!faults || known.pause > options.assume.pause) return false;
   std::vector<Goal> goals = goals_of_pass(variant);
@@ -238,6 +239,7 @@ Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals
     if (board == nullptr) board = std::make_shared<const Board>(variant.board);
     known_.push_back(
         {board, found.faults, measure, assumed_pause(variant), is_burst, found.fault_count() > 1});
+    known_.back().is_long = !fails(variant, known_.back());
   }
   screening.passes = !screening.failure && result.fault.empty() && (result.exhausted || result.reached_limit);
   return screening;
@@ -249,12 +251,14 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
   // A run that the screen cut short, such as one that retries without a pause, may still end well.
   SearchOptions unlimited = options;
   unlimited.event_limit = 0;
-  std::erase_if(result.breaks, [&](const Break& found) {
-    const bool ends_well = options.event_limit != 0 &&
-                           (judge_schedule(variant.board, goals, unlimited, found.faults) & found.bit) == 0;
-    if (ends_well) work_ += options.event_limit;
-    return ends_well && !is_stopped();
-  });
+  const auto ends_well = [&](const Break& found) {
+    return (judge_schedule(variant.board, goals, unlimited, found.faults) & found.bit) == 0;
+  };
+  if (options.event_limit != 0 && std::any_of(result.breaks.begin(), result.breaks.end(), ends_well) &&
+      !is_stopped()) {
+    work_ += options.event_limit;
+    result = search(variant.board, goals, unlimited);
+  }
   return learn(variant, goals, {std::move(result)}, is_burst);
 }
 

@@ -72,7 +72,8 @@ class Screener {
     const MeasureKind* measure;
     Duration pause;  // that the search assumed
     bool needs_burst;
-    bool is_set;  // it has several faults, so a search of single faults does not find it
+    bool is_set;           // it has several faults, so a search of single faults does not find it
+    bool is_long = false;  // the violation comes after the screen's limit on events
   };
 
   Screening run_with_own_faults(const TriedDesign& design);

@@ -62,7 +62,7 @@ void propose_dead_letters(Proposals& proposals, const BrokerParams& params) {
   const ParamSetting dead_letters{"dead_letter_queue", "true"};
   if (params.tries == INT64_MAX && !proposals.part().queue_kind->has_positions) {
     proposals
-        .add("dead letters", kUnapplied | kTooSlow,
+        .add("dead letters", kUnapplied | kDuplicated | kTooSlow,
              later("limit redeliveries and add a <dead letters>, so that a message that always fails is kept "
                    "without blocking the others."))
         .settings = {{"tries", "5"}, dead_letters};

@@ -54,7 +54,8 @@ constexpr Tuning kWithOffsets[] = {
          "never commit an offset past a message that is still in progress, so that a crash cannot skip it.")},
     {"commit_every", "null", kAnyHarm,
      later("commit offsets from the handler instead of on a timer, so that each commit follows its work.")},
-    {"gives_up_after", "5", kUnapplied,
+    // Endless retries outlive an idempotency key, so a limit can also prevent a duplicate.
+    {"gives_up_after", "5", kUnapplied | kDuplicated,
      later("skip a message after {1} delivery attempts, so that one that always fails does not block its "
            "partition.")},
     {"gives_up_after", kHigher, kUnapplied,
