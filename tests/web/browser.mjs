@@ -41,9 +41,20 @@ export const open = () => process.env.ACKBOARD_BROWSER === 'firefox'
            '--disable-sync'],
   });
 
+// Without a graphics card, filling the canvas takes most of a test's time, and no test reads its pixels. This runs in the
+// page, and drops WebGL's drawing calls after the first frames.
+function drawOnlyFirstFrames() {
+  const calls = globalThis.WebGL2RenderingContext?.prototype ?? {};
+  const {clear, drawElements} = calls;
+  let framesLeft = 2;
+  calls.clear = function(...values) { if (--framesLeft >= 0) clear.apply(this, values); };
+  calls.drawElements = function(...values) { if (framesLeft >= 0) drawElements.apply(this, values); };
+}
+
 // Opens a page for a test, which fails if the page says anything on the console or asks another host.
-export async function visit(browser, address, options, look) {
+export async function visit(browser, address, {drawsEveryFrame, ...options}, look) {
   const context = await browser.newContext({viewport: {width: 1280, height: 800}, ...options});
+  if (!drawsEveryFrame) await context.addInitScript(drawOnlyFirstFrames);
   const page = await context.newPage();
   page.setDefaultTimeout(kPatience);
   const said = [];

@@ -140,7 +140,7 @@ async function solve(player, press) {
 }
 
 test('a level is solved by touch, on a phone', () =>
-  play('?level=2', {viewport: {width: 390, height: 844}, hasTouch: true, isMobile: true, deviceScaleFactor: 1.5},
+  play('?level=2', {viewport: {width: 390, height: 844}, hasTouch: true, isMobile: true, deviceScaleFactor: 1.5, drawsEveryFrame: true},
        player => solve(player, 'tap')));
 
 test('a level is solved by the keyboard', () => play('?level=2', {}, player => solve(player, 'press')));
