@@ -86,6 +86,10 @@ endif()
 if(ackboard_is_sanitized AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_link_options(-static-libasan -static-libubsan)
 endif()
+# CI builds this way. Without line numbers in its stack traces, it compiles a tenth faster.
+if(ACKBOARD_TESTS_FROM)
+  add_compile_options(-g0)
+endif()
 # gold links in half the time of the default linker.
 if(NOT ACKBOARD_OPTIMIZE_ALL AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
   find_program(GOLD_PROGRAM ld.gold)
