@@ -12,6 +12,7 @@
 #include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/url.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"
 #include "try/process/own_broker.hpp"
@@ -87,7 +88,8 @@ class BoardTrials {
       if (answer.end == trial::TrialEnd::interrupted) return;
       ++differ_;
       const std::string why = answer.trouble.empty() ? trial::why_incomplete(answer) : answer.trouble;
-      failures_ += printable(name + ": " + without_passwords(why)) + "\n" + quoted_output(answer.output);
+      failures_ +=
+          printable(name + ": " + trial::without_passwords(why)) + "\n" + quoted_output(answer.output);
       return;
     }
     if (!trial::does_each_job_once({document, own.part}, answer)) {

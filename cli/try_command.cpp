@@ -22,6 +22,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/effects.hpp"
+#include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
@@ -273,7 +274,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   const InterruptWatch watch;
   options.interrupted = [] { return interrupted(); };
   trial::TrialAnswer answer = run_with_progress(options, console);
-  answer.trouble = without_passwords(answer.trouble);
+  answer.trouble = trial::without_passwords(answer.trouble);
   if (!answer.trouble.empty()) {
     report_bad_input(answer.trouble, answer.nearest, Format::text, console);
     if (!answer.output.empty()) console.error << "Last output:\n" << quoted_output(answer.output);
@@ -334,7 +335,7 @@ CommandAction declare_try(CLI::App& app) {
     const auto add_pair = [options, name, flag, type](const std::string& text) {
       const std::size_t equals = text.find('=');
       if (equals == std::string::npos || !trial::is_pair_name(text.substr(0, equals)))
-        throw CLI::ValidationError(flag, in_quotes(without_passwords(text)) + " is not " + type);
+        throw CLI::ValidationError(flag, in_quotes(trial::without_passwords(text)) + " is not " + type);
       options->add_pair(name, text);
     };
     if (spec.form == trial::OptionSpec::Form::text) add(flag, options->settings[name], type, help);

@@ -10,6 +10,7 @@
 #include "cli/shell_words.hpp"
 #include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
+#include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/verdict.hpp"
 
@@ -79,10 +80,10 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + shell_word(without_passwords(value));
+    if (!value.empty()) words += " " + name + " " + shell_word(trial::without_passwords(value));
   }
   words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + shell_word(without_passwords(word));
+  for (const std::string& word : options.command) words += " " + shell_word(trial::without_passwords(word));
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');

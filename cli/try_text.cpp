@@ -5,7 +5,6 @@
 #include <cstdio>
 #include <functional>
 #include <map>
-#include <regex>
 #include <set>
 #include <utility>
 
@@ -318,10 +317,6 @@ std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::
                            : done < all ? "fault " + std::to_string(done + 1) + " of " + std::to_string(all)
                                         : "many payments at once";
   return bar_text(done, all) + " " + what + ", " + std::to_string(passed / std::chrono::seconds(1)) + " s";
-}
-
-std::string without_passwords(const std::string& text) {
-  return std::regex_replace(text, std::regex(R"((://[^:/@\s]*:)[^\s/]+@)"), "$1***@");
 }
 
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer) {

@@ -34,9 +34,6 @@ std::string quoted_output(std::string_view output);
 // "[#####...............] fault 10 of 36, 3 s", of what `TrialOptions::progress` was told last.
 std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
 
-// With stars for those in addresses, for logs and reports are read by many.
-std::string without_passwords(const std::string& text);
-
 // Of --fault: the run that was asked for.
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer);
 

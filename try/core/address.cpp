@@ -11,21 +11,6 @@ std::string without_brackets(const std::string& host) {
 
 }  // namespace
 
-Url::Url(std::string_view text) : rest(text) {
-  const std::size_t separator = text.find("://");
-  if (separator == text.npos) return;
-  scheme = text.substr(0, separator);
-  text.remove_prefix(separator + 3);
-  host = text.substr(0, text.find('/'));
-  rest = text.substr(host.size());
-  credentials = host.substr(0, host.rfind('@') + 1);
-  host.erase(0, credentials.size());
-  const std::size_t colon = host.rfind(':');
-  if (colon == host.npos || host.ends_with(']')) return;
-  port = std::atoi(host.c_str() + colon + 1);
-  host.resize(colon);
-}
-
 bool is_loopback(const std::string& host) {
   ErrorCode is_name;
   return host == "localhost" || asio::ip::make_address(without_brackets(host), is_name).is_loopback();

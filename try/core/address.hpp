@@ -1,18 +1,10 @@
-// URLs, connections to servers, and the guard that keeps a trial on this machine.
+// Connections to servers, and the guard that keeps a trial on this machine.
 #pragma once
 
 #include "try/core/loop.hpp"
+#include "try/core/url.hpp"
 
 namespace ackboard::trial {
-
-// "postgres", "user:password@", "127.0.0.1", 5432, "/name?query". Without "://", all of the text is `rest`.
-struct Url {
-  explicit Url(std::string_view text);
-  [[nodiscard]] bool has_bad_port() const { return port && (*port <= 0 || *port > 65535); }
-
-  std::string scheme, credentials, host, rest;
-  std::optional<int> port;
-};
 
 bool is_loopback(const std::string& host);
 

@@ -10,6 +10,8 @@
 #include <stdexcept>
 #include <thread>
 
+#include "try/sources/rabbitmq/amqp_client.hpp"
+
 namespace ackboard::trial {
 
 using namespace std::chrono_literals;

@@ -8,18 +8,9 @@
 
 #include "try/process/processes.hpp"
 #include "try/sources/rabbitmq/amqp_frames.hpp"
+#include "try/sources/rabbitmq/broker_address.hpp"
 
 namespace ackboard::trial {
-
-struct BrokerAddress {
-  std::string user = "guest", password = "guest", host = "127.0.0.1", virtual_host = "/";
-  std::uint16_t port = 5672;
-};
-
-// amqp://user:password@host:port/virtual-host; nothing if it is none.
-std::optional<BrokerAddress> read_broker_address(std::string_view text);
-// The same broker at another port of this machine.
-std::string url_through(const BrokerAddress& broker, std::uint16_t port);
 
 struct Message {
   std::string id, body;

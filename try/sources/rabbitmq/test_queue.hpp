@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/amqp_client.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {

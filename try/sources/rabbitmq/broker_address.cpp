@@ -1,0 +1,61 @@
+#include "try/sources/rabbitmq/broker_address.hpp"
+
+#include <cctype>
+#include <cstdlib>
+
+#include "try/core/url.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::string unescaped(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '%' && i + 2 < text.size()) {
+      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      plain += text[i];
+    }
+  }
+  return plain;
+}
+
+std::string escaped(std::string_view text) {
+  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
+  std::string url;
+  for (const char character : text) {
+    const auto code = static_cast<unsigned char>(character);
+    const bool is_plain = std::isalnum(code) != 0 || character == '-' || character == '_' || character == '.';
+    if (is_plain) {
+      url += character;
+    } else {
+      url += {'%', kHexDigits[code >> 4U], kHexDigits[code & 15U]};
+    }
+  }
+  return url;
+}
+
+}  // namespace
+
+std::optional<BrokerAddress> read_broker_address(std::string_view text) {
+  const Url url(text);
+  if (url.scheme != "amqp" || url.has_bad_port()) return std::nullopt;
+  BrokerAddress broker;
+  if (url.rest.size() > 1) broker.virtual_host = unescaped(url.rest.substr(1, url.rest.find('?') - 1));
+  if (!url.credentials.empty()) {
+    const std::string who = url.credentials.substr(0, url.credentials.size() - 1);
+    broker.user = unescaped(who.substr(0, who.find(':')));
+    if (who.find(':') != who.npos) broker.password = unescaped(who.substr(who.find(':') + 1));
+  }
+  if (url.port) broker.port = static_cast<std::uint16_t>(*url.port);
+  if (!url.host.empty()) broker.host = url.host;
+  return broker;
+}
+
+std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
+  return "amqp://" + escaped(broker.user) + ":" + escaped(broker.password) +
+         "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host);
+}
+
+}  // namespace ackboard::trial
