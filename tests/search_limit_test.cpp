@@ -83,4 +83,22 @@ TEST_CASE("the single faults are counted before they are tried") {
   CHECK(!count_single_faults(endless, options));
 }
 
+TEST_CASE("a search that ends at a violation tries no further faults, and is not exhausted") {
+  const Board board = patched(kBoard, R"({"board": {"users": {"jobs": 2}}})");
+  SearchOptions options = options_with(2);
+  const SearchResult whole = search(board, no_duplicates(), options);
+  options.ends_at_violation = true;
+  const SearchResult ended = search(board, no_duplicates(), options);
+  REQUIRE(whole.depths.size() == 3);
+  REQUIRE(ended.depths.size() == 2);
+  REQUIRE(!ended.breaks.empty());
+  CHECK(ended.breaks.front().faults.size() == 1);
+  CHECK(ended.depths[1].schedules == whole.depths[1].schedules);
+  CHECK(!ended.exhausted);
+
+  const SearchResult without_violation = search(board, {}, options);
+  CHECK(without_violation.depths.size() == 3);
+  CHECK(without_violation.exhausted);
+}
+
 }  // namespace ackboard::search_limit_test

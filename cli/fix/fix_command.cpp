@@ -61,12 +61,13 @@ std::vector<CostChange> cost_changes(const Variant& before, const Variant& after
                          [](const RunProgress&) { return !interrupted(); });
   };
   const RunReport one = run(before), other = run(after);
-  std::vector<CostChange> costs;
-  for (const char* name : {"monthly_cost", "latency_p99", "record_peak"})
-    costs.push_back({find_measure_kind(name), value_of(one, name), value_of(other, name)});
+  const auto change_of = [&](const char* name) {
+    return CostChange{find_measure_kind(name), value_of(one, name), value_of(other, name)};
+  };
+  CostChange latency = change_of("latency_p99");
   // The latency of a run that applied fewer jobs covers only those, so it is no basis for a comparison.
-  if (value_of(one, "applied") < value_of(other, "applied")) costs[1].before.reset();
-  return costs;
+  if (value_of(one, "applied") < value_of(other, "applied")) latency.before.reset();
+  return {change_of("monthly_cost"), latency, change_of("record_peak")};
 }
 
 class FileFixer {

@@ -53,8 +53,8 @@ class Search {
     for (std::uint32_t depth = 1; depth <= options_.most_faults && complete; ++depth) {
       for (const SearchNode& node : frontier) result_.endless = result_.endless || node.is_endless;
       try {
-        complete =
-            !may_end() && search_depth(frontier, depth) && (depth > 1 || (!may_end() && add_timings()));
+        complete = !has_its_violation() && search_depth(frontier, depth) &&
+                   (depth > 1 || (!has_its_violation() && add_timings()));
       } catch (const std::bad_alloc&) {
         complete = false;
         result_.out_of_memory = true;
@@ -70,7 +70,7 @@ class Search {
   }
 
  private:
-  [[nodiscard]] bool may_end() const {
+  [[nodiscard]] bool has_its_violation() const {
     return options_.ends_at_violation &&
            std::any_of(reported_.begin(), reported_.end(),
                        [](const Reported& each) { return !each.broken.empty(); });
