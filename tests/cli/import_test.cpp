@@ -454,4 +454,29 @@ TEST_CASE("a check is inconclusive beside a resource that may read the queue") {
   CHECK(check(fresh, sam("", "", "", "  S: {Type: 'AWS::CloudFormation::Stack'}\n")).status == 0);
 }
 
+TEST_CASE("a check is inconclusive beside a Terraform resource that may read the queue") {
+  const auto state_with = [](const std::string& resource) {
+    return R"({"format_version": "1.0", "values": {"root_module": {"resources": [
+      {"address": "aws_sqs_queue.q", "type": "aws_sqs_queue",
+       "values": {"name": "q", "arn": "arn:aws:sqs:eu-west-1:1:q", "visibility_timeout_seconds": 60}},
+      {"address": "aws_lambda_function.f", "type": "aws_lambda_function", "values": {"function_name": "f"}},
+      {"address": "aws_lambda_event_source_mapping.m", "type": "aws_lambda_event_source_mapping",
+       "values": {"event_source_arn": "arn:aws:sqs:eu-west-1:1:q", "function_name": "f"}})" +
+           resource + "]}}}";
+  };
+  const auto pipe_from = [](const std::string& queue) {
+    return R"(, {"address": "aws_pipes_pipe.p", "type": "aws_pipes_pipe",
+                 "values": {"source": "arn:aws:sqs:eu-west-1:1:)" +
+           queue + "\"}}";
+  };
+  const std::string unknown_source = R"(, {"address": "aws_lambda_event_source_mapping.n",
+    "type": "aws_lambda_event_source_mapping", "values": {"function_name": "f"}})";
+  const std::string fresh = Imported(state_with("")).files;
+  CHECK(check(fresh, state_with("")).status == 0);
+  CHECK(check(fresh, state_with(pipe_from("other"))).status == 0);
+  CHECK(check(fresh, state_with(pipe_from("q"))).status == 3);
+  CHECK(check(fresh, state_with(pipe_from("q")), {"--ignore", "aws_pipes_pipe.p"}).status == 0);
+  CHECK(check(fresh, state_with(unknown_source)).status == 3);
+}
+
 }  // namespace ackboard::testing::cli_import_test
