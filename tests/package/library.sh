@@ -26,12 +26,14 @@ else
   git -C "$folder/ackboard" add --all
   git -C "$folder/ackboard" -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit --quiet --message=sources
   source_option=ACKBOARD_GIT_URL=file://$folder/ackboard
+  # clang++ compiles unoptimized code faster than g++ does.
+  if [[ ! ${CXX-} ]] && command -v clang++ >/dev/null; then export CXX=clang++; fi
 fi
 
 # The library needs neither CLI11 nor Catch2.
 cmake -S "$root/tests/package/outside" -B "$folder/build" -G Ninja -D "$source_option" --no-warn-unused-cli \
   -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON -D CMAKE_DISABLE_FIND_PACKAGE_Catch2=ON
-cmake --build "$folder/build"
+cmake --build "$folder/build" --parallel "$(getconf _NPROCESSORS_ONLN)"
 "$folder/build/outside" <"$root/scenarios/mini-board.json" | diff - <(
   echo "every-delivery: 13 deliveries, 10 applied, 1 twice"
   echo "id-check: 13 deliveries, 10 applied, 0 twice"

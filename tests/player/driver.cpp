@@ -243,8 +243,10 @@ void Driver::run_to_verdict() {
 
 // However long it takes on a busy machine: a search that hangs is ended by the time limit of the test.
 void Driver::wait_for_search() {
-  while (player.levels.is_searching() || player.search.is_running()) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  // Longer and longer pauses leave the processors to the search.
+  for (auto pause = 1ms; player.levels.is_searching() || player.search.is_running();
+       pause = std::min(2 * pause, 100ms)) {
+    std::this_thread::sleep_for(pause);
     frame();
   }
   frames(2);
