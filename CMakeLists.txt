@@ -51,6 +51,11 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND ACKBOARD_PROGRAMS)
   endif()
 endif()
 
+# Without this, unoptimized code calls a function for each std::move and std::forward.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12 AND NOT ACKBOARD_OPTIMIZE_ALL)
+  add_compile_options(-ffold-simple-inlines)
+endif()
+
 find_program(CCACHE_PROGRAM ccache)
 mark_as_advanced(CCACHE_PROGRAM)
 if(CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
@@ -66,10 +71,13 @@ endif()
 
 # ---- targets ----------------------------------------------------------------------------------------------------------
 
+# The build in ACKBOARD_TESTS_FROM has checked the same code for warnings.
 add_library(ackboard_warnings INTERFACE)
-target_compile_options(ackboard_warnings INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor
-  $<$<BOOL:${ACKBOARD_WERROR}>:-Werror>)
+if(NOT ACKBOARD_TESTS_FROM)
+  target_compile_options(ackboard_warnings INTERFACE
+    -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast -Wnon-virtual-dtor
+    $<$<BOOL:${ACKBOARD_WERROR}>:-Werror>)
+endif()
 # g++ 12 sees overlaps and values that were never set in std::string and std::variant, where there are none (GCC bugs
 # 105329, 105593, 105651). clang++ and later g++ check the same code.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
@@ -86,9 +94,11 @@ endif()
 if(ackboard_is_sanitized AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_link_options(-static-libasan -static-libubsan)
 endif()
-# CI builds this way. Without line numbers in its stack traces, it compiles a tenth faster.
+# CI builds this way. It makes the same checks and compiles a third faster, but its stack traces have no line numbers, and
+# undefined behavior ends the program with SIGILL instead of a message.
 if(ACKBOARD_TESTS_FROM)
-  add_compile_options(-g0)
+  add_compile_options(-g0 -w -fno-pie -fsanitize-undefined-trap-on-error)
+  add_link_options(-no-pie)
 endif()
 # gold links in half the time of the default linker.
 if(NOT ACKBOARD_OPTIMIZE_ALL AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
@@ -214,6 +224,7 @@ if(NOT EMSCRIPTEN)
   target_link_libraries(ackboard_api PRIVATE Threads::Threads $<BUILD_INTERFACE:ackboard_warnings>)
 endif()
 if(NOT ACKBOARD_PROGRAMS)
+  set_target_properties(ackboard_levels PROPERTIES EXCLUDE_FROM_ALL ON)
   include(cmake/install_library.cmake)
   return()
 endif()
@@ -236,6 +247,8 @@ if(ackboard_has_try)
   # The frame of a coroutine holds its lambdas, of which g++ says that they have no linkage where a file is included.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(ackboard_try PRIVATE -Wno-subobject-linkage)
+    # ASan's checks as calls compile faster than inline ones.
+    target_compile_options(ackboard_try PRIVATE --param=asan-instrumentation-with-call-threshold=0)
   endif()
   set(try_libraries ackboard_try)
   list(FILTER cli_sources EXCLUDE REGEX "/cli/without_try[.]cpp$")

@@ -83,11 +83,21 @@ def common_command(commands: list[str]) -> list[str]:
     return [flag for flag in flags if flag != "-D_GLIBCXX_ASSERTIONS"]
 
 
+def distinct_units(units: list[str]) -> list[str]:
+    """Leaves out the units whose files are all part of larger ones."""
+    files = {unit: set(re.findall(r'#include "(.*)"', Path(unit).read_text(encoding="utf-8"))) for unit in units}
+    kept: list[str] = []
+    for unit in sorted(units, key=lambda each: -len(files[each])):
+        if files[unit].difference(*(files[other] for other in kept)):
+            kept.append(unit)
+    return kept
+
+
 def main() -> int:
     build = Path(sys.argv[1]).resolve()
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
     commands = {Path(each["file"]): each["command"] for each in entries if build not in Path(each["file"]).parents}
-    units = [each["file"] for each in entries if Path(each["file"]).parent.name == "Unity"]
+    units = distinct_units([each["file"] for each in entries if Path(each["file"]).parent.name == "Unity"])
     compiler = common_command([each["command"] for each in entries if each["file"] in units] + list(commands.values()))
 
     def succeeds(arguments: list[str]) -> bool:

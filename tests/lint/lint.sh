@@ -42,13 +42,18 @@ tidy() {
   for file; do
     echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/UnifiedSource-$(unit_of "$file").cpp"
   done
-  # clang-tidy counts the warnings of system headers, which it does not show.
-  printf '%s\0' "$units"/*.cpp |
-    xargs -0 -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' \
+  # The tests run under the sanitizers, and the analyzer would spend its time in Catch2's macros.
+  mkdir "$units/tests"
+  echo '{InheritParentConfig: true, Checks: "-clang-analyzer-*"}' >"$units/tests/.clang-tidy"
+  find "$units" -maxdepth 1 -name 'UnifiedSource-tests*' -exec mv {} "$units/tests" \;
+  # The largest units start first. clang-tidy counts the warnings of system headers, which it does not show.
+  find "$units" -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d ' ' -f 2 |
+    xargs -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' \
       --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
-      -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=10000 -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
-      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+      -Xclang -fno-cxx-modules -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=10000 \
+      -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} -Wreserved-identifier -DR123_USE_SSE=0 \
+      -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 
