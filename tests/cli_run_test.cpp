@@ -136,7 +136,7 @@ TEST_CASE("a value set within a variant that is not there is refused, a whole ne
   CHECK(run.status == 1);  // the mini board's handler runs the effect at every delivery
 }
 
-TEST_CASE("a value that misses its goal by less than the rounding is told exactly") {
+TEST_CASE("a value that misses its goal by less than the rounding is told exactly", "[large]") {
   const auto at_most = [](const std::string& goal) {
     return ackboard_says({"run", idempotent_consumer(), "--variant", "id-check", "--set",
                           "goals.completion_time=" + goal})

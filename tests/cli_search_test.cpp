@@ -243,7 +243,8 @@ TEST_CASE("how much there is to try is exact for single faults and rough for set
   CHECK(expected_schedules({201, 131}, 2) == 1 + 201 + 131 * 130 / 2);
 }
 
-TEST_CASE("where there is no terminal, progress is a line now and then, without control characters") {
+TEST_CASE("where there is no terminal, progress is a line now and then, without control characters",
+          "[large]") {
   const std::string search = "\"$ACKBOARD\" search '" + mini_board() +
                              "' --variant id-check --faults 6 --budget 6s --threads 1 2>&1 >/dev/null";
   const Answer answer =

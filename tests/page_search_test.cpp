@@ -64,7 +64,7 @@ TEST_CASE("a page does not search a large board, and gives the command", "[page]
   CHECK_FALSE(contains(section, "every-delivery"));  // its run fails already
 }
 
-TEST_CASE("a label in the search section stays text", "[page]") {
+TEST_CASE("a label in the search section stays text", "[page][large]") {
   const std::string page =
       page_of(InboxScenario{.file = R"("variants": {"a": {"label": "<b>{{title}}"}, "b": {}},)"});
   CHECK(contains(search_section(page), "<h3>&lt;b&gt;{{title}}</h3>"));

@@ -60,7 +60,7 @@ TEST_CASE("a claim that never expires and is never released stops every repeat")
     REQUIRE(broken(lasting_claim_stops_every_repeat, number).empty());
 }
 
-TEST_CASE("the random designs use every event of webhooks, claims, time limits, order and load") {
+TEST_CASE("the random designs use every event of webhooks, claims, time limits, order and load", "[large]") {
   std::set<std::string_view> seen;
   for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; ++number) {
     const Sample sample(number);

@@ -69,7 +69,7 @@ TEST_CASE("the schema of scenarios is current") {
   CHECK(ackboard_says({"catalog", "--schema"}).out == text.str());
 }
 
-TEST_CASE("every scenario and every level is valid by the schema") {
+TEST_CASE("every scenario and every level is valid by the schema", "[large]") {
   const std::vector<std::string> files = scenario_files();
   CHECK(files.size() > 50);
   for (const std::string& file : files) {
