@@ -4,7 +4,7 @@
 The usual builds compile a library as one unit, which hides a missing include. This takes the commands of a build that
 is configured without unity files and runs them with -fsyntax-only. Most of that time would go into headers, so groups
 of files share a precompiled header. It contains only headers that every file of its group includes anyway.
-The tests are checked in the units in which `./dev test` compiles them.
+If the build has tests, they are checked in the units in which it compiles them.
 """
 import functools
 import json
@@ -20,7 +20,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 Headers = frozenset[str]
 
-# The time to parse a header, in units of one ordinary header.
+# The time to parse a header, in units of one ordinary standard header. Ours take two, for the templates they use.
 COST = {"CLI/CLI.hpp": 80, "nlohmann/json.hpp": 60, "tests/catch.hpp": 25, "regex": 10, "imgui_internal.h": 5,
         "filesystem": 8, "chrono": 5, "functional": 5, "string": 8, "sim/catalog.hpp": 5, "sim/simulation.hpp": 8}
 # Instantiates, once, the templates that every user of the JSON library needs.
@@ -46,7 +46,7 @@ def includes_of(path: Path) -> Headers:
 
 @functools.cache
 def cost_of(headers: Headers) -> int:
-    return sum(COST.get(header, 1) for header in headers)
+    return sum(COST.get(header, 2 if (ROOT / header).is_file() else 1) for header in headers)
 
 
 def groups_of(sources: list[Path]) -> dict[Headers, list[Path]]:
@@ -118,7 +118,7 @@ def main() -> int:
         unit_results = pool.map(lambda unit: succeeds(["-fsyntax-only", unit]), units)
         passed, passed_units = sum(pool.map(count_passes, largest_first)), sum(unit_results)
     print(f"{passed} of {len(commands)} files compile alone, and {passed_units} of {len(units)} units of tests")
-    return 0 if 0 < passed == len(commands) and 0 < passed_units == len(units) else 1
+    return 0 if 0 < passed == len(commands) and passed_units == len(units) else 1
 
 
 if __name__ == "__main__":

@@ -22,38 +22,35 @@ check() {
   ((${#chosen[@]} == 0)) || "${@:4}" "${chosen[@]}" || failed+=("$name")
 }
 
-# The files that the build may compile as one unit have the same name here.
+# Files with the same name here are read as one unit, so their private names must differ.
 unit_of() {
   case $1 in
     cli/try_*) echo cli-try ;;
     tests/package/*) tr / - <<<"$1" ;; # each has a main()
-    tests/try/* | tests/player/* | gui/*/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    tests/try/* | tests/player/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    api/* | sim/* | io/* | explain/* | verdict/* | levels/*) echo core ;;
     *) echo "${1%%/*}" ;;
   esac
 }
 
-# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. The static analyzer
-# treats the files that a source named UnifiedSource includes as that source's own code. At its default depth it spends
-# many minutes inside Boost.Asio. The compiler finds reserved names much faster than bugprone-reserved-identifier does.
+# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. The static analyzer would
+# add half as much again; `./dev tidy` runs it. The compiler finds reserved names much faster than
+# bugprone-reserved-identifier does.
 tidy() {
   local file units=build/tidy
   rm -rf "$units"
   mkdir -p "$units"
   for file; do
-    echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/UnifiedSource-$(unit_of "$file").cpp"
+    echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/$(unit_of "$file").cpp"
   done
-  # The tests run under the sanitizers, and the analyzer would spend its time in Catch2's macros.
-  mkdir "$units/tests"
-  echo '{InheritParentConfig: true, Checks: "-clang-analyzer-*"}' >"$units/tests/.clang-tidy"
-  find "$units" -maxdepth 1 -name 'UnifiedSource-tests*' -exec mv {} "$units/tests" \;
   # The largest units start first. clang-tidy counts the warnings of system headers, which it does not show.
   find "$units" -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d ' ' -f 2 |
     xargs -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' \
-      --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
+      --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
+      --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
-      -Xclang -fno-cxx-modules -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=10000 \
-      -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} -Wreserved-identifier -DR123_USE_SSE=0 \
-      -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+      -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
+      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 
