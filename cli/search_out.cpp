@@ -27,6 +27,7 @@ constexpr std::uint64_t kLeastWork = 200'000;
 
 std::vector<std::string> words_of(const Shrunk& shrunk) {
   std::vector<std::string> words;
+  words.reserve(shrunk.faults.size());
   for (const Injection& injection : shrunk.faults) {
     words.push_back(fault_words(shrunk.variant.board, injection));
   }

@@ -12,7 +12,7 @@ void Simulation::schedule_moments() {
     const Fault& fault = board_.faults[at];
     if (fault.question != Question::moment) continue;
     const bool hits_link = fault.kind->is_of_link;
-    const std::size_t places = hits_link ? board_.links.size() : board_.parts.size();
+    const auto places = static_cast<std::uint16_t>(hits_link ? board_.links.size() : board_.parts.size());
     for (std::uint16_t place = 0; place < places; ++place) {
       if (!looks_at(fault, hits_link ? Question::crossing : Question::moment, place)) continue;
       schedule_moment(fault.kind->at_moment, hits_link, place, fault.at, at);

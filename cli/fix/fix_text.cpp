@@ -101,6 +101,7 @@ std::string headline(const VariantFix& fix, const std::string& subject, const St
 
 std::string choices_text(const VariantFix& fix, const Style& style) {
   std::vector<std::string> names;
+  names.reserve(fix.report.uncertain_effects.size());
   for (const std::string& effect : fix.report.uncertain_effects) names.push_back(in_quotes(effect));
   if (names.empty()) return {};
   std::string text =

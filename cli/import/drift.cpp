@@ -55,6 +55,7 @@ class BoardComparison {
 
   Drift compare() {
     std::vector<std::string> names;
+    names.reserve(imported_.queues.size());
     for (const ImportedQueue& queue : imported_.queues) names.push_back(in_quotes(queue.name));
     constexpr std::size_t kMostNames = 10;
     if (names.size() > kMostNames) {

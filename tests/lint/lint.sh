@@ -33,9 +33,9 @@ unit_of() {
   esac
 }
 
-# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. The static analyzer would
-# add half as much again; `./dev tidy` runs it. The compiler finds reserved names much faster than
-# bugprone-reserved-identifier does.
+# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. Release 22 parses those
+# headers but does not search them, which halves its time. `./dev tidy` adds the slow static analyzer. The compiler finds
+# reserved names much faster than bugprone-reserved-identifier does.
 tidy() {
   local file units=build/tidy
   rm -rf "$units"
@@ -45,7 +45,7 @@ tidy() {
   done
   # The largest units start first. clang-tidy counts the warnings of system headers, which it does not show.
   find "$units" -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d ' ' -f 2 |
-    xargs -P "$(nproc)" -I {} clang-tidy --quiet --warnings-as-errors='*' \
+    xargs -P "$(nproc)" -I {} "$(command -v clang-tidy-22 || echo clang-tidy)" --quiet --warnings-as-errors='*' \
       --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \

@@ -32,11 +32,14 @@ export async function serve(folders) {
   return {address: `http://127.0.0.1:${server.address().port}`, close: () => server.close()};
 }
 
+// Chromium without its user interface. The tests take less than half the processor time with it.
+const headlessShell = '/usr/bin/chromium-headless-shell';
+
 // ACKBOARD_BROWSER=firefox: another one, where it can be had.
 export const open = () => process.env.ACKBOARD_BROWSER === 'firefox'
   ? firefox.launch({executablePath: process.env.FIREFOX})
   : chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: process.env.CHROMIUM ?? (existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium'),
     args: ['--no-sandbox', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update',
            '--disable-sync'],
   });
