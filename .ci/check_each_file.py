@@ -14,15 +14,17 @@ import shlex
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterable
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 Headers = frozenset[str]
 
 # The time to parse a header, in units of one ordinary standard header. Ours take two, for the templates they use.
-COST = {"CLI/CLI.hpp": 80, "nlohmann/json.hpp": 60, "tests/catch.hpp": 25, "regex": 10, "imgui_internal.h": 5,
+COST = {"CLI/CLI.hpp": 80, "nlohmann/json.hpp": 60, "regex": 10, "imgui_internal.h": 5,
         "filesystem": 8, "chrono": 5, "functional": 5, "string": 8, "sim/catalog.hpp": 5, "sim/simulation.hpp": 8}
+COST_OF_A_START = 6
 # Instantiates, once, the templates that every user of the JSON library needs.
 JSON_IN_USE = """
 template <class Json> inline void use_json(const std::string& text) {
@@ -30,6 +32,8 @@ template <class Json> inline void use_json(const std::string& text) {
   json[text] = {{"text", text}, {"flag", true}, {"number", 1}};
   json.push_back(Json::array());
   for (const auto& item : json.items()) static_cast<void>(item.value() == json.at("text"));
+  json.push_back(json != nullptr && json != 1 && json < json && json != "text" && json != text);
+  json = {{"array", std::vector<Json>{json}}, {"view", std::string_view(text)}, {"size", text.size()}, {"real", 0.5}};
   json = json.dump() + json.template get<std::string>();
 }
 inline void use_json() { use_json<nlohmann::json>({}), use_json<nlohmann::ordered_json>({}); }
@@ -49,23 +53,31 @@ def cost_of(headers: Headers) -> int:
     return sum(COST.get(header, 2 if (ROOT / header).is_file() else 1) for header in headers)
 
 
-def groups_of(sources: list[Path]) -> dict[Headers, list[Path]]:
+def base_of(headers: Headers, others: Iterable[Headers]) -> Headers:
+    """The precompiled header that this one extends: the costliest of its subsets."""
+    return max((other for other in others if other < headers), key=cost_of, default=frozenset())
+
+
+def groups_of(sources: list[Path], can_extend: bool) -> dict[Headers, list[Path]]:
     """The sets of headers to precompile, with their files. Each further set is the one that saves the most time."""
     names = sorted({name for source in sources for name in includes_of(source)})
     chosen: dict[Path, Headers] = dict.fromkeys(sources, frozenset())
     candidates: dict[Headers, list[Path]] = {}
-    for base in ((), ("tests/catch.hpp",), ("nlohmann/json.hpp",), ("tests/catch.hpp", "nlohmann/json.hpp")):
+    for base in ((), ("nlohmann/json.hpp",), ("sim/simulation.hpp",)):
         for name in names:
             if users := [source for source in sources if {*base, name} <= includes_of(source)]:
                 candidates[frozenset.intersection(*map(includes_of, users))] = users
+    sets: list[Headers] = [frozenset()]
 
-    def saving(headers: Headers) -> int:
+    def saving(headers: Headers) -> float:
         saved = sum(max(0, cost_of(headers) - cost_of(chosen[user])) for user in candidates[headers])
-        return saved - 2 * cost_of(headers)
+        added = cost_of(headers) - cost_of(base_of(headers, sets if can_extend else []))
+        return saved - 1.5 * added - COST_OF_A_START
 
     while saving(best := max(candidates, key=saving)) > 0:
+        sets.append(best)
         chosen.update((user, best) for user in candidates[best] if cost_of(best) > cost_of(chosen[user]))
-    return {headers: [source for source in sources if chosen[source] == headers] for headers in set(chosen.values())}
+    return {headers: [source for source in sources if chosen[source] == headers] for headers in sets}
 
 
 def text_of(headers: Headers) -> str:
@@ -105,18 +117,28 @@ def main() -> int:
         print(done.stderr, end="", flush=True)
         return done.returncode == 0
 
-    def count_passes(group: tuple[Headers, list[Path]]) -> int:
-        with tempfile.TemporaryDirectory(dir=build) as folder:
-            header, precompiled = Path(folder, "shared.hpp"), f"{folder}/shared.pch"
-            header.write_text(text_of(group[0]), encoding="utf-8")
-            if not succeeds(["-fpch-instantiate-templates", "-xc++-header", str(header), "-o", precompiled]):
-                return 0
-            return sum(succeeds(["-include-pch", precompiled, "-fsyntax-only", str(source)]) for source in group[1])
+    def precompile(headers: Headers, header: Path) -> list[str]:
+        """Returns the options that use the result."""
+        base = base_of(headers, groups if can_extend else [])
+        header.write_text(text_of(headers - base), encoding="utf-8")
+        options = ["-fpch-instantiate-templates", "-xc++-header", str(header), "-o", f"{header}.pch"]
+        succeeds(precompiled[base].result() + options if base else options)  # If it fails, so do its files.
+        return ["-include-pch", f"{header}.pch"]
 
-    largest_first = sorted(groups_of(sorted(commands)).items(), key=lambda group: -len(group[1]))
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+    def compiles_alone(source: Path, headers: Headers) -> bool:
+        return succeeds([*precompiled[headers].result(), "-fsyntax-only", str(source)])
+
+    # clang++ 14 to 19 crash on a long chain of precompiled headers.
+    can_extend = int(subprocess.check_output([compiler[0], "-dumpversion"], text=True).split(".")[0]) >= 22
+    groups = groups_of(sorted(commands), can_extend)
+    precompiled: dict[Headers, Future[list[str]]] = {}
+    with tempfile.TemporaryDirectory(dir=build) as folder, ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        # Jobs start in this order, so a job only waits for one that is running.
+        for number, headers in enumerate(sorted(groups, key=len)):
+            precompiled[headers] = pool.submit(precompile, headers, Path(folder, f"shared{number}.hpp"))
         unit_results = pool.map(lambda unit: succeeds(["-fsyntax-only", unit]), units)
-        passed, passed_units = sum(pool.map(count_passes, largest_first)), sum(unit_results)
+        results = [pool.submit(compiles_alone, source, headers) for headers in groups for source in groups[headers]]
+        passed, passed_units = sum(result.result() for result in results), sum(unit_results)
     print(f"{passed} of {len(commands)} files compile alone, and {passed_units} of {len(units)} units of tests")
     return 0 if 0 < passed == len(commands) and passed_units == len(units) else 1
 
