@@ -271,14 +271,6 @@ if(NOT for_browsers)
   ackboard_embed(ackboard_cli page_files ${page_files})
   ackboard_embed(ackboard_cli starter_files "${PROJECT_SOURCE_DIR}/cli/new/starter.json")
 endif()
-# The files of `ackboard try` use that library's names, some of which mean something else in cli, so they are a unit of their own.
-if(ackboard_has_try)
-  get_target_property(units ackboard_cli SOURCES)
-  set_source_files_properties(${units} PROPERTIES UNITY_GROUP commands)
-  list(FILTER units INCLUDE REGEX "/cli/try_[a-z_]+[.]cpp$")
-  set_source_files_properties(${units} PROPERTIES UNITY_GROUP try)
-  set_target_properties(ackboard_cli PROPERTIES UNITY_BUILD_MODE GROUP)
-endif()
 
 # As calls, ASan's checks compile faster and run slower than inline ones. The tests spend little time in these libraries.
 if(ackboard_is_sanitized AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
