@@ -103,14 +103,11 @@ if(ACKBOARD_TESTS)
   # Two Catch tags become CTest labels: [long], which the test presets leave out, and [determinism], which CI runs in
   # every build. A name that Catch reads as a pattern matches nothing, and Catch 2 calls that a success: it is a failure.
   set(never_empty FAIL_REGULAR_EXPRESSION "No tests ran")
-  # [large] marks a test that is too slow with sanitizers. There it is a long test, and elsewhere a quick one.
-  set(quick "~[long]")
-  set(long "[long]")
-  if(ackboard_is_sanitized)
-    set(quick "~[long]~[large]")
-    set(long "[long],[large]")
-    # A sanitized program takes longer to start than most tests take, so one process runs the tests of several files.
-    set(files ${test_sources})
+
+  # ackboard_tests_by_files(TARGET SPEC SOURCE...): one process runs the tests of several files. A sanitized program
+  # takes longer to start, and to read the levels, than most tests take.
+  function(ackboard_tests_by_files target spec)
+    set(files ${ARGN})
     list(FILTER files INCLUDE REGEX "_test[.]cpp$")
     list(TRANSFORM files REPLACE ".*/(.*)[.]cpp$" "\\1")
     list(REMOVE_DUPLICATES files)
@@ -118,10 +115,19 @@ if(ACKBOARD_TESTS)
       list(SUBLIST files 0 6 group)
       list(REMOVE_ITEM files ${group})
       list(JOIN group ", " name)
-      list(JOIN group "]${quick}~[.],[#" spec)
-      add_test(NAME "${name}" COMMAND ackboard_tests --filenames-as-tags --min-duration 3 "[#${spec}]${quick}~[.]")
+      list(JOIN group "]${spec}~[.],[#" tags)
+      add_test(NAME "${name}" COMMAND ${target} --filenames-as-tags --min-duration 3 "[#${tags}]${spec}~[.]")
       set_tests_properties("${name}" PROPERTIES TIMEOUT 900 ${never_empty} ${computes})
     endwhile()
+  endfunction()
+
+  # [large] marks a test that is too slow with sanitizers. There it is a long test, and elsewhere a quick one.
+  set(quick "~[long]")
+  set(long "[long]")
+  if(ackboard_is_sanitized)
+    set(quick "~[long]~[large]")
+    set(long "[long],[large]")
+    ackboard_tests_by_files(ackboard_tests "${quick}" ${test_sources})
   else()
     catch_discover_tests(ackboard_tests TEST_SPEC "~[long]~[determinism]" PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
     catch_discover_tests(ackboard_tests TEST_SPEC "~[long][determinism]"
@@ -157,8 +163,12 @@ if(ACKBOARD_TESTS)
     target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app)
     ackboard_fast_tests(ackboard_player_tests ${core} player_logic player_views player_app)
     add_dependencies(ackboard_player_tests ackboard-player)
-    catch_discover_tests(ackboard_player_tests TEST_SPEC "${quick}~[picture]"
-                         PROPERTIES LABELS player TIMEOUT 300 ${never_empty} ${computes})
+    if(ackboard_is_sanitized)
+      ackboard_tests_by_files(ackboard_player_tests "${quick}~[picture]" ${player_test_sources})
+    else()
+      catch_discover_tests(ackboard_player_tests TEST_SPEC "${quick}~[picture]"
+                           PROPERTIES LABELS player TIMEOUT 300 ${never_empty} ${computes})
+    endif()
     # A driver for OpenGL keeps a little memory when it is unloaded; what draws without one is checked for leaks above.
     catch_discover_tests(ackboard_player_tests TEST_SPEC "[picture]${quick}"
                          PROPERTIES LABELS player TIMEOUT 300 ENVIRONMENT "LSAN_OPTIONS=detect_leaks=0" ${never_empty} ${computes})

@@ -27,12 +27,19 @@ Node level_document(const Level& level) {
   return variant_file(level.untouched, level.name, level.summary, level.seed);
 }
 
+std::span<const Level> built_in_levels() {
+  static const std::vector<Level> levels = [] {
+    std::vector<Level> read;
+    for (const LevelFile& file : level_files()) read.push_back(read_level(file.text).level.value());
+    for (const RetiredLevelFile& file : retired_level_files()) read.push_back(read_retired_level(file));
+    return read;
+  }();
+  return levels;
+}
+
 }  // namespace
 
-LevelPlay::LevelPlay() {
-  for (const LevelFile& file : level_files()) levels_.push_back(read_level(file.text).level.value());
-  for (const RetiredLevelFile& file : retired_level_files()) levels_.push_back(read_retired_level(file));
-}
+LevelPlay::LevelPlay() : levels_(built_in_levels()) {}
 
 std::optional<std::size_t> LevelPlay::find(std::string_view name_or_number) const {
   for (std::size_t place = 0; place < levels_.size(); ++place) {

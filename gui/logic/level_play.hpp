@@ -99,7 +99,7 @@ class LevelPlay {
   bool keep(Progress& progress);
   void keep_board(const Session& session, Progress& progress);
 
-  std::vector<Level> levels_;
+  std::span<const Level> levels_;
   std::optional<std::size_t> open_;
   std::uint64_t generation_ = 0;
   Stars stars_;
