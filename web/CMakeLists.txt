@@ -1,5 +1,11 @@
 # Debian's emscripten does not find Debian's node packages by itself.
-set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs")
+set(link_environment NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs)
+# wasm-opt takes most of a link. With jemalloc it is a quarter faster, and writes the same file.
+set(jemalloc "/usr/lib/${CMAKE_HOST_SYSTEM_PROCESSOR}-linux-gnu/libjemalloc.so.2")
+if(EXISTS "${jemalloc}")
+  string(APPEND link_environment " LD_PRELOAD=${jemalloc}")
+endif()
+set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env ${link_environment}")
 
 # The whole command as a package for npm, in build/node/npm: a build of its own, in which every file can catch exceptions.
 option(ACKBOARD_FOR_NODE "Build the command for node, and nothing for browsers" OFF)
