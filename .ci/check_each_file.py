@@ -24,7 +24,8 @@ Headers = frozenset[str]
 # The time to parse a header, in units of one ordinary standard header. Ours take two, for the templates they use.
 COST = {"CLI/CLI.hpp": 80, "nlohmann/json.hpp": 60, "regex": 10, "imgui_internal.h": 5,
         "filesystem": 8, "chrono": 5, "functional": 5, "string": 8, "sim/catalog.hpp": 5, "sim/simulation.hpp": 8}
-COST_OF_A_START = 6
+# Precompiling headers takes this many times as long as parsing them, plus a fixed cost in the same units.
+PRECOMPILE_FACTOR, PRECOMPILE_OVERHEAD = 1.5, 6
 # Instantiates, once, the templates that every user of the JSON library needs.
 JSON_IN_USE = """
 template <class Json> inline void use_json(const std::string& text) {
@@ -72,7 +73,7 @@ def groups_of(sources: list[Path], can_extend: bool) -> dict[Headers, list[Path]
     def saving(headers: Headers) -> float:
         saved = sum(max(0, cost_of(headers) - cost_of(chosen[user])) for user in candidates[headers])
         added = cost_of(headers) - cost_of(base_of(headers, sets if can_extend else []))
-        return saved - 1.5 * added - COST_OF_A_START
+        return saved - PRECOMPILE_FACTOR * added - PRECOMPILE_OVERHEAD
 
     while saving(best := max(candidates, key=saving)) > 0:
         sets.append(best)

@@ -104,9 +104,9 @@ if(ACKBOARD_TESTS)
   # every build. A name that Catch reads as a pattern matches nothing, and Catch 2 calls that a success: it is a failure.
   set(never_empty FAIL_REGULAR_EXPRESSION "No tests ran")
 
-  # ackboard_tests_by_files(TARGET SPEC SOURCE...): one process runs the tests of several files. A sanitized program
-  # takes longer to start, and to read the levels, than most tests take.
-  function(ackboard_tests_by_files target spec)
+  # ackboard_tests_by_files(TARGET LABEL SPEC SOURCE...): one process runs the tests of several files. A sanitized
+  # program takes longer to start, and to read the levels, than most tests take.
+  function(ackboard_tests_by_files target label spec)
     set(files ${ARGN})
     list(FILTER files INCLUDE REGEX "_test[.]cpp$")
     list(TRANSFORM files REPLACE ".*/(.*)[.]cpp$" "\\1")
@@ -117,7 +117,7 @@ if(ACKBOARD_TESTS)
       list(JOIN group ", " name)
       list(JOIN group "]${spec}~[.],[#" tags)
       add_test(NAME "${name}" COMMAND ${target} --filenames-as-tags --min-duration 3 "[#${tags}]${spec}~[.]")
-      set_tests_properties("${name}" PROPERTIES TIMEOUT 900 ${never_empty} ${computes})
+      set_tests_properties("${name}" PROPERTIES LABELS "${label}" TIMEOUT 900 ${never_empty} ${computes})
     endwhile()
   endfunction()
 
@@ -127,7 +127,7 @@ if(ACKBOARD_TESTS)
   if(ackboard_is_sanitized)
     set(quick "~[long]~[large]")
     set(long "[long],[large]")
-    ackboard_tests_by_files(ackboard_tests "${quick}" ${test_sources})
+    ackboard_tests_by_files(ackboard_tests "" "${quick}" ${test_sources})
   else()
     catch_discover_tests(ackboard_tests TEST_SPEC "~[long]~[determinism]" PROPERTIES TIMEOUT 300 ${never_empty} ${computes})
     catch_discover_tests(ackboard_tests TEST_SPEC "~[long][determinism]"
@@ -164,7 +164,7 @@ if(ACKBOARD_TESTS)
     ackboard_fast_tests(ackboard_player_tests ${core} player_logic player_views player_app)
     add_dependencies(ackboard_player_tests ackboard-player)
     if(ackboard_is_sanitized)
-      ackboard_tests_by_files(ackboard_player_tests "${quick}~[picture]" ${player_test_sources})
+      ackboard_tests_by_files(ackboard_player_tests player "${quick}~[picture]" ${player_test_sources})
     else()
       catch_discover_tests(ackboard_player_tests TEST_SPEC "${quick}~[picture]"
                            PROPERTIES LABELS player TIMEOUT 300 ${never_empty} ${computes})

@@ -125,7 +125,7 @@ JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {
   return search.with_more_jobs != nullptr && conclusion_of(search) != Conclusion::pass
              ? *search.with_more_jobs
-             : variant;
+             : variant;  // NOLINT(bugprone-return-const-ref-from-parameter): the caller keeps it alive
 }
 
 JudgedSearch judge_search_with_and_without_faults(const Variant& variant, SearchOptions options) {

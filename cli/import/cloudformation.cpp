@@ -230,7 +230,7 @@ class TemplateReader {
   static const Block& checked_not_list(const Block& block) {
     if (block.value.kind == Evaluated::Kind::list)
       reject(block.place, block.path, "Expected an object, not a list.");
-    return block;
+    return block;  // NOLINT(bugprone-return-const-ref-from-parameter): the caller keeps it alive
   }
 
   // The block in which SAM looks for this property of a function: its own, or that of Globals.

@@ -33,6 +33,7 @@ std::string_view LogGuard::replacement_for(char byte) {
 
 bool LogGuard::pass_on(std::string_view text) {
   const auto size = static_cast<std::streamsize>(text.size());
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the size is passed too
   return target_->sputn(text.data(), size) == size;
 }
 

@@ -111,6 +111,7 @@ std::optional<std::int64_t> fraction_of(std::string_view decimals, std::int64_t 
 Amount measure(const QuantityRow& row, const UnitRow& unit, std::string_view text, const AmountTerm& term) {
   std::int64_t whole = 0;
   const char* end = term.digits.data() + term.digits.size();
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the end is passed too
   const bool fits = std::from_chars(term.digits.data(), end, whole).ec == std::errc{};
   const std::optional<std::int64_t> fraction = fraction_of(term.decimals, unit.scale);
   if (!fraction) return too_fine(row, text);

@@ -39,6 +39,7 @@ TEST_CASE("each kind of event is found by its number and has its own name", "[ev
     CHECK(event_kind(kind.what).name == kind.name);
     CHECK(names.insert(kind.name).second);
   }
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): the invalid value is under test
   CHECK(event_kind(What{}).name.empty());
 }
 

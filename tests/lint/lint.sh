@@ -33,7 +33,7 @@ unit_of() {
   esac
 }
 
-# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. Release 22 parses those
+# Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. Version 22 parses those
 # headers but does not search them, which halves its time. `./dev tidy` adds the slow static analyzer. The compiler finds
 # reserved names much faster than bugprone-reserved-identifier does.
 tidy() {

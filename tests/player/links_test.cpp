@@ -33,7 +33,7 @@ bool is_refused_as(std::string_view code, std::string_view words) {
 }
 
 std::string noise(std::size_t size) {
-  std::minstd_rand random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp)
+  std::minstd_rand random(1);  // NOLINT(bugprone-random-generator-seed): the test must repeat
   std::string text;
   while (text.size() < size) text += static_cast<char>('a' + random() % 26);
   return text;

@@ -130,6 +130,7 @@ TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
                                 nullptr, true, true);
     scenario["try"] = section;
     std::ofstream(folder.file("shop.json")) << scenario;
+    // NOLINTNEXTLINE(bugprone-command-processor): the test builds the whole command
     const int status = std::system((std::string(kCommandPath) + " try " + folder.file("shop.json") +
                                     " --fault 'kill after the SQLite commit of job 1' --report json=" +
                                     folder.file("report") + " >/dev/null")

@@ -16,6 +16,7 @@ Url::Url(std::string_view text) : rest(text) {
   host.erase(0, credentials.size());
   const std::size_t colon = host.rfind(':');
   if (colon == host.npos || host.ends_with(']')) return;
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): an unreadable port becomes 0
   port = std::atoi(host.c_str() + colon + 1);
   host.resize(colon);
 }

@@ -128,6 +128,7 @@ Task<SqsProxy::Response> SqsProxy::forward(Exchange exchange) {
 Task<SqsProxy::Response> SqsProxy::receive(Exchange exchange) {
   Consumer& consumer = *exchange.connection->consumer;
   consumer.is_subscribed = true;
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): a missing value counts as 0
   const int seconds = std::atoi(text_at(exchange.parameters, "WaitTimeSeconds").c_str());
   const Elapsed end = loop.now() + std::chrono::seconds(std::max(seconds, 1));
   exchange.parameters["WaitTimeSeconds"] = 0;
