@@ -146,7 +146,7 @@ function(ackboard_generated_source target source)
   target_sources(${target} PRIVATE "${source}")
 endfunction()
 
-# sim <- io <- explain <- verdict <- levels <- cli, gui. tests/layers_test.cpp rejects an include that points back.
+# sim <- io <- explain <- verdict <- levels <- cli, gui. tests/repository/layers_test.cpp rejects an include that points back.
 foreach(folder IN LISTS core)
   file(GLOB_RECURSE ${folder}_sources CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()

@@ -1,7 +1,7 @@
 # The tests, the fuzzers and the benchmarks.
-file(GLOB test_sources CONFIGURE_DEPENDS tests/*.cpp tests/*/*.cpp)
+file(GLOB test_sources CONFIGURE_DEPENDS tests/*/*.cpp tests/sim/*/*.cpp tests/report/*/*.cpp)
 file(GLOB benchmark_sources CONFIGURE_DEPENDS tests/benchmarks/*.cpp)
-list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|instructions|player|try)/|/tests/this_build[.]cpp$")
+list(FILTER test_sources EXCLUDE REGEX "/tests/(allocations|benchmarks|fuzz|instructions|gui|try)/|/tests/support/this_build[.]cpp$")
 
 if(ACKBOARD_TESTS)
   enable_testing()
@@ -41,8 +41,8 @@ if(ACKBOARD_TESTS)
     endif()
   endfunction()
 
-  # Only this file may depend on the build: tests/this_build.hpp declares what it defines.
-  add_library(ackboard_this_build STATIC tests/this_build.cpp)
+  # Only this file may depend on the build: tests/support/this_build.hpp declares what it defines.
+  add_library(ackboard_this_build STATIC tests/support/this_build.cpp)
   target_include_directories(ackboard_this_build PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(ackboard_this_build PRIVATE ackboard_warnings)
   target_compile_definitions(ackboard_this_build PRIVATE ACKBOARD_COMMAND="$<TARGET_FILE:ackboard>"
@@ -52,7 +52,7 @@ if(ACKBOARD_TESTS)
   endif()
 
   # These read millions of trace entries, so optimizing them saves more time than it takes.
-  set(oracles "/tests/(boards|plain_search|properties_of_(runs|traces)|trace_(attempts|jobs|measures))[.]cpp$")
+  set(oracles "/tests/.*/(boards|plain_search|properties_of_(runs|traces)|trace_(attempts|jobs|measures))[.]cpp$")
   set(oracle_sources ${test_sources})
   list(FILTER oracle_sources INCLUDE REGEX "${oracles}")
   list(FILTER test_sources EXCLUDE REGEX "${oracles}")
@@ -81,15 +81,15 @@ if(ACKBOARD_TESTS)
   endif()
 
   # What CI runs in every build is a program of its own, so that those builds compile nothing else.
-  set(determinism_sources tests/fingerprint_test.cpp tests/random_test.cpp tests/boards.cpp tests/drafts.cpp
-                          tests/random_boards.cpp)
+  set(determinism_sources tests/sim/fingerprint_test.cpp tests/sim/random_test.cpp tests/support/boards.cpp tests/support/drafts.cpp
+                          tests/support/random_boards.cpp)
   add_executable(ackboard_determinism_tests EXCLUDE_FROM_ALL ${determinism_sources})
   target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io)
   ackboard_fast_tests(ackboard_determinism_tests sim io)
 
   # What CI runs with ThreadSanitizer. It needs the engine only, so that build is a small one.
-  add_executable(ackboard_search_thread_tests EXCLUDE_FROM_ALL tests/search_threads_test.cpp tests/drafts.cpp
-                                              tests/random_boards.cpp)
+  add_executable(ackboard_search_thread_tests EXCLUDE_FROM_ALL tests/sim/search/search_threads_test.cpp tests/support/drafts.cpp
+                                              tests/support/random_boards.cpp)
   target_link_libraries(ackboard_search_thread_tests PRIVATE ackboard_sim)
   ackboard_fast_tests(ackboard_search_thread_tests sim)
 
@@ -158,7 +158,7 @@ if(ACKBOARD_TESTS)
 
   # The player's tests are a program of their own, so that the others need no ImGui.
   if(ackboard_has_player)
-    file(GLOB player_test_sources CONFIGURE_DEPENDS tests/player/*.cpp)
+    file(GLOB player_test_sources CONFIGURE_DEPENDS tests/gui/*.cpp)
     ackboard_shared_tests(ackboard_player_tests ${player_test_sources})
     target_link_libraries(ackboard_player_tests PRIVATE ackboard_player_app)
     ackboard_fast_tests(ackboard_player_tests ${core} player_logic player_views player_app)
@@ -177,7 +177,7 @@ if(ACKBOARD_TESTS)
                            PROPERTIES LABELS long TIMEOUT 1200 ${never_empty} ${computes})
     endif()
     add_test(NAME "the player in a real window is clicked"
-             COMMAND "${PROJECT_SOURCE_DIR}/tests/player/window.sh" $<TARGET_FILE:ackboard-player>)
+             COMMAND "${PROJECT_SOURCE_DIR}/tests/gui/window.sh" $<TARGET_FILE:ackboard-player>)
     set_tests_properties("the player in a real window is clicked"
                          PROPERTIES LABELS player SKIP_RETURN_CODE 77 TIMEOUT 240)
   endif()
@@ -215,8 +215,8 @@ endif()
 # Each is a program that tries inputs until it is stopped; as a test it does so for a minute.
 if(ACKBOARD_FUZZERS)
   enable_testing()
-  add_library(ackboard_fuzz_harness OBJECT tests/fuzz/dealer.cpp tests/fuzz/harness.cpp tests/trace_measures.cpp
-                                           tests/trace_attempts.cpp tests/trace_jobs.cpp)
+  add_library(ackboard_fuzz_harness OBJECT tests/fuzz/dealer.cpp tests/fuzz/harness.cpp tests/support/trace_measures.cpp
+                                           tests/support/trace_attempts.cpp tests/support/trace_jobs.cpp)
   target_link_libraries(ackboard_fuzz_harness PUBLIC ackboard_levels PRIVATE ackboard_warnings)
   foreach(subject scenario settings code)
     set(fuzzer ackboard_fuzz_${subject})

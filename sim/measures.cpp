@@ -1,5 +1,5 @@
 // All measures, each a row: what it is called, what it says, and how it is computed from the tally of a run.
-// To add one: a row here. tests/trace_measures.cpp computes each a second time, from the trace.
+// To add one: a row here. tests/support/trace_measures.cpp computes each a second time, from the trace.
 #include <algorithm>
 #include <functional>
 #include <map>

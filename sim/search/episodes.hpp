@@ -3,7 +3,7 @@
 //
 // A fault at a later job differs in one way: fewer jobs follow it. So before each arrival of an episode, a
 // copy of the run continues without further arrivals. That gives the result for the job that has exactly so
-// many successors. The results equal those of simulating every schedule; tests/search/episodes_test.cpp
+// many successors. The results equal those of simulating every schedule; tests/sim/search/episodes_test.cpp
 // compares them.
 #pragma once
 

@@ -10,7 +10,7 @@
 #include "io/counterexample/counterexample.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/search/explorer.hpp"
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 
 namespace {
 

@@ -2,9 +2,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/catch.hpp"
-#include "tests/cli_session.hpp"
-#include "tests/texts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/texts.hpp"
 
 namespace ackboard::testing::arguments_test {
 namespace {

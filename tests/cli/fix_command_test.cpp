@@ -8,11 +8,11 @@
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
 #include "io/values/value_parts.hpp"
-#include "tests/catch.hpp"
-#include "tests/cli_session.hpp"
-#include "tests/random_boards.hpp"
-#include "tests/temporary_folder.hpp"
-#include "tests/texts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/random_boards.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
 
 namespace ackboard::testing::cli_fix_command_test {
 namespace {

@@ -4,9 +4,9 @@
 
 #include "cli/sweep/axis.hpp"
 #include "cli/sweep/sweep_row.hpp"
-#include "tests/catch.hpp"
-#include "tests/cli_session.hpp"
-#include "tests/temporary_folder.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
 
 namespace ackboard::testing::cli_sweep_test {
 namespace {

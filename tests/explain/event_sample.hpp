@@ -8,7 +8,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "sim/entry.hpp"
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 
 namespace ackboard {
 

@@ -15,7 +15,7 @@
 #include "sim/board.hpp"
 #include "sim/catalog.hpp"
 #include "sim/random.hpp"
-#include "tests/dice.hpp"
+#include "tests/support/dice.hpp"
 
 namespace ackboard {
 

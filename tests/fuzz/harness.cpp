@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/simulation.hpp"
-#include "tests/trace_measures.hpp"
+#include "tests/support/trace_measures.hpp"
 
 namespace ackboard {
 namespace {

@@ -27,7 +27,7 @@ unit_of() {
   case $1 in
     cli/try_*) echo cli-try ;;
     tests/package/*) tr / - <<<"$1" ;; # each has a main()
-    tests/try/* | tests/player/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
+    tests/try/* | tests/gui/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     api/* | sim/* | io/* | explain/* | verdict/* | levels/*) echo core ;;
     *) echo "${1%%/*}" ;;
   esac

@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "cli/json.hpp"
-#include "tests/catch.hpp"
-#include "tests/cli_session.hpp"
-#include "tests/temporary_folder.hpp"
-#include "tests/texts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
 
 namespace ackboard::testing::comment_test {
 namespace {

@@ -1,9 +1,9 @@
 // Ways in which `run` once passed a broken design, alone or against a baseline.
-#include "tests/catch.hpp"
-#include "tests/cli_session.hpp"
-#include "tests/schema/json_schema.hpp"
-#include "tests/temporary_folder.hpp"
-#include "tests/texts.hpp"
+#include "tests/report/reference/json_schema.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
 
 namespace ackboard::testing::run_gate_test {
 namespace {

@@ -1,7 +1,7 @@
 // The engine reports an impossible transition as an internal error, in release builds too.
 #include "sim/simulation.hpp"
-#include "tests/catch.hpp"
-#include "tests/drafts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/drafts.hpp"
 
 namespace ackboard::attempt_phase_test {
 

@@ -5,8 +5,8 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
-#include "tests/catch.hpp"
-#include "tests/drafts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/drafts.hpp"
 
 namespace ackboard::hashed_fields_test {
 namespace {

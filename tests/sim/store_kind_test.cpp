@@ -2,8 +2,8 @@
 // key until a timeout or a cleanup releases it, and `unlock` marks the key as finished.
 #include "sim/stores/store_kind.hpp"
 
-#include "tests/catch.hpp"
-#include "tests/drafts.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/drafts.hpp"
 
 namespace ackboard::store_kind_test {
 namespace {

@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 
-#include "tests/temporary_folder.hpp"
-#include "tests/this_build.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"
 

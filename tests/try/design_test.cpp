@@ -2,7 +2,7 @@
 #include "try/model/design.hpp"
 
 #include "io/scenario/scenario.hpp"
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/kinds.hpp"
 #include "try/model/handler_place.hpp"
 

@@ -1,7 +1,7 @@
 // How the output of commands and the streams of Redis are read, without any process.
 #include "try/core/effects.hpp"
 
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/core/checker.hpp"
 #include "try/services/proxy/resp.hpp"
 

@@ -5,8 +5,8 @@
 #include <fstream>
 #include <thread>
 
-#include "tests/temporary_folder.hpp"
-#include "tests/this_build.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"

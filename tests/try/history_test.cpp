@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "tests/temporary_folder.hpp"
+#include "tests/support/temporary_folder.hpp"
 #include "tests/try/history_json.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"

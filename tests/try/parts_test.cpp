@@ -4,7 +4,7 @@
 
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/moment.hpp"
 #include "try/kinds.hpp"

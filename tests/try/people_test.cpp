@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "tests/temporary_folder.hpp"
+#include "tests/support/temporary_folder.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/trial.hpp"
 

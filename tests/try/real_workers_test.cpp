@@ -3,7 +3,7 @@
 #include <map>
 
 #include "io/scenario/scenario.hpp"
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/kinds.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"

@@ -1,5 +1,5 @@
 // The sources --sqs and --enqueue with real clients and servers, and the addresses that no source supports.
-#include "tests/this_build.hpp"
+#include "tests/support/this_build.hpp"
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/sdk.hpp"

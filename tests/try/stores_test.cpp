@@ -3,8 +3,8 @@
 
 #include <fstream>
 
-#include "tests/temporary_folder.hpp"
-#include "tests/this_build.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/this_build.hpp"
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"

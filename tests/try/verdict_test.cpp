@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/catch.hpp"
+#include "tests/support/catch.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard::trial::verdict_test {

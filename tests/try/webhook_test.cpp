@@ -3,7 +3,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "tests/temporary_folder.hpp"
+#include "tests/support/temporary_folder.hpp"
 #include "tests/try/sdk.hpp"
 #include "try/sources/webhook/signature.hpp"
 

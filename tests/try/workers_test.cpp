@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "tests/temporary_folder.hpp"
-#include "tests/this_build.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/core/history.hpp"
 #include "try/model/design.hpp"

@@ -1,0 +1,129 @@
+// A suggested fix is true for its cause: applying it makes the violated goal pass.
+#include <string>
+#include <vector>
+
+#include "cli/verified_fix.hpp"
+#include "io/scenario/scenario.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::cli_fix_test {
+namespace {
+
+std::string worker_board(const std::string& handler, const std::string& fault) {
+  return R"({"version": 1, "name": "shop", "board": {
+      "shop": {"kind": "users", "jobs": 2, "arrivals": "every 1 s"}, "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "prefetch": 1, "requeue_after": "2 s", "handler": )" +
+         handler + R"(}, "database": {"kind": "database"}, "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "database", "protocol": "sql"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [)" +
+         fault + R"(], "goals": {"duplicates": "none", "lost_writes": "none"}})";
+}
+
+std::string crash_after(const std::string& step) {
+  return R"({"kind": "crash", "part": "worker", "job": 1, "after": ")" + step + "\"}";
+}
+
+// The advice for a failing board, after checking that its settings make `ackboard run` pass.
+std::string working_advice(const std::string& board) {
+  const ReadResult read = read_scenario(board, {});
+  REQUIRE(read.scenario);
+  CHECK(ackboard_says({"run", "-"}, board).status == 1);
+  const VerifiedFix fix = fix_for_run(read.scenario.value().variants.front(), 1).value_or(VerifiedFix{});
+  std::vector<std::string> words{"run", "-"};
+  for (const FixSetting& setting : fix.settings)
+    words.insert(words.end(), {"--set", setting.path + "=" + setting.value});
+  CHECK(ackboard_says(words, board).status == 0);
+  std::string advice;
+  for (const std::string& sentence : fix.advice) advice += sentence + " ";
+  return advice;
+}
+
+}  // namespace
+
+TEST_CASE("a duplicate charge at a provider gets an idempotency key, not a deduplication table") {
+  const std::string advice = working_advice(
+      worker_board(R"(["begin", "record", "call", "effect", "commit", "ack"])", crash_after("call")));
+  CHECK(contains(advice, "idempotency key"));
+  CHECK_FALSE(contains(advice, "deduplication table"));
+}
+
+TEST_CASE("a duplicate database write gets a deduplication table, not an idempotency key") {
+  const std::string advice = working_advice(
+      worker_board(R"([{"step": "call", "key": "business_id"}, "effect", "ack"])", crash_after("effect")));
+  CHECK(contains(advice, "deduplication table"));
+  CHECK_FALSE(contains(advice, "idempotency key"));
+}
+
+TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment") {
+  const std::string advice = working_advice(
+      worker_board(R"([{"step": "call", "key": "business_id"}, "ack", "effect"])", crash_after("ack")));
+  CHECK(contains(advice, "send the acknowledgment last"));
+  CHECK_FALSE(contains(advice, "deduplication table"));
+}
+
+TEST_CASE("a suggested fix never trades a duplicate for a loss") {
+  std::string board = worker_board(R"(["call", "ack"])", crash_after("call"));
+  const std::string provider = R"("kind": "payment_provider")";
+  board.replace(board.find(provider), provider.size(), R"("kind": "service")");
+  const Answer answer = ackboard_says({"run", "-"}, board);
+  CHECK(answer.status == 1);
+  CHECK_FALSE(contains(answer.out, "Fix:"));
+}
+
+TEST_CASE("no fix is suggested for a violation that no known change removes") {
+  const Answer answer =
+      ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals.monthly_cost=< 1 USD"});
+  CHECK(answer.status == 1);
+  CHECK_FALSE(contains(answer.out, "Fix:"));
+}
+
+TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") {
+  const std::string out =
+      ackboard_says({"search", mini_board(), "--variant", "every-delivery", "--faults", "1"}).out;
+  CHECK(
+      out.starts_with("FAIL: mini-board, variant every-delivery: 86 of 141 single faults violate a goal.\n"));
+  CHECK(out.find("\nCounterexample: ") < out.find("\nFix: "));
+  CHECK(out.find("\nFix: ") < out.find("\nLimits:\n"));
+  CHECK(says(
+      out,
+      "Checked by simulating all 201 single faults and their races with this change: every goal passes."));
+  CHECK(says(out, "Another 50 single faults, in 5 groups, caused no violation."));
+  CHECK_FALSE(contains(out, "crash before ack"));
+}
+
+TEST_CASE("webhooks, claims, time limits and event order get the fix of their cause") {
+  const auto advice = [](const std::string& name, const std::string& variant,
+                         const std::string& setting = "") {
+    ReadOptions options;
+    if (!setting.empty()) options.set.emplace_back(setting, "false");
+    const ReadResult read =
+        read_scenario(file_text(source_path("scenarios/incidents/" + name + ".json")), options);
+    REQUIRE(read.scenario);
+    for (const Variant& each : read.scenario.value().variants) {
+      if (each.name != variant) continue;
+      const VerifiedFix fix = fix_for_run(each, 1).value_or(VerifiedFix{});
+      CHECK(fix.evidence.ends_with("every goal passes."));
+      return fix.settings.empty() ? "" : fix.settings.back().path + "=" + fix.settings.back().value;
+    }
+    return std::string();
+  };
+  CHECK(contains(advice("older-event-overwrites", "blind"), R"("only_if": "newer")"));
+  CHECK(contains(advice("webhook-before-the-order", "answers-200"), R"("if_missing": "requeue")"));
+  CHECK(advice("offset-passes-work-in-flight", "own-offset") == R"(board.endpoint.commits="lowest_open")");
+  CHECK(advice("renewal-has-an-end", "default-limit") == R"(board.worker.max_renewal="never")");
+  CHECK(advice("sender-never-retries", "deploy") == R"(board.github.redrive_every="5 min")");
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys") ==
+        "board.endpoint.batch=15");
+  // An idempotency key would pass too, but each full batch would still be killed once.
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed") == "board.endpoint.batch=15");
+  CHECK(advice("marker-released-on-error", "released-crash") ==
+        R"(board.endpoint.handler=["begin", "record", {"step": "effect", "name": "credit", "to": "db"}, )"
+        R"("commit", "ack"])");
+}
+
+}  // namespace ackboard::testing::cli_fix_test

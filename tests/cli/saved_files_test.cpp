@@ -1,0 +1,131 @@
+// Scenario files as editors, shells and word processors save them.
+#include <cstddef>
+#include <fstream>
+#include <string>
+#include <string_view>
+
+#include "io/document/document.hpp"
+#include "io/text/encoding.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/scenario_samples.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::saved_files_test {
+namespace {
+
+std::string saved(const std::string& name) { return source_path("tests/data/saved/" + name); }
+
+std::string clean_text() { return as_utf8(file_text(saved("saved-utf16.json"))); }
+
+// Encodes code units as UTF-16 or UTF-32.
+template <class Units>
+std::string encoded(const Units& units, bool is_big_endian) {
+  constexpr std::size_t kBytes = sizeof(units[0]);
+  std::string bytes;
+  for (const char32_t unit : units) {
+    for (std::size_t at = 0; at < kBytes; ++at)
+      bytes += static_cast<char>((unit >> (8 * (is_big_endian ? kBytes - 1 - at : at))) & 0xFFU);
+  }
+  return bytes;
+}
+
+}  // namespace
+
+TEST_CASE("UTF-16 and UTF-32 are read in both byte orders, with and without a mark") {
+  const std::string expected = "{\"a\": \"\u00E9\u2603\U0001F600\"}";
+  const std::u16string narrow = u"{\"a\": \"\u00E9\u2603\U0001F600\"}";
+  const std::u32string wide = U"{\"a\": \"\u00E9\u2603\U0001F600\"}";
+  for (const bool is_big_endian : {false, true}) {
+    CHECK(as_utf8(encoded(narrow, is_big_endian)) == expected);
+    CHECK(as_utf8(encoded(u"\uFEFF" + narrow, is_big_endian)) == expected);
+    CHECK(as_utf8(encoded(wide, is_big_endian)) == expected);
+    CHECK(as_utf8(encoded(U"\uFEFF" + wide, is_big_endian)) == expected);
+  }
+  CHECK(as_utf8("\xEF\xBB\xBF" + expected) == expected);
+}
+
+TEST_CASE("Windows-1252 is read, but damaged text and other legacy encodings are errors") {
+  CHECK(as_utf8("{} // Gr\xF6\xDF\x65 \x80") == "{} // Gr\u00F6\u00DFe \u20AC");
+  CHECK_FALSE(parse_document("{\"a\": \"\xC3\xA9 \xE9\"}").root);
+  CHECK_FALSE(parse_document("{\"a\": \"\xEF\xEB\xE0\xF2\xE5\xE6\"}").root);  // Windows-1251
+  const std::string cut = encoded(std::u16string(u"{\n\"a\": 1}"), false) + '\n';
+  CHECK(parse_document(cut).problems.at(0).place == Place{2, 8});
+  CHECK(parse_document(as_utf8(cut)).problems.at(0).place == Place{2, 8});
+}
+
+TEST_CASE("a saved file gives the result of a clean one, also on standard input") {
+  const Answer clean = ackboard_says({"run", "-"}, clean_text());
+  REQUIRE(contains(clean.out, "Duplicates"));
+  for (const char* name : {"saved-utf16.json", "saved-nbsp.json", "saved-trailing-comma.jsonc"}) {
+    CAPTURE(name);
+    const Answer piped = ackboard_says({"run", "-"}, file_text(saved(name)));
+    CHECK(piped.out == clean.out);
+    CHECK(ackboard_says({"run", saved(name)}).status == clean.status);
+  }
+}
+
+TEST_CASE("invisible spaces and trailing commas keep positions, and strings keep them") {
+  const ParsedDocument document =
+      parse_document("{\u00A0\"a\":\u200B[1, /* x */],\u3000\"b\": \",]\u00A0\",}");
+  REQUIRE(document.problems.empty());
+  CHECK(document.root->find("a")->items.size() == 1);
+  CHECK(document.root->find("b")->place == Place{1, 27});
+  CHECK(document.root->find("b")->text == ",]\u00A0");
+  CHECK(contains(told("\"tries\"", "\"tries\u00A0\""), "\"tries\\u00a0\" is unknown here. -> tries"));
+}
+
+TEST_CASE("a lease without a unit gets the unit that suits it") {
+  const Answer answer = ackboard_says({"check", saved("saved-units.json")});
+  CHECK(answer.status == 2);
+  CHECK(says(answer.error, "write \"30 s\""));
+  const auto with_lease = [](const std::string& lease) {
+    return ackboard_says({"run", saved("saved-units.json"), "--set", "board.queue.lease=" + lease});
+  };
+  CHECK(says(with_lease("30000").error, "write \"30000 ms\""));
+  CHECK(with_lease("PT30S").out == with_lease("30 s").out);
+  CHECK(with_lease("PT30S").status == 1);  // it runs, and the lost acknowledgments cause duplicates
+}
+
+TEST_CASE("a range with one unit gets that unit at both ends") {
+  const Answer answer = ackboard_says({"run", mini_board(), "--set", "goals.completion_time=1 .. 2 min"});
+  CHECK(answer.status == 2);
+  CHECK(says(answer.error, "write \"1 min .. 2 min\""));
+}
+
+TEST_CASE("fault kinds on the command line are read in any letter case") {
+  CHECK(ackboard_says({"search", mini_board(), "--faults", "1", "--kinds", "CRASH"}).out ==
+        ackboard_says({"search", mini_board(), "--faults", "1", "--kinds", "crash"}).out);
+}
+
+TEST_CASE("a curly quote is named, whether it opens or closes a string") {
+  CHECK(contains(told(file_text(saved("saved-smart-quotes.json"))), "\u201C is a curly quote"));
+  CHECK(told("{\"a\": \"x\u201D, \"b\": 1}").starts_with("1:9 : \u201D is a curly quote"));
+  CHECK(told("{\"a\": \"x\u201D\n}").starts_with("1:9 a: \u201D is a curly quote"));
+  CHECK(parse_document("{\"a\": \"say \u201Cx\u201D, twice\"}").problems.empty());
+}
+
+TEST_CASE("a scenario in YAML is an error, also in a folder, unless it was converted") {
+  CHECK(says(ackboard_says({"run", saved("saved-as.yaml")}).error, "scenarios are JSON"));
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("a.json")) << clean_text();
+  std::ofstream(folder.file("a.yaml")) << file_text(saved("saved-as.yaml"));
+  std::ofstream(folder.file("compose.yml")) << "version: 3\nservices:\n";
+  CHECK(ackboard_says({"check", folder.path().string()}).status == 0);
+  std::ofstream(folder.file("b.yml")) << file_text(saved("saved-as.yaml"));
+  const Answer answer = ackboard_says({"check", folder.path().string()});
+  CHECK(answer.status == 2);
+  CHECK(says(answer.error, "scenarios are JSON"));
+}
+
+TEST_CASE("a page that cannot be written is status 4, and refusing to replace a file is status 2") {
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("notes")) << "mine";
+  CHECK(ackboard_says({"page", mini_board(), "--single", folder.file("missing/page.html")}).status == 4);
+  CHECK(ackboard_says({"page", mini_board(), "--out", folder.file("notes/site")}).status == 4);
+  CHECK(ackboard_says({"page", mini_board(), "--single", folder.file("notes")}).status == 2);
+  CHECK(file_text(folder.file("notes")) == "mine");
+}
+
+}  // namespace ackboard::testing::saved_files_test

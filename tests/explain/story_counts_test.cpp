@@ -1,0 +1,92 @@
+// There is a story for each duplicate, each lost write and each dead letter, whatever the board.
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "explain/story/story.hpp"
+#include "sim/measure_kind.hpp"
+#include "tests/support/boards.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/dice.hpp"
+#include "tests/support/drafts.hpp"
+#include "tests/support/random_boards.hpp"
+
+namespace ackboard::story_counts_test {
+namespace {
+
+std::vector<Variant> variants_of(const std::string& text) {
+  ReadResult result = read_scenario(text, {});
+  INFO(text);
+  REQUIRE(result.scenario.has_value());
+  return std::move(result.scenario->variants);
+}
+
+std::uint64_t count(const std::vector<Story>& stories, StoryKind kind) {
+  return static_cast<std::uint64_t>(std::count_if(stories.begin(), stories.end(),
+                                                  [kind](const Story& story) { return story.kind == kind; }));
+}
+
+RunOptions options(std::uint64_t seed) { return {.seed = seed, .keep = Keep::trace, .event_limit = 5000}; }
+
+void check_stories(const Board& board, std::uint64_t seed) {
+  Simulation simulation(board);
+  const Tally& tally = simulation.run(options(seed));
+  const std::vector<Story> stories = tell_stories(board, simulation.trace());
+  CHECK(count(stories, StoryKind::duplicate) == tally.duplicates);
+  if (tally.ending == Ending::drained) CHECK(count(stories, StoryKind::lost_write) == tally.lost_writes);
+  CHECK(count(stories, StoryKind::dead_lettered) == tally.counters.dead_lettered);
+  for (const Story& story : stories) {
+    INFO(story.sentence);
+    CHECK(std::is_sorted(story.entries.begin(), story.entries.end()));
+    CHECK(std::count(story.entries.begin(), story.entries.end(), story.entry) == 1);
+    CHECK(story.sentence.find(" at ") != std::string::npos);
+    CHECK(story.sentence.find("  ") == std::string::npos);
+  }
+}
+
+// Tiny boards in which everything goes wrong, cut short where they would never settle.
+Board random_board(std::uint64_t number) { return must_make(random_draft(number)); }
+
+}  // namespace
+
+TEST_CASE("every scenario has as many stories as its measures count") {
+  const std::filesystem::path root = ACKBOARD_SOURCE_DIR;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(root / "scenarios")) {
+    const std::string path = std::filesystem::relative(file.path(), root).string();
+    if (file.path().extension() != ".json" || path.ends_with("schema.json")) continue;
+    for (const Variant& variant : variants_of(text_of_file(path))) {
+      INFO(path << " " << variant.name);
+      check_stories(variant.board, 1);
+    }
+  }
+}
+
+TEST_CASE("random boards have as many stories as their measures count") {
+  for (std::uint64_t number = 0; number < 3000; number += kOneIn) {
+    INFO("random board " << number);
+    check_stories(random_board(number), number);
+  }
+}
+
+TEST_CASE("every measure of random boards has its cause told, and every moment of each job its words") {
+  for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
+    const Board board = random_board(number);
+    Simulation simulation(board);
+    const Tally& tally = simulation.run(options(number));
+    INFO("random board " << number);
+    for (std::uint32_t job = 0; job < board.jobs; ++job) {
+      const std::vector<Moment> moments = tell_job(board, simulation.trace(), JobId{job});
+      CHECK(std::none_of(moments.begin(), moments.end(),
+                         [](const Moment& moment) { return moment.words.size() < 4; }));
+    }
+    for (const MeasureKind* measure : measure_kinds()) {
+      const bool goes_on = tally.ending == Ending::event_limit;
+      const Cause cause = tell_cause(board, simulation.trace(), measure->told_by, goes_on);
+      INFO(cause.sentence);
+      CHECK(cause.sentence.find("  ") == std::string::npos);
+    }
+  }
+}
+
+}  // namespace ackboard::story_counts_test

@@ -1,0 +1,53 @@
+// How long a frame takes on the processor with 10,000 messages on their way: under 8 ms.
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <ctime>
+#include <vector>
+
+#include "tests/gui/driver.hpp"
+#include "tests/gui/open_board.hpp"
+#include "tests/support/catch.hpp"
+
+namespace ackboard::frame_time_test {
+
+TEST_CASE("a frame with 10,000 messages on their way takes less than 8 ms", "[player][frame][large]") {
+  Driver driver;
+  driver.player.ui.records = false;
+  driver.player.open_text(R"({
+    "version": 1, "name": "busy",
+    "board": {
+      "users": {"kind": "users", "jobs": 60000, "arrivals": "every 100 us", "confirms": false},
+      "broker": {"kind": "broker"},
+      "payments": {"kind": "payment_provider", "handling_time": "0 s"}
+    },
+    "links": [
+      {"from": "users", "to": "broker", "protocol": "http2", "rtt": "2 s"},
+      {"from": "broker", "to": "payments", "protocol": "http2", "rtt": "0 s"}
+    ],
+    "goals": {"duplicates": "none"}
+  })",
+                          "busy.json");
+  REQUIRE(driver.player.session.is_open());
+  driver.player.session.cursor().go_to(kStart + 3s);
+  driver.frames(3);
+  REQUIRE(flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()) >= 10'000);
+  driver.player.session.cursor().clock().set_speed(0.1);
+  driver.player.session.cursor().clock().play();
+  std::vector<double> times;  // of processor time: what else the machine does is not the player's
+  for (int frame = 0; frame < 60; ++frame) {
+    const std::clock_t before = std::clock();
+    driver.frame();
+    times.push_back(static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC);
+  }
+  std::sort(times.begin(), times.end());
+  const double middle = times[times.size() / 2];
+  std::printf("a frame with %zu messages: %.2f ms\n",
+              flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()),
+              middle * 1e3);
+#ifdef NDEBUG
+  CHECK(middle < 0.008);
+#endif
+}
+
+}  // namespace ackboard::frame_time_test

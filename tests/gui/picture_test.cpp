@@ -1,0 +1,172 @@
+// Pictures of the views, compared with approved ones. Drawn by EGL without a display; what another driver
+// rounds otherwise is tolerated, what moved or is missing is not.
+//
+// To approve new ones: ACKBOARD_APPROVE=1 ackboard_player_tests "[picture]"
+#include "gui/app/picture.hpp"
+
+#include <imgui.h>
+#include <stb_image.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+
+#include "tests/gui/driver.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/dice.hpp"
+
+namespace ackboard::picture_test {
+namespace {
+
+constexpr int kFarOff = 48;            // of 255, in any channel
+constexpr double kMostFarOff = 0.004;  // the share of pixels that may be
+
+struct Picture {
+  int width = 0, height = 0;
+  std::unique_ptr<unsigned char, decltype(&stbi_image_free)> pixels{nullptr, stbi_image_free};
+};
+
+Picture read_picture(const std::filesystem::path& file) {
+  Picture picture;
+  int channels = 0;
+  picture.pixels.reset(stbi_load(file.c_str(), &picture.width, &picture.height, &channels, 3));
+  return picture;
+}
+
+double share_far_off(const Picture& a, const Picture& b) {
+  if (a.width != b.width || a.height != b.height || !a.pixels || !b.pixels) return 1;
+  const std::size_t all = static_cast<std::size_t>(a.width) * static_cast<std::size_t>(a.height);
+  std::size_t far_off = 0;
+  const unsigned char *one = a.pixels.get(), *other = b.pixels.get();
+  for (std::size_t at = 0; at < 3 * all; at += 3) {
+    if (std::abs(one[at] - other[at]) > kFarOff || std::abs(one[at + 1] - other[at + 1]) > kFarOff ||
+        std::abs(one[at + 2] - other[at + 2]) > kFarOff)
+      ++far_off;
+  }
+  return static_cast<double>(far_off) / static_cast<double>(all);
+}
+
+// The player as it is now, beside the approved picture of that name.
+void check_picture(Player& player, int width, int height, const std::string& name) {
+  const std::filesystem::path approved =
+      std::filesystem::path(ACKBOARD_SOURCE_DIR) / "tests/gui/golden" / (name + ".png");
+  const TemporaryFolder folder;
+  const auto drawn = folder.path() / "drawn.png";
+  const std::string fault = write_picture(player, width, height, drawn);
+  if (!fault.empty()) {
+    WARN("no picture can be drawn here: " << fault);
+    return;
+  }
+  if (std::getenv("ACKBOARD_APPROVE") != nullptr) {
+    std::filesystem::create_directories(approved.parent_path());
+    std::filesystem::copy_file(drawn, approved, std::filesystem::copy_options::overwrite_existing);
+  }
+  INFO("drawn differs from approved: " << approved);
+  CHECK(share_far_off(read_picture(approved), read_picture(drawn)) <= kMostFarOff);
+}
+
+// What the command line would open, drawn at 1024x640.
+void check_view(const std::string& name, const std::string& what, const std::string& view,
+                const std::string& theme) {
+  const ImGuiWithoutWindow imgui(1024, 640);
+  Player player;
+  player.settings.theme = theme;
+  player.apply_settings();
+  player.open(what);
+  REQUIRE(player.session.is_open());
+  if (!player.session.go_to_break()) player.session.cursor().go_to(player.session.cursor().end());
+  player.show(view);
+  check_picture(player, 1024, 640, name);
+}
+
+std::string scenario(const std::string& name) {
+  return std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + name + ".json";
+}
+
+}  // namespace
+
+TEST_CASE("the pictures are as they were approved", "[player][picture]") {
+  check_view("two-boards", scenario("mini-board"), "compare", "dark");
+  check_view("story", scenario("mini-board"), "story", "light");
+  check_view("log", scenario("mini-board"), "log", "high-contrast");
+}
+
+// Drawing changes what ImGui knows of the pointer and its fonts, so each picture has a player of its own,
+// which comes to the moment anew.
+TEST_CASE("each moment of three levels is as it was approved, at each size", "[player][picture][stage]") {
+  struct Size {
+    int width, height;
+    const char* theme;
+  };
+  const Size size = GENERATE(Size{390, 844, "dark"}, Size{1024, 768, "light"}, Size{1280, 720, "dark"},
+                             Size{1920, 1080, "high-contrast"});
+  if (kOneIn > 1 && size.width > 390) return;
+  struct StageMoment {
+    const char* level;
+    const char* name;
+    void (*come)(Driver&);
+  };
+  static const auto come_to = [](Driver& driver, What what) {
+    const BoardRun& run = driver.player.stage.run();
+    for (const Beat& beat : driver.player.stage.film().beats()) {
+      if (run.playback.entry(beat.entry).what != what) continue;
+      driver.player.stage.go_to(beat.from + beat.lasts * 2 / 3);
+      return;
+    }
+    FAIL("that does not happen here");
+  };
+  static constexpr StageMoment kMoments[] = {
+      {"delivered-twice", "arrival", [](Driver& d) { d.player.open("delivered-twice"), d.pass(40s); }},
+      {"delivered-twice", "harm",
+       [](Driver& d) {
+         d.player.open("delivered-twice"), d.pass(40s), d.click("lose answer 4"), d.pass(40s);
+       }},
+      {"delivered-twice", "build", [](Driver& d) { d.open_to_build("delivered-twice"); }},
+      {"charged-once", "run",
+       [](Driver& d) {
+         d.open_to_build("charged-once"), d.build_solution(), d.click("next"), come_to(d, What::suppressed);
+       }},
+      {"charged-once", "crash",
+       [](Driver& d) {
+         d.open_to_build("charged-once"), d.build_solution(), d.click("next"), come_to(d, What::effect_done),
+             d.key(Key::space), d.click("crash after 3"), come_to(d, What::rolled_back);
+       }},
+      {"charged-once", "verdict",
+       [](Driver& d) { d.open_to_build("charged-once"), d.build_solution(), d.run_to_verdict(); }},
+      {"somebody-elses-books", "build", [](Driver& d) { d.open_to_build("somebody-elses-books"); }},
+      {"somebody-elses-books", "crash",
+       [](Driver& d) {
+         d.open_to_build("somebody-elses-books"), d.click("next"), come_to(d, What::rolled_back);
+       }},
+      {"somebody-elses-books", "missed",
+       [](Driver& d) { d.open_to_build("somebody-elses-books"), d.run_to_verdict(); }},
+  };
+  for (const StageMoment& moment : kMoments) {
+    Driver driver(static_cast<float>(size.width), static_cast<float>(size.height));
+    driver.player.settings.theme = size.theme;
+    driver.player.apply_settings();
+    moment.come(driver);
+    driver.player.notice.reset();
+    driver.player.stage.set_playing(driver.player.stage.is_playing());
+    check_picture(driver.player, size.width, size.height,
+                  "stage/" + std::string(moment.level) + "-" + moment.name + "-" +
+                      std::to_string(size.width) + "x" + std::to_string(size.height));
+  }
+}
+
+TEST_CASE("a picture with a message moved is told from the approved one", "[player][picture]") {
+  const TemporaryFolder folder;
+  Picture pictures[2];
+  for (int at = 0; at < 2; ++at) {
+    const ImGuiWithoutWindow imgui(1024, 640);
+    Player player;
+    player.open(scenario("mini-board"));
+    player.session.cursor().go_to(kStart + 601ms + std::chrono::microseconds(at == 0 ? 50 : 240));
+    const auto file = folder.path() / (std::to_string(at) + ".png");
+    if (const std::string fault = write_picture(player, 1024, 640, file); !fault.empty()) return;
+    pictures[at] = read_picture(file);
+  }
+  CHECK(share_far_off(pictures[0], pictures[1]) > 0.0005);
+}
+
+}  // namespace ackboard::picture_test

@@ -1,0 +1,148 @@
+// The terms used at work are on the screen in full, at every size and in every language.
+#include <algorithm>
+#include <set>
+
+#include "gui/logic/knobs.hpp"
+#include "gui/logic/step_words.hpp"
+#include "gui/logic/texts.hpp"
+#include "gui/views/screen_text.hpp"
+#include "io/document/patch.hpp"
+#include "io/values/value_parts.hpp"
+#include "tests/gui/driver.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/dice.hpp"
+
+namespace ackboard::terms_test {
+namespace {
+
+// Without spaces, because lines break anywhere.
+std::string squeezed(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
+// Of both pages, if a phone has two.
+std::string text_on_screen(Driver& driver) {
+  std::string text;
+  for (const bool second : {true, false}) {
+    driver.player.stage.shows_second_page = second;
+    driver.frame();
+    for (const std::string& line : lines_on_screen()) text += squeezed(line);
+  }
+  return text;
+}
+
+void check_shows(const std::string& screen, const std::string& words) {
+  INFO(words);
+  CHECK(screen.find(squeezed(words)) != std::string::npos);
+}
+
+Widget widget_named(const Driver& driver, std::string_view name) {
+  const std::vector<Widget>& all = driver.player.ui.widgets;
+  const auto found =
+      std::find_if(all.begin(), all.end(), [&](const Widget& each) { return each.name == name; });
+  REQUIRE(found != all.end());
+  return *found;
+}
+
+void check_cards(Driver& driver) {
+  const Level& level = *driver.player.levels.level();
+  const Board& board = level.untouched.board;
+  const std::string screen = text_on_screen(driver);
+  for (const ChangeRule& rule : level.lesson.may_change) {
+    std::set<std::string> cards;
+    for (const HandlerStep& step : rule.steps) {
+      const StepLine line = step_line(value_from_text(handler_step_text(step)),
+                                      board.parts[index(broker_of(board))].queue_kind);
+      CHECK_FALSE(line.term.empty());
+      for (const std::string& words : {line.title, line.term, line.does}) check_shows(screen, words);
+      CHECK(cards.insert(std::string(line.title).append(line.term).append(line.does)).second);
+    }
+  }
+  for (const Knob& knob : knobs_of(level, driver.player.session)) {
+    check_shows(screen, knob.name());
+    check_shows(screen, knob.means());
+  }
+}
+
+void check_result(Driver& driver) {
+  const Lesson& lesson = driver.player.levels.level()->lesson;
+  const std::string screen = text_on_screen(driver);
+  for (const std::string& words :
+       {lesson.at_work->term, lesson.at_work->meaning, lesson.idea, lesson.debrief.where})
+    check_shows(screen, say(words));
+  for (const std::string& line : lesson.at_work->snippet) check_shows(screen, line);
+  check_shows(screen, driver.player.stage.why().sentence);
+  const Widget card = widget_named(driver, "concept card"), result = widget_named(driver, "result");
+  const float bar = widget_named(driver, "next").from.y;
+  CHECK(card.to.y < bar);
+  CHECK(result.to.y < bar);
+  CHECK((result.to.x <= card.from.x || result.to.y <= card.from.y));
+}
+
+}  // namespace
+
+TEST_CASE("every level names a concept of its own", "[player][stage]") {
+  const LevelPlay play;
+  std::set<std::string> terms;
+  for (const Level& level : play.levels()) {
+    INFO(level.name);
+    REQUIRE(level.lesson.at_work);
+    CHECK(terms.insert(level.lesson.at_work->term).second);
+  }
+}
+
+TEST_CASE("cards, settings and results show their terms in full", "[player][stage][terms]") {
+  const ImVec2 size = GENERATE(ImVec2(360, 740), ImVec2(768, 1024), ImVec2(1024, 768), ImVec2(1280, 800));
+  Driver driver(size.x, size.y);
+  for (std::size_t place = 0; place < level_files().size(); place += kOneIn) {
+    INFO(level_files()[place].name << " at " << size.x);
+    driver.player.open_level(place);
+    driver.player.stage.build();
+    // The shown solution is judged like any board, and its search ends when the level is left.
+    driver.player.show_solution();
+    driver.player.notice.reset();
+    for (const std::string_view language : languages()) {
+      use_language(language);
+      driver.player.stage.build();
+      check_cards(driver);
+      driver.player.stage.play(driver.player.session.shared_run());
+      driver.player.stage.end();
+      driver.player.end_run();
+      check_result(driver);
+    }
+    use_language("en");
+  }
+}
+
+TEST_CASE("with one star the result names the concept, and the blue button leads back to the board",
+          "[player][stage]") {
+  Driver driver(360, 740);
+  driver.open_to_build("charged-once");
+  driver.player.session.set_value({"board", "worker", "handler"},
+                                  value_from_text(R"(["record", "effect", "ack"])"), "");
+  driver.frames(2);
+  driver.run_to_verdict();
+  REQUIRE(driver.player.levels.stars().count() == 1);
+  check_result(driver);
+  const bool goes_on = GENERATE(false, true);
+  driver.click(goes_on ? "onward" : "next");
+  CHECK(driver.player.levels.level()->name == (goes_on ? "poison" : "charged-once"));
+  CHECK(driver.player.stage.act() != Act::verdict);
+}
+
+TEST_CASE("the level list and the ending name the concepts", "[player][stage]") {
+  Driver driver(1280, 800);
+  driver.open_to_build("2");
+  for (const Overlay overlay : {Overlay::levels, Overlay::ending}) {
+    driver.player.overlay = overlay;
+    driver.frames(2);
+    check_shows(text_on_screen(driver), "At-least-once delivery");
+    check_shows(text_on_screen(driver), "Race condition");
+  }
+  driver.click("copy result");
+  const std::string copied = squeezed(ImGui::GetClipboardText());
+  for (const Level& level : driver.player.levels.levels()) check_shows(copied, level.lesson.at_work->term);
+}
+
+}  // namespace ackboard::terms_test

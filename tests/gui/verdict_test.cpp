@@ -1,0 +1,241 @@
+// What the stage says of a run that has ended: the real cause, and the right person.
+#include <algorithm>
+#include <regex>
+#include <set>
+
+#include "gui/logic/document_edit.hpp"
+#include "gui/logic/level_play.hpp"
+#include "gui/logic/verdict_words.hpp"
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/scenario.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::verdict_test {
+namespace {
+
+using testing::contains;
+
+const Level& level_named(std::string_view name) {
+  static const LevelPlay play;
+  return play.levels()[play.find(name).value()];
+}
+
+// Nothing if the handler cannot run.
+std::optional<Variant> with_handler(const Level& level, const Variant& board, const std::string& handler) {
+  const Node file = with_value(variant_file(board, level.name, level.summary, level.seed), "",
+                               {"board", "worker", "handler"}, value_from_text(handler));
+  ReadResult read = read_scenario(document_text(file), {});
+  return read.scenario ? std::optional(std::move(read.scenario->variants.front())) : std::nullopt;
+}
+
+Scene end_of(const BoardRun& run) {
+  Scene scene(run.playback.board());
+  for (const Entry& entry : run.playback.trace()) scene.take(entry);
+  return scene;
+}
+
+std::string why(const Variant& variant) {
+  const BoardRun run(variant, 1);
+  return tell_why(run, end_of(run)).sentence;
+}
+
+std::string why(std::string_view name, const std::string& handler) {
+  return why(with_handler(level_named(name), level_named(name).untouched, handler).value());
+}
+
+// Asks the trace about the payment of one entry. It shares no code with the scene or the debrief.
+class Witness {
+ public:
+  Witness(const BoardRun& run, EntryId moment) : run_(run), at(run.playback.entry(moment)) {}
+
+  [[nodiscard]] std::vector<const Entry*> all(std::string_view what) const {
+    std::vector<const Entry*> found;
+    for (const Entry& entry : run_.playback.trace()) {
+      if (entry.job == at.job && name_of(entry.what) == what) found.push_back(&entry);
+    }
+    return found;
+  }
+  [[nodiscard]] bool is_same_delivery(const Entry* entry) const {
+    return entry->message == at.message && entry->delivery == at.delivery;
+  }
+  [[nodiscard]] const Entry* in_delivery(std::string_view what) const {
+    const std::vector<const Entry*> found = all(what);
+    const auto first =
+        std::find_if(found.begin(), found.end(), [&](const Entry* each) { return is_same_delivery(each); });
+    return first == found.end() ? nullptr : *first;
+  }
+  [[nodiscard]] std::vector<const Entry*> charges() const {
+    std::vector<const Entry*> found = all("applied");
+    for (const Entry* again : all("applied_again")) found.push_back(again);
+    std::erase_if(found, [&](const Entry* each) { return each->detail != money_of(run_.playback.board()); });
+    return found;
+  }
+  [[nodiscard]] bool is(std::string_view what) const { return name_of(at.what) == what; }
+  [[nodiscard]] bool is_charged_once_later() const { return charges().size() == 1 && charges()[0] > &at; }
+  [[nodiscard]] bool never_tried_to_charge() const {
+    const Entry* write = in_delivery("effect_done");
+    return in_delivery("called") == nullptr &&
+           (write == nullptr || write->detail != money_of(run_.playback.board())) && charges().size() == 1 &&
+           !is_same_delivery(charges()[0]);
+  }
+  [[nodiscard]] bool lacks_an_effect() const {
+    return all("applied").size() < run_.playback.board().effects_of(at.job).size();
+  }
+
+ private:
+  const BoardRun& run_;
+
+ public:
+  const Entry& at;
+};
+
+// What a debrief can say, what the trace must then show, and which goals such a cause can explain.
+struct Claim {
+  const char* phrase;
+  bool (*is_true)(const Witness&);
+  std::set<std::string_view> explains{};  // empty: the run meets its goals
+};
+
+const std::vector<Claim>& claims() {
+  using W = const Witness&;
+  const std::set<std::string_view> twice{"duplicates", "jobs_charged_twice"};
+  const std::set<std::string_view> lost{"lost_writes", "applied", "effects", "half_done", "dead_lettered"};
+  static const std::vector<Claim> all{
+      {"found its ID and skipped the charge",
+       [](W w) { return (w.is("suppressed") || w.is("found_completed")) && w.never_tried_to_charge(); }},
+      {"made the second wait",
+       [](W w) { return w.in_delivery("waiting_for_key") != nullptr && w.never_tried_to_charge(); }},
+      {"the bank knew the idempotency key",
+       [](W w) { return w.is("recognized") && w.charges().size() == 1 && w.charges()[0] < &w.at; }},
+      {"skipped only your own writes",
+       [](W w) { return w.in_delivery("suppressed") > w.in_delivery("called"); }},
+      {"was rolled back", [](W w) { return w.is("rolled_back") && w.is_charged_once_later(); }},
+      {"had no ack",
+       [](W w) { return (w.is("returned") || w.is("lease_ended")) && w.is_charged_once_later(); }},
+      {"was redriven", [](W w) { return w.is("redriven") && w.is_charged_once_later(); }},
+      {"deduplication window", [](W w) { return w.is("ignored"); }},
+      {"Heartbeats", [](W w) { return w.is("renewed"); }},
+      {"conditional write skipped", [](W w) { return w.is("kept_newer"); }},
+      {"where you can inspect it",
+       [](W w) { return w.all("dead_lettered").size() > w.all("redriven").size(); }},
+      {"nothing stopped it",
+       [](W w) { return w.charges().size() > 1 && w.charges()[0] < w.in_delivery("attempt_started"); },
+       twice},
+      {"A race condition",
+       [](W w) { return w.charges().size() > 1 && w.charges()[0] > w.in_delivery("attempt_started"); },
+       twice},
+      {"within one delivery",
+       [](W w) { return w.charges().size() > 1 && w.is_same_delivery(w.charges()[0]); }, twice},
+      {"ran out before its charge",
+       [](W w) { return w.is("lease_ended") && w.charges().size() > 1 && w.charges()[0] > &w.at; }, twice},
+      {"the same thing was done twice", [](W w) { return w.is("applied_again"); }, twice},
+      {"was recorded, so",
+       [](W w) { return (w.is("suppressed") || w.is("found_completed")) && w.lacks_an_effect(); }, lost},
+      {"was still claimed", [](W w) { return w.is("claim_busy") && w.lacks_an_effect(); }, lost},
+      {"was acknowledged before",
+       [](W w) { return w.is("settled") && w.in_delivery("suppressed") == nullptr && w.lacks_an_effect(); },
+       lost},
+      {"failed, and went to", [](W w) { return w.is("dead_lettered"); }, lost},
+      {"was thrown away", [](W w) { return w.is("dropped"); }, lost},
+      {"overwrote it", [](W w) { return w.is("overwrote"); }, {"stale"}},
+  };
+  return all;
+}
+
+void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::string>& seen) {
+  const BoardRun run(variant, seed);
+  const Telling told = tell_why(run, end_of(run));
+  const RunReport& report = run.playback.report();
+  INFO(told.sentence);
+  if (is_incorrect(run)) CHECK_FALSE(told.sentence.empty());
+  bool is_checked = false;
+  for (const Claim& claim : claims()) {
+    if (!contains(told.sentence, claim.phrase)) continue;
+    is_checked = true;
+    seen.insert(claim.phrase);
+    const Witness witness(run, told.moment);
+    CHECK(claim.is_true(witness));
+    static const std::regex number("[0-9]+");
+    std::smatch named;
+    REQUIRE(std::regex_search(told.sentence, named, number));
+    CHECK(named.str() == std::to_string(job_number(witness.at.job)));
+    const bool explains = std::any_of(report.goals.begin(), report.goals.end(), [&](const GoalResult& goal) {
+      return !goal.met && claim.explains.contains(goal.goal.measure->name);
+    });
+    CHECK((claim.explains.empty() ? report.met : explains));
+  }
+  // Any other sentence is the engine's own explanation of a missed goal, which has its own tests.
+  if (!is_checked && !told.sentence.empty()) CHECK_FALSE(run.missed.empty());
+}
+
+}  // namespace
+
+TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
+  CHECK(why(level_named("delivered-twice").untouched) ==
+        "Payment 4 came again after Dan had paid, and nothing stopped it.");
+  CHECK(why("delivered-twice", R"(["effect", "effect", "ack"])") ==
+        "The worker charged Ana twice within one delivery of payment 1.");
+  CHECK(why("delivered-twice", R"(["record", "effect", "check", "ack"])") ==
+        "When payment 4 came again, the step “record” found its ID and skipped the charge.");
+  CHECK(why(level_named("two-hands").untouched).starts_with("A race condition"));
+  CHECK(why(level_named("slow-hands").untouched).starts_with("The visibility timeout of payment 1 ran out"));
+  CHECK(why(level_named("the-out-tray").untouched).ends_with("But Cleo had no parcel yet."));
+  CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease ended"));
+}
+
+TEST_CASE("a record that follows the call is not credited with stopping the charge", "[player][stage]") {
+  const Level& level = level_named("opening-day");
+  const std::string handler = R"([{"step": "call", "key": "business_id"}, "begin", "record",
+                                  {"step": "effect", "name": "ledger"}, "commit", "ack"])";
+  const std::string told = why(with_handler(level, level.solution, handler).value());
+  CHECK(contains(told, "the bank knew the idempotency key"));
+  CHECK_FALSE(contains(told, "skipped the charge"));
+}
+
+TEST_CASE("payments that a poison message takes along are explained too", "[player][stage]") {
+  const Level& level = level_named("poison");
+  const auto answer = std::find_if(level.answers.begin(), level.answers.end(),
+                                   [](const Variant& each) { return each.name == "tries-and-queue"; });
+  CHECK(why(*answer).starts_with("Payment 3 failed"));
+  CHECK(why(*answer).ends_with("prefetch buffer of a failing worker: 4, 5."));
+}
+
+TEST_CASE("the cause that a debrief states is the cause in the trace", "[player][stage]") {
+  std::set<std::string> seen;
+  for (const LevelFile& file : level_files()) {
+    const Level& level = level_named(file.name);
+    std::vector<const Variant*> boards{&level.untouched, &level.solution};
+    for (const Variant& answer : level.answers) boards.push_back(&answer);
+    for (const Variant* board : boards) {
+      INFO(level.name << ", " << board->name);
+      check_debrief(*board, level.seed, seen);
+    }
+  }
+  // Every order of the steps that protect the charge and the ledger.
+  const Level& level = level_named("opening-day");
+  std::vector<std::string> steps{R"("begin")", R"("commit")", R"("record")",
+                                 R"({"step": "call", "key": "business_id"})",
+                                 R"({"step": "effect", "name": "ledger"})"};
+  do {
+    std::string handler = "[";
+    for (const std::string& step : steps) handler.append(step) += ", ";
+    handler += R"("ack"])";
+    INFO(handler);
+    if (const auto board = with_handler(level, level.solution, handler))
+      check_debrief(*board, level.seed, seen);
+  } while (std::next_permutation(steps.begin(), steps.end()));
+  CHECK(seen.size() >= 15);
+}
+
+TEST_CASE("counts leave out the second consumer, which the player does not build", "[player][stage]") {
+  const Level& level = level_named("the-out-tray");
+  const BoardRun run(level.solution, level.seed);
+  CHECK(tell_outcome(run, end_of(run)).sentence == "Payment 3 was delivered again, and did no harm.");
+  CHECK(fixed_steps(level) == 5);
+  CHECK(par_words(level_named("delivered-twice")) == "at most 3 steps");
+  CHECK(tell_reach(level_named("slow-hands").solution.board).empty());
+}
+
+}  // namespace ackboard::verdict_test

@@ -1,0 +1,122 @@
+// Problems, progress and plain text on a terminal.
+#include <algorithm>
+#include <chrono>
+#include <iostream>
+#include <sstream>
+#include <thread>
+
+#include "cli/problems.hpp"
+#include "cli/progress.hpp"
+#include "cli/terminal.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::cli_text_test {
+namespace {
+
+Console watched(std::ostream& terminal) {
+  return {.in = std::cin, .out = terminal, .error = terminal, .progress = ProgressShown::in_place};
+}
+
+}  // namespace
+
+TEST_CASE("a problem names its place, and shows the line with a caret") {
+  const Problem problem{{2, 4}, "board.a", "Expected a number.", "b"};
+  CHECK(problems_text("x.json", {problem}, "{\n\t\t\"a\": 1\n}", {}) ==
+        "x.json:2:4: board.a: Expected a number (did you mean \"b\"?)\n"
+        "  2 |   \"a\": 1\n"
+        "         ^\n");
+  CHECK(problems_text("x.json", {{{}, "board.a", "Wrong.", ""}}, "{}", {}) == "x.json: board.a: Wrong.\n");
+}
+
+TEST_CASE("a very long line is cut to what is near the problem") {
+  const std::string source = std::string(5000, 'x') + "!" + std::string(5000, 'y');
+  const std::string text =
+      problems_text("x", {{{1, 5001}, "", "Wrong.", ""}}, source, {.colour = false, .columns = 60});
+  CHECK(longest_line(text) <= 60);
+  std::istringstream lines(text);
+  std::string shown;
+  std::string caret;
+  std::getline(lines, shown);
+  std::getline(lines, shown);
+  std::getline(lines, caret);
+  CHECK(shown[caret.find('^')] == '!');
+}
+
+TEST_CASE("problems are found in one walk over the text, and an excerpt has the line it belongs to") {
+  const std::vector<Problem> problems{
+      {{1, 2}, "", "One.", ""}, {{3, 1}, "", "Two.", ""}, {{2, 1}, "", "Three.", ""}};
+  // Each way to end a line, and a byte order mark, which takes no column.
+  const std::string text = problems_text("x", problems, "\xEF\xBB\xBFone\r\ntwo\rthree\n", {});
+  CHECK(text ==
+        "x:1:2: One.\n  1 | one\n       ^\n"
+        "x:3:1: Two.\n  3 | three\n      ^\n"
+        "x:2:1: Three.\n  2 | two\n      ^\n");
+}
+
+TEST_CASE("of very many problems twenty are shown, and how many more there are") {
+  const std::vector<Problem> problems(1'052, Problem{{1, 1}, "a", "Wrong.", ""});
+  const std::string text = problems_text("x", problems, "{}", {});
+  CHECK(text.ends_with("\nx: and 1,032 more errors\n"));
+  CHECK(std::count(text.begin(), text.end(), '\n') == 3 * 20 + 1);
+}
+
+TEST_CASE("text from a file cannot steer the terminal") {
+  CHECK(printable("a\x1b[31mb\nc\x7f") == "a [31mb c ");
+  CHECK(printable("\xFF") == "\xEF\xBF\xBD");
+  CHECK(printable("caf\xC3\xA9 \xE2\x80\xAE") == "caf\xC3\xA9  ");
+  CHECK(printable("\xC2\x9B\xD8\x9C\xE2\x80\x8F\xE2\x81\xA6") == "    ");
+  CHECK(in_quotes("\x1b\xC2\x9B\xE2\x80\xAE") == R"("\u001b\u009b\u202e")");
+}
+
+TEST_CASE("text is broken at spaces, and inside a word only where it must") {
+  CHECK(wrapped("one two three", 7) == std::vector<std::string>{"one two", "three"});
+  CHECK(wrapped("abcdefgh i", 5) == std::vector<std::string>{"abcde", "fgh i"});
+  CHECK(wrapped("", 5) == std::vector<std::string>{""});
+  CHECK(paragraph("- ", "one two three", 9) == "- one two\n  three\n");
+}
+
+TEST_CASE("progress moves within a run, and never back") {
+  CHECK(progress_text(0, 500, 1, 3) == "[##########..........] run 1 of 1, 3 s");
+  CHECK(progress_text(1, 500, 2, 3) == "[###############.....] run 2 of 2, 3 s");
+  std::ostringstream slow;
+  {
+    ProgressBar bar(watched(slow), 1);
+    bar.run_advanced(1, 2);
+    bar.run_advanced(1, 4);
+    std::this_thread::sleep_for(std::chrono::milliseconds(1200));
+  }
+  CHECK(contains(slow.str(), "[##########..........] run 1 of 1"));
+}
+
+TEST_CASE("a line of progress gives up its last clauses, and then its bar, to fit") {
+  const std::string line =
+      "[##..................] 1,234 of about 9,800 schedules, 411/s, 3 s, variant 1 of 2";
+  CHECK(fitted_progress(line, 81) == line);
+  CHECK(fitted_progress(line, 80) == "[##..................] 1,234 of about 9,800 schedules, 411/s, 3 s");
+  CHECK(fitted_progress(line, 50) == "1,234 of about 9,800 schedules");
+  CHECK(fitted_progress(line, 7) == "1,234");
+}
+
+TEST_CASE("progress is shown only after a second, and leaves nothing behind") {
+  CHECK(progress_text(2, 0, 4, 3) == "[##########..........] run 3 of 4, 3 s");
+  std::ostringstream quick;
+  { ProgressBar bar(watched(quick), 2); }
+  CHECK(quick.str().empty());
+  std::ostringstream slow;
+  {
+    ProgressBar bar(watched(slow), 2);
+    std::this_thread::sleep_for(std::chrono::milliseconds(1200));
+  }
+  CHECK(contains(slow.str(), "run 1 of 2, 1 s"));
+  CHECK(slow.str().ends_with("\r\x1b[K"));
+}
+
+TEST_CASE("a log gets a line of progress every 5 seconds, and after minutes less often") {
+  using namespace std::chrono_literals;
+  CHECK(pause_between_lines(0ms) == 5s);
+  CHECK(pause_between_lines(2min) == 12s);
+  CHECK(pause_between_lines(10h) == 1min);
+}
+
+}  // namespace ackboard::testing::cli_text_test

@@ -1,0 +1,140 @@
+// Verdicts, product terms, definitions and stated simplifications in the text of the commands.
+#include <cstddef>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/measure_terms.hpp"
+#include "cli/product_wording.hpp"
+#include "io/scenario/scenario.hpp"
+#include "io/text/say.hpp"
+#include "sim/queues/products.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::cli_wording_test {
+namespace {
+
+// The consumer's name is one of the words that product terms replace.
+std::string product_board(std::string_view product) {
+  return R"({"version": 1, "name": "terms", "board": {
+      "users": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker", "product": ")" +
+         std::string(product) + R"("}, "lease": {"kind": "worker", "handler": ["effect", "ack"]}},
+    "links": [{"from": "users", "to": "queue", "protocol": "http2"},
+              {"from": "queue", "to": "lease", "protocol": "http2"}],
+    "faults": [{"kind": "crash", "part": "lease", "after": "effect", "job": 1}], "goals": {"duplicates": "none"}})";
+}
+
+std::multiset<std::size_t> places_of(std::string_view phrase) {
+  std::multiset<std::size_t> places;
+  for (std::size_t at = 0; at < phrase.size(); ++at) {
+    if (place_at(phrase, at) > 0) places.insert(place_at(phrase, at));
+  }
+  return places;
+}
+
+}  // namespace
+
+TEST_CASE("the first word of a result agrees with the exit status") {
+  const auto verdict = [](const std::string& command, std::vector<std::string> options) {
+    options.insert(options.begin(), {command, mini_board()});
+    const Answer answer = ackboard_says(options);
+    return answer.out.substr(0, answer.out.find(':')) + " " + std::to_string(answer.status);
+  };
+  CHECK(verdict("run", {}) == "PASS 0");
+  CHECK(verdict("run", {"--set", "goals.deliveries=1"}) == "FAIL 1");
+  CHECK(verdict("run", {"--variant", "id-check", "--set", "goals={}"}) == "INCONCLUSIVE 3");
+  CHECK(verdict("search", {"--faults", "1"}) == "PASS 0");
+  CHECK(verdict("search", {"--faults", "1", "--variant", "id-check", "--variant", "every-delivery"}) ==
+        "FAIL 1");
+  CHECK(verdict("search", {"--kinds", "disconnect"}) == "INCONCLUSIVE 3");
+  CHECK(verdict("search", {"--max-schedules", "9"}) == "INCONCLUSIVE 5");
+  CHECK(verdict("check", {}) == "PASS 0");
+}
+
+TEST_CASE("explanations use the terms of the product and keep the user's names") {
+  for (const std::string command : {"run", "explain"}) {
+    const Answer answer = ackboard_says({command, "-"}, product_board("sqs-standard"));
+    INFO(answer.out << answer.error);
+    CHECK(says(answer.out, ": lease crashed at "));
+    CHECK(says(answer.out, "so its visibility timeout expired at "));
+    CHECK(says(answer.out, "send the delete request after the commit"));
+  }
+  CHECK(say("a lease") == "a lease");  // only while a command explains
+}
+
+TEST_CASE("every broker product has terms of its own") {
+  for (const std::string_view product : queue_product_names()) {
+    CAPTURE(product);
+    const ReadResult read = read_scenario(product_board(product), {});
+    REQUIRE(read.scenario);
+    CHECK_FALSE(terms_of(read.scenario.value().variants.front().board).family.empty());
+  }
+}
+
+TEST_CASE("every reworded phrase is one that stories use, and keeps its values") {
+  std::string catalog = file_text(source_path("gui/texts/id.po"));
+  for (auto at = catalog.find("\"\n\""); at != std::string::npos; at = catalog.find("\"\n\"", at))
+    catalog.erase(at, 3);
+  for (const StoryPhrase& phrase : story_phrases()) {
+    CAPTURE(phrase.story);
+    CHECK(contains(catalog, "msgid \"" + std::string(phrase.story) + "\"\n"));
+    CHECK(places_of(phrase.command) == places_of(phrase.story));
+    CHECK_FALSE(contains(in_terms(phrase.command, {}), "<"));
+  }
+}
+
+TEST_CASE("measures that do not explain themselves are defined") {
+  const std::vector<std::string> definitions =
+      measure_definitions({find_measure_kind("duplicates"), find_measure_kind("half_done"),
+                           find_measure_kind("duplicates of charge")});
+  REQUIRE(definitions.size() == 2);
+  CHECK(definitions[0].starts_with("Half done: "));
+  CHECK(definitions[1] ==
+        R"(Duplicates of charge: counts only the effect "charge". "Duplicates" counts every effect.)");
+}
+
+TEST_CASE("a provider that hosts the handler is stated once, but not when quiet or as an annotation") {
+  const std::string line =
+      "  - Provider \"payments\" hosts the handler, so a rollback undoes its charge, unlike a real charge.\n";
+  for (const std::string command : {"run", "search", "check"}) {
+    const Answer answer = ackboard_says({command, mini_board()});
+    CHECK(answer.status == 0);
+    CHECK(contains(answer.out, line));
+    CHECK(answer.out.find("rollback") == answer.out.rfind("rollback"));
+  }
+  CHECK_FALSE(
+      contains(ackboard_says({"check", source_path("scenarios/charge-at-a-provider.json")}).out, "rollback"));
+  const Answer quiet =
+      ackboard_says({"run", mini_board(), "--quiet", "--report", "github=-", "--set", "goals.deliveries=1"});
+  CHECK(quiet.status == 1);
+  CHECK_FALSE(contains(quiet.out + quiet.error, "hosts the handler"));
+  const TemporaryFolder folder;
+  std::filesystem::copy_file(mini_board(), folder.file("a.json"));
+  std::filesystem::copy_file(mini_board(), folder.file("b.json"));
+  for (const std::string command : {"run", "check"})
+    CHECK(says(ackboard_says({command, folder.path().string()}).out,
+               "and 1 other file, a provider hosts the handler"));
+}
+
+TEST_CASE("reports that would overwrite each other or the baseline are rejected before anything is written") {
+  const TemporaryFolder folder;
+  const std::string scenario = folder.file("scenario.json"), report = folder.file("report");
+  std::filesystem::copy_file(mini_board(), scenario);
+  std::filesystem::create_symlink("report", folder.file("link"));
+  for (const std::string& other : {report, folder.file("./report"), folder.file("link")}) {
+    CAPTURE(other);
+    CHECK(ackboard_says({"run", scenario, "--report", "csv=" + report, "--report", "json=" + other}).status ==
+          2);
+    CHECK_FALSE(std::filesystem::exists(report));
+  }
+  REQUIRE(ackboard_says({"run", scenario, "--report", "json=" + report}).status == 0);
+  CHECK(ackboard_says({"run", scenario, "--baseline", report, "--report", "csv=" + report}).status == 2);
+  CHECK(ackboard_says({"run", scenario, "--baseline", report, "--report", "json=" + report}).status == 0);
+}
+
+}  // namespace ackboard::testing::cli_wording_test

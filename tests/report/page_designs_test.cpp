@@ -1,0 +1,63 @@
+// What `ackboard page` shows of webhook senders, claims, entities and time limits.
+#include <string>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::page_designs_test {
+namespace {
+
+std::string page_of_incident(const std::string& name) {
+  const TemporaryFolder folder;
+  const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/incidents/" + name + ".json";
+  const Answer answer = ackboard_says({"page", file, "--single", folder.file("page.html")});
+  INFO(answer.error);
+  REQUIRE(answer.status == 0);
+  return file_text(folder.file("page.html"));
+}
+
+}  // namespace
+
+TEST_CASE("a page puts a provider's events between the provider and their endpoint", "[page]") {
+  const std::string page = page_of_incident("webhook-before-the-order");
+  CHECK(contains(page, "1 payment was left half done"));
+  const std::size_t arrow = page.find("↓ an event for each charge at bank");
+  CHECK(page.find(">Bank<") < arrow);
+  CHECK(arrow < page.find(">Endpoint<"));
+  CHECK(contains(page, "attempts for each event"));
+}
+
+TEST_CASE("a page names a stale entity, a claim, and an acknowledgment that came too late", "[page]") {
+  CHECK(contains(page_of_incident("older-event-overwrites"), "1 entity ended with an old value"));
+  CHECK(contains(page_of_incident("marker-released-on-error"), ">claim</text>"));
+  const std::string renewal = page_of_incident("renewal-has-an-end");
+  CHECK(contains(renewal, "until the worker stops renewing a lease"));
+  CHECK(contains(renewal, "acknowledgment ignored"));
+  CHECK_FALSE(contains(renewal, "acknowledgment lost"));
+}
+
+TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
+  const TemporaryFolder folder;
+  const auto page_of = [&](const std::string& name, const std::string& setting) {
+    const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + name + ".json";
+    REQUIRE(ackboard_says({"page", file, "--set", setting, "--single", folder.file("page.html")}).status ==
+            0);
+    return file_text(folder.file("page.html"));
+  };
+  const std::string prefetched = page_of("mini-board", "board.payments.prefetch=3");
+  CHECK(contains(prefetched, "1 card was charged twice after one lost acknowledgment"));
+  CHECK(contains(
+      prefetched,
+      "The 13 deliveries are 10 first deliveries and 3 redeliveries. A lost acknowledgment closed its "
+      "connection, so the broker redelivered all that was unacknowledged on it: payments 4, 5 and 6. "
+      "The consumer had prefetched payments 5 and 6, but had not started the work."));
+  CHECK(contains(prefetched, "Completion time runs from the start until every payment"));
+  CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"), "unacknowledged on it: payment 4.</p>"));
+  CHECK(contains(page_of("idempotent-consumer", "board.users.jobs=100"),
+                 "The 110 deliveries are 100 first deliveries and 10 redeliveries. The broker redelivered 10 "
+                 "payments when a lease (visibility timeout) ended.</p>"));
+}
+
+}  // namespace ackboard::testing::page_designs_test

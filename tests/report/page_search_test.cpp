@@ -1,0 +1,114 @@
+// What `ackboard page` says about a search, and about the faults that a search adds.
+#include <string>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/inbox_scenario.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::page_search_test {
+namespace {
+
+std::string page_of(const std::string& file, const std::string& input = "") {
+  const TemporaryFolder folder;
+  const Answer answer = ackboard_says({"page", file, "--single", folder.file("page.html")}, input);
+  INFO(answer.error);
+  REQUIRE(answer.status == 0);
+  return file_text(folder.file("page.html"));
+}
+
+std::string page_of(const InboxScenario& scenario) { return page_of("-", scenario.text()); }
+
+// Empty if the page has no such section.
+std::string search_section(const std::string& page) {
+  const std::size_t from = page.find("<h2 id=\"q\">");
+  return from == std::string::npos ? "" : page.substr(from, page.find("</section>", from) - from);
+}
+
+}  // namespace
+
+TEST_CASE("a page lists the margins of a variant that passes its search", "[page]") {
+  const std::string section = search_section(page_of(InboxScenario{}));
+  CHECK(contains(section, "pass</span>: no goal is violated by 36 single faults, nor by "));
+  CHECK(contains(section, "<li>Safe while a client retries within 1 h; then db has forgotten"));
+  CHECK(contains(section, "<li>The search found no other limit below 30 d.</li>"));
+  CHECK(contains(section, "client retries within 10 min"));
+}
+
+TEST_CASE("a page names the fault that breaks a variant whose run passes", "[page]") {
+  const std::string section = search_section(page_of(InboxScenario{.keys_kept_for = "1 min"}));
+  CHECK(contains(section, "fail</span>: a single fault violates the goal “Duplicates: none”"));
+  CHECK(contains(section, "<li>ask for job 1 again after 61 s</li>"));
+  CHECK_FALSE(contains(section, "Safe while"));
+}
+
+TEST_CASE("the search of a page uses the scenario's assumptions", "[page]") {
+  const std::string page =
+      page_of(InboxScenario{.file = R"("search": {"assume": {"retry_within": "1 d"}},)"});
+  CHECK(contains(search_section(page), "fail</span>"));
+}
+
+TEST_CASE("a page says when the search fails only with more jobs", "[page]") {
+  const std::string page =
+      page_of(InboxScenario{.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"});
+  CHECK(contains(search_section(page), "“Order kept: yes”, with 2 jobs at once"));
+}
+
+TEST_CASE("a page does not search a large board, and gives the command", "[page]") {
+  const std::string section = search_section(page_of(idempotent_consumer()));
+  CHECK(contains(section, "No search ran"));
+  CHECK(contains(
+      section,
+      "<code>ackboard search idempotent-consumer.json --variant id-check --seed 1 --faults 1</code>"));
+  CHECK_FALSE(contains(section, "every-delivery"));  // its run fails already
+}
+
+TEST_CASE("a label in the search section stays text", "[page][large]") {
+  const std::string page =
+      page_of(InboxScenario{.file = R"("variants": {"a": {"label": "<b>{{title}}"}, "b": {}},)"});
+  CHECK(contains(search_section(page), "<h3>&lt;b&gt;{{title}}</h3>"));
+}
+
+TEST_CASE("the HTML report of a run does not search", "[page]") {
+  const TemporaryFolder folder;
+  REQUIRE(ackboard_says({"run", mini_board(), "--report", "html=" + folder.file("report.html")}).status == 0);
+  const std::string page = file_text(folder.file("report.html"));
+  CHECK(contains(page, "Measured with"));
+  CHECK(search_section(page).empty());
+}
+
+TEST_CASE("the story on a page tells a freeze, a pause and a delayed return", "[page]") {
+  const std::string frozen = page_of(InboxScenario{
+      .queue = R"("redelivery": "lease", "lease": "5 s",)",
+      .file = R"("faults": [{"kind": "freeze", "part": "worker", "at": "5 ms", "for": "8 s"}],)",
+      .protocol = "http2"});
+  CHECK(contains(frozen, ">The worker freezes<"));
+  CHECK(contains(frozen, ">frozen<"));
+  CHECK_FALSE(contains(frozen, ">crashed<"));
+
+  const std::string paused = page_of(InboxScenario{
+      .file =
+          R"("faults": [{"kind": "slow", "part": "worker", "before": "commit", "by": "3 s", "job": 1}],)"});
+  CHECK(contains(paused, "before the step “commit”"));
+
+  const std::string returned = page_of(
+      InboxScenario{.queue = R"("redelivery": "lease", "lease": "5 s", "returns_after": "1 min",)",
+                    .file = R"("faults": [{"kind": "fail", "part": "worker", "step": "effect", "job": 1}],)",
+                    .protocol = "http2"});
+  CHECK(contains(returned, "given it back with a delay"));
+  CHECK_FALSE(contains(returned, "within the lease"));
+}
+
+TEST_CASE("a duplicate of another effect does not count as a third charge", "[page]") {
+  const std::string page = page_of("-", R"({"version": 1, "name": "two-effects",
+    "board": {"shop": {"kind": "users", "jobs": 1, "arrivals": "at once"}, "queue": {"kind": "broker"},
+              "worker": {"kind": "worker", "handler": ["call", {"step": "effect", "name": "ledger"}, "ack"]},
+              "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [{"kind": "crash", "part": "worker", "after": "effect", "job": 1}], "goals": {"duplicates": "none"}})");
+  CHECK(contains(page, "1 card was charged twice after one crash</title>"));
+}
+
+}  // namespace ackboard::testing::page_search_test

@@ -1,0 +1,237 @@
+// docs/fidelity.md is what the comparisons of these tests found.
+#include "tests/sim/fidelity/fidelity.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <cstdlib>
+#include <fstream>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tests/sim/fidelity/real_broker.hpp"
+#include "tests/sim/fidelity/real_lease_offset.hpp"
+#include "tests/sim/fidelity/real_redis.hpp"
+#include "tests/sim/fidelity/real_workers.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+
+namespace ackboard::fidelity_test {
+namespace {
+
+using fidelity::Compared;
+using fidelity::Finding;
+
+// A system that was recorded.
+struct System {
+  std::string_view name;
+  std::string_view recorded_on;
+  bool is_real;          // false for an emulator or a mock
+  std::size_t recorded;  // the data files hold only the recordings that are compared
+};
+
+constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
+                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 186};
+constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
+constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
+constexpr System kRedisCache{"Redis as a cache", "Real server: 7.0.15", true, 25};
+constexpr System kBeanstalkd{"beanstalkd", "Real server: 1.12", true, 28};
+constexpr System kSqs{"Amazon SQS", "**Emulator**: fauxqs 1.9.2", false, 12};
+constexpr System kKafka{"Kafka", "**Mock broker**: the librdkafka 2.0.2 client with its mock cluster", false,
+                        45};
+constexpr const System* kSystems[] = {&kRabbitMq,   &kJetStream, &kRedis, &kRedisCache,
+                                      &kBeanstalkd, &kSqs,       &kKafka};
+
+const System* system_of(std::string_view id) {
+  if (id.starts_with("JS.")) return &kJetStream;
+  if (id.starts_with("RS.")) return &kRedis;
+  if (id.starts_with("RC.")) return &kRedisCache;
+  if (id.starts_with("BS.")) return &kBeanstalkd;
+  if (id.starts_with("SQ.")) return &kSqs;
+  if (id.starts_with("KA.") || id.starts_with("KG.") || id.starts_with("KP.")) return &kKafka;
+  return &kRabbitMq;
+}
+
+// Recordings that no test compares.
+struct LeftOut {
+  const System* system;
+  std::size_t records;
+  const char* what;
+  const char* why;
+};
+
+constexpr LeftOut kLeftOut[] = {
+    {&kRabbitMq, 3,
+     "A quorum queue that accepts an unconfirmed burst beyond its length limit; per-message TTL; a retry "
+     "queue",
+     "The model overshoots a limit by a fixed count and has one TTL per broker."},
+    {&kRabbitMq, 10, "What was on disk when the broker was killed just after a publish or acknowledgment",
+     "The model has only the two ends of this race: confirmed messages survive, unconfirmed ones do not."},
+    {&kRabbitMq, 4, "`basic.recover`; acknowledging twice", "Simulated handlers do neither."},
+    {&kRabbitMq, 4,
+     "Transaction races without a unique index, decided in microseconds; a lock on another row",
+     "The model gives one outcome per event order and locks only the key."},
+    {&kRabbitMq, 7, "Size and write time of deduplication rows",
+     "No count depends on them; set times with `takes`."},
+    {&kRabbitMq, 1, "Nacks in a custom order", "A simulated handler nacks only its current delivery."},
+    {&kRabbitMq, 1, "A client killed in the middle of a write", "Simulated crashes fall between steps."},
+    {&kRabbitMq, 2, "Unroutable dead letters", "A simulated dead-letter queue accepts every message."},
+    {&kJetStream, 7,
+     "Recreated, late or successive consumers; in-memory streams; a delayed NAK that is pending",
+     "Simulated consumers exist from the start; the other cases have no comparison."},
+    {&kRedis, 10,
+     "Trimming, deleted consumers, history reads, late groups, explicit IDs, restarts, effects in Redis",
+     "The model has no such commands; the restart has no comparison."},
+    {&kBeanstalkd, 3, "Buried and delayed jobs; `DEADLINE_SOON`", "The model has none of these."},
+    {&kSqs, 2, "FIFO message groups and deduplication IDs",
+     "`message_groups` and `drops_repeats_for` model them, but no test compares these recordings."},
+    {&kKafka, 2, "A clean close; offsets stored in a database",
+     "Simulated processes stop only by crashing, and commit offsets to the broker."},
+    {&kKafka, 9, "Failed or custom commits; offset resets; offsets out of range",
+     "A simulated consumer commits only what it acknowledged; the other cases have no comparison."},
+    {&kKafka, 4, "Producers that crash, reorder messages or use another hash",
+     "Simulated users do not crash, send in order and use murmur2."},
+};
+
+constexpr const char* kLimits = R"(
+- Nothing was measured on AWS, on a real Kafka broker, or on Service Bus, Pub/Sub, Celery or RabbitMQ 4.x. Those models follow the
+  products' documentation; the [reference](reference.md#products) gives each source. Kafka transactions were not measured.
+- No webhook sender, Lambda function or DynamoDB table was measured. They follow their documentation and Powertools' source.
+- Redis was killed as a process, on one node. A power failure or a failover can also lose keys that an append-only file keeps here.
+- Every payment provider in these recordings is a mock.
+- The model was developed against these recordings. They guard against regressions, but they are not an independent validation.
+
+## Measured behaviour
+
+Each recording is a small client that loses, crashes or repeats something at a known point. The setups and results are in
+[real-broker.json](../tests/data/real-broker.json), [real-lease-offset.json](../tests/data/real-lease-offset.json) and
+[real-redis.json](../tests/data/real-redis.json), which [a script](../tests/recorders/record_redis.py) records again.
+Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
+A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
+`p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
+)";
+
+// The IDs of all measured recordings that a comparison checked.
+std::set<std::string> measured_ids(const std::vector<Finding>& findings) {
+  std::set<std::string> ids;
+  for (const Finding& finding : findings) {
+    if (finding.is_derived) continue;
+    for (const auto& record : finding.records) ids.insert(record.first);
+  }
+  return ids;
+}
+
+std::size_t count_of(const System* system, const std::set<std::string>& ids) {
+  return static_cast<std::size_t>(std::count_if(
+      ids.begin(), ids.end(), [system](const std::string& id) { return system_of(id) == system; }));
+}
+
+std::string summary(const std::set<std::string>& ids) {
+  std::size_t recorded = 0;
+  std::size_t real = 0;
+  std::string table = "\n| System | Recorded on | Compared | Recorded |\n| --- | --- | --- | --- |\n";
+  for (const System* system : kSystems) {
+    const std::size_t compared = count_of(system, ids);
+    recorded += system->recorded;
+    if (system->is_real) real += compared;
+    table += "| " + std::string(system->name) + " | " + std::string(system->recorded_on) + " | " +
+             std::to_string(compared) + " | " + std::to_string(system->recorded) + " |\n";
+  }
+  return "# Fidelity\n\nThe tests compare the simulator with **" + std::to_string(ids.size()) + " of " +
+         std::to_string(recorded) +
+         " recordings** of brokers, PostgreSQL and Redis, and fail on a mismatch.\nOf those compared, " +
+         std::to_string(real) + " come from real servers and " + std::to_string(ids.size() - real) +
+         " from an emulator or a mock broker. The tests generate this page.\n" + table;
+}
+
+// The first three values of a recording.
+std::string example_of(const std::vector<Compared>& values) {
+  std::string text;
+  for (std::size_t at = 0; at < std::min<std::size_t>(values.size(), 3); ++at) {
+    const Compared& each = values[at];
+    text += (text.empty() ? "" : "; ") + each.what + ": `" + each.real + "`";
+    if (!each.is_exact) text += " (" + each.simulated + ")";
+  }
+  return text;
+}
+
+// The comparisons whose first recording is of this system.
+std::string rules_table(const std::vector<Finding>& findings, const std::string& title,
+                        const std::set<const System*>& systems) {
+  std::string text =
+      "\n### " + title +
+      "\n\n| Behaviour | Recordings | Example | Recorded values |\n| --- | --- | --- | --- |\n";
+  for (const Finding& finding : findings) {
+    const auto& [id, values] = *finding.records.begin();
+    if (finding.is_derived || !systems.contains(system_of(id))) continue;
+    std::string rule = finding.rule;
+    rule.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(rule.front())));
+    text += "| " + rule + " | " + std::to_string(finding.records.size()) + " | `" + id + "` | " +
+            example_of(values) + " |\n";
+  }
+  return text;
+}
+
+std::string left_out_section() {
+  std::string text =
+      "\n## Recordings that are not compared\n\nThese recordings are not in the repository.\n\n"
+      "| System | Recordings | Subject | Reason |\n| --- | --- | --- | --- |\n";
+  for (const LeftOut& each : kLeftOut)
+    text += "| " + std::string(each.system->name) + " | " + std::to_string(each.records) + " | " + each.what +
+            " | " + each.why + " |\n";
+  return text;
+}
+
+std::string derived_section(const std::vector<Finding>& findings) {
+  std::size_t variants = 0;
+  for (const Finding& finding : findings) variants += finding.is_derived ? finding.records.size() : 0;
+  return "\n## Derived counts, not measured\n\n"
+         "The scenarios in [scenarios/incidents](../scenarios/incidents) model reported production failures; "
+         "each file names its source.\n"
+         "For " +
+         std::to_string(variants) +
+         " of their variants, [a test](../tests/scenarios/incidents_test.cpp) checks the deliveries, "
+         "effects, dead "
+         "letters and lost writes.\n"
+         "The expected values are derived from each system's rules. They are not recordings, and the figures "
+         "above exclude them.\n";
+}
+
+std::string page() {
+  const std::vector<Finding> findings = fidelity::findings();
+  return summary(measured_ids(findings)) + kLimits +
+         rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) +
+         rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
+                     {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
+         rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
+         rules_table(findings, "Redis as a cache", {&kRedisCache}) + left_out_section() +
+         real_workers::markdown() + derived_section(findings);
+}
+
+}  // namespace
+
+TEST_CASE("each record of a real broker is compared or left out for a reason", "[large]") {
+  const std::set<std::string> compared = measured_ids(fidelity::findings());
+  std::set<std::string> stored;
+  for (const std::string& id : real_broker::ids_of_file()) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_lease_offset::kFile)) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_redis::kFile)) stored.insert(id);
+  CHECK(compared == stored);
+  for (const System* system : kSystems) {
+    INFO(system->name);
+    std::size_t left_out = 0;
+    for (const LeftOut& each : kLeftOut) left_out += each.system == system ? each.records : 0;
+    CHECK(count_of(system, compared) + left_out == system->recorded);
+  }
+}
+
+TEST_CASE("the page on fidelity is current", "[large]") {
+  const std::string path = testing::source_path("docs/fidelity.md");
+  const std::string text = page();
+  if (std::getenv("ACKBOARD_WRITE_DOCS") != nullptr) std::ofstream(path) << text;
+  INFO("docs/fidelity.md is stale. To refresh it: ACKBOARD_WRITE_DOCS=1 ./dev test \"the page on fidelity\"");
+  CHECK((testing::file_text(path) == text));
+}
+
+}  // namespace ackboard::fidelity_test

@@ -1,0 +1,106 @@
+// What must hold of every board, on thousands of random ones. The long tier goes through a hundred thousand.
+#include <set>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/properties.hpp"
+
+namespace ackboard::property_test {
+namespace {
+
+constexpr std::uint64_t kBoards = 6000, kBoardsWithTopics = 3000, kOthers = 2000, kDesignBoards = 1000;
+
+enum class Of { safe_queues, queues, chains };
+
+// Queues may lose messages by their limits; along a chain handlers tell others.
+void must_hold(Property property, Of what = Of::queues) {
+  const auto try_all = [property](std::uint64_t from, std::uint64_t boards) {
+    for (std::uint64_t number = from; number < from + boards; number += kOneIn) {
+      const std::string wrong = broken(property, number);
+      if (!wrong.empty()) FAIL(wrong);
+    }
+  };
+  try_all(0, kBoards);
+  try_all(kTopics, kBoardsWithTopics);
+  try_all(kDesigns, kDesignBoards);
+  if (what != Of::safe_queues) try_all(kLimits, kOthers);
+  if (what != Of::chains) return;
+  try_all(kChains, kOthers);
+  for (const std::uint64_t family : {std::uint64_t{0}, kTopics, kLimits, kChains})
+    try_all(kPauses + family, kOthers / 8);
+}
+
+}  // namespace
+
+TEST_CASE("every run of a random board ends and its books balance") {
+  must_hold(run_ends_and_books_balance, Of::chains);
+}
+
+TEST_CASE("the same seed gives the same run") { must_hold(same_seed_gives_same_run, Of::chains); }
+
+TEST_CASE("a simulation that was reset runs as a fresh one") {
+  must_hold(reset_gives_what_fresh_gives, Of::chains);
+}
+
+TEST_CASE("a copy of a run goes on as the run does") { must_hold(copy_goes_on_as_the_run, Of::chains); }
+
+TEST_CASE("going event by event gives what running gives") {
+  must_hold(stepping_gives_what_running_gives, Of::chains);
+}
+
+TEST_CASE("what is kept of a run changes nothing in it") {
+  must_hold(keeping_a_trace_changes_nothing, Of::chains);
+}
+
+TEST_CASE("a record that is committed with its effect stops every repeat and loses nothing") {
+  must_hold(record_with_its_effect_stops_every_repeat, Of::safe_queues);
+}
+
+TEST_CASE("a claim that never expires and is never released stops every repeat") {
+  for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; number += kOneIn)
+    REQUIRE(broken(lasting_claim_stops_every_repeat, number).empty());
+}
+
+TEST_CASE("the random designs use every event of webhooks, claims, time limits, order and load", "[large]") {
+  std::set<std::string_view> seen;
+  for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; ++number) {
+    const Sample sample(number);
+    Simulation simulation(sample.board);
+    simulation.run(sample.options());
+    for (const Entry& entry : simulation.trace()) seen.insert(name_of(entry.what));
+  }
+  for (const EventKind& kind : event_kinds()) {
+    INFO(kind.name);
+    if (kind.what >= What::send_failed) CHECK(seen.contains(kind.name));
+  }
+}
+
+TEST_CASE("all properties hold on twenty thousand random designs", "[long]") {
+  for (std::uint64_t number = kDesigns; number < kDesigns + 20'000; ++number) {
+    for (const Property property : all_properties()) {
+      const std::string wrong = broken(property, number);
+      if (!wrong.empty()) FAIL_CHECK(wrong);
+    }
+  }
+}
+
+TEST_CASE("another handler meets the same arrivals and the same latencies") {
+  must_hold(handler_changes_no_arrival_and_no_latency);
+}
+
+TEST_CASE("an added fault changes no arrival and no latency") {
+  must_hold(added_fault_changes_no_arrival_and_no_latency);
+}
+
+TEST_CASE("a fault that hits nothing changes nothing, before or behind one like it") {
+  must_hold(idle_fault_changes_nothing);
+}
+
+TEST_CASE("the cause of an entry lies behind it and can have caused it") {
+  must_hold(causes_lie_behind, Of::chains);
+}
+
+TEST_CASE("every measure of a random board follows from its trace") {
+  must_hold(measures_follow_from_the_trace);
+}
+
+}  // namespace ackboard::property_test
