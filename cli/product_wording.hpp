@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "verdict/product_terms.hpp"
+#include "explain/product_terms.hpp"
 
 namespace ackboard {
 

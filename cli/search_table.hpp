@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "cli/terminal.hpp"
+#include "explain/product_terms.hpp"
 #include "sim/search/search.hpp"
-#include "verdict/product_terms.hpp"
 
 namespace ackboard {
 

@@ -11,11 +11,11 @@
 #include "cli/search_table.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/verdict.hpp"
+#include "explain/product_terms.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "sim/search/search.hpp"
-#include "verdict/product_terms.hpp"
 
 namespace ackboard {
 namespace {

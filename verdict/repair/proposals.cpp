@@ -4,12 +4,12 @@
 #include <utility>
 #include <variant>
 
+#include "explain/product_terms.hpp"
 #include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
-#include "verdict/product_terms.hpp"
 #include "verdict/repair/kinds/all.hpp"
 
 namespace ackboard {

@@ -1,4 +1,4 @@
-#include "verdict/product_terms.hpp"
+#include "explain/product_terms.hpp"
 
 #include <algorithm>
 #include <array>
