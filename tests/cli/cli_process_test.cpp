@@ -126,21 +126,20 @@ TEST_CASE("the program's exit status is that of the command") {
 }
 
 TEST_CASE("output that cannot be written is no success") {
-  const Answer full = shell_says("test -e /dev/full || exit 99; \"$ACKBOARD\" catalog > /dev/full");
-  if (full.status != 99) {
-    CHECK(full.status == 4);
-    CHECK(full.out == "ackboard: cannot write to standard output: No space left on device\n");
-  }
   CHECK(shell_says("\"$ACKBOARD\" --version >&-").status == 4);
   const Answer gone = shell_says("{ sleep 0.1; \"$ACKBOARD\" catalog; echo $? >&2; } | :");
   CHECK(contains(gone.out, "141\n"));
   CHECK_FALSE(contains(gone.out, "cannot write"));
+  if (shell_says("test -e /dev/full").status != 0) SKIP_TEST("there is no /dev/full");
+  const Answer full = shell_says("\"$ACKBOARD\" catalog > /dev/full");
+  CHECK(full.status == 4);
+  CHECK(full.out == "ackboard: cannot write to standard output: No space left on device\n");
 }
 
 // 60 payments and their pairs of faults take more than this.
 TEST_CASE("a search whose memory ends tells what it tried, on one thread and on two") {
   const std::string limited = "ulimit -v 60000; \"$ACKBOARD\" ";
-  if (shell_says(limited + "--version").status != 0) return;  // a sanitizer needs more only to start
+  if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   for (const std::string threads : {"1", "2"}) {
     const Answer answer = shell_says(
         limited + "search '" + mini_board() +
@@ -156,7 +155,7 @@ TEST_CASE("a search whose memory ends tells what it tried, on one thread and on 
 
 TEST_CASE("a search does with fewer threads where there is no memory for all") {
   const std::string limited = "ulimit -v 400000; \"$ACKBOARD\" ";
-  if (shell_says(limited + "--version").status != 0) return;
+  if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   const std::string search = "search '" + mini_board() + "' --variant id-check --threads ";
   const Answer answer = shell_says(limited + search + "100");
   CHECK(answer.status == 0);
@@ -197,7 +196,7 @@ TEST_CASE("a file's result is there while the next one is waited for, and SIGTER
 
 TEST_CASE("a file that is too large for the memory does not stop the others") {
   const std::string limited = "ulimit -v 400000; \"$ACKBOARD\" ";
-  if (shell_says(limited + "--version").status != 0) return;  // a sanitizer needs more only to start
+  if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   const TemporaryFolder folder;
   const std::string large = folder.file("large.json");
   std::string text = file_text(mini_board());

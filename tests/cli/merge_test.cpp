@@ -99,10 +99,7 @@ TEST_CASE("the example for GNU parallel gives the answer of one search") {
   std::ofstream(folder.file("example")) << page.substr(start, page.find(fence, start) - start);
   const std::string there =
       "cd '" + folder.path().string() + "'; ln -sf \"$ACKBOARD\" ackboard; PATH=\"$PWD:$PATH\"; ";
-  if (shell_says("command -v parallel").status != 0) {
-    WARN("GNU parallel is not installed");
-    return;
-  }
+  if (shell_says("command -v parallel").status != 0) SKIP_TEST("GNU parallel is not installed");
   const Answer example = shell_says(there + "sh -e example 2> error; s=$?; cat error >&2; exit $s");
   const Answer whole = shell_says(there + "ackboard search board.json 2> error");
   INFO(example.out);

@@ -53,10 +53,7 @@ void check_picture(Player& player, int width, int height, const std::string& nam
   const TemporaryFolder folder;
   const auto drawn = folder.path() / "drawn.png";
   const std::string fault = write_picture(player, width, height, drawn);
-  if (!fault.empty()) {
-    WARN("no picture can be drawn here: " << fault);
-    return;
-  }
+  if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
   if (std::getenv("ACKBOARD_APPROVE") != nullptr) {
     std::filesystem::create_directories(approved.parent_path());
     std::filesystem::copy_file(drawn, approved, std::filesystem::copy_options::overwrite_existing);
@@ -163,7 +160,8 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
     player.open(scenario("mini-board"));
     player.session.cursor().go_to(kStart + 601ms + std::chrono::microseconds(at == 0 ? 50 : 240));
     const auto file = folder.path() / (std::to_string(at) + ".png");
-    if (const std::string fault = write_picture(player, 1024, 640, file); !fault.empty()) return;
+    const std::string fault = write_picture(player, 1024, 640, file);
+    if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
     pictures[at] = read_picture(file);
   }
   CHECK(share_far_off(pictures[0], pictures[1]) > 0.0005);

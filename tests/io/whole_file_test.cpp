@@ -129,7 +129,7 @@ TEST_CASE("a pipe is refused at once, and a device ends as it should") {
   CHECK(search_in(folder, "/dev/stdout").status == 2);
   CHECK(search_in(folder, "/dev/null").status == 1);
   CHECK(fs::is_character_file("/dev/null"));
-  if (!fs::exists("/dev/full")) return;
+  if (!fs::exists("/dev/full")) SKIP_TEST("there is no /dev/full");
   const Answer full = search_in(folder, "/dev/full");
   CHECK(full.status == 4);
   CHECK(says(full.out, "/dev/full cannot be written: No space left on device."));

@@ -99,7 +99,7 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnBroker broker([] { return false; });
   const OwnPostgres postgres;
-  NEEDS(postgres.is_there() ? "true" : "false");
+  NEEDS_POSTGRES(postgres);
   for (const auto& entry : recipes()) {
     const std::string& name = entry.first;
     const TemporaryFolder folder;

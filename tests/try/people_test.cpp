@@ -160,7 +160,7 @@ TEST_CASE(
   NEEDS_RABBITMQ();
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
-  NEEDS(postgres.is_there() ? "true" : "false");
+  NEEDS_POSTGRES(postgres);
   const OwnBroker broker([] { return false; });
   const TemporaryFolder notes;
   TrialOptions options = payments_of(broker, 1);
@@ -214,7 +214,7 @@ TrialOptions endpoint_with_one_connection(const OwnPostgres& postgres) {
 TEST_CASE("an endpoint with a database is tried as two processes", "[people][real][sanitized]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
-  NEEDS(postgres.is_there() ? "true" : "false");
+  NEEDS_POSTGRES(postgres);
   TrialOptions options = endpoint_with_one_connection(postgres);
   options.fault = "replica before the commit of job 1";
   const TrialAnswer apart = run_trial(options);
@@ -227,7 +227,7 @@ TEST_CASE("an endpoint with a database is tried as two processes", "[people][rea
 TEST_CASE("the handlers of an endpoint may not share a transaction", "[people][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
-  NEEDS(postgres.is_there() ? "true" : "false");
+  NEEDS_POSTGRES(postgres);
   TrialOptions options = endpoint_with_one_connection(postgres);
   options.budget = std::chrono::minutes(2);
   CHECK(run_trial(options).shares_transactions);

@@ -9,6 +9,11 @@
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"
 
+// Skips the test if PostgreSQL is not installed. An installed server that does not start fails it.
+#define NEEDS_POSTGRES(server)                                    \
+  NEEDS("ls /usr/lib/postgresql/*/bin/initdb && psql --version"); \
+  REQUIRE((server).is_there())
+
 class OwnPostgres {
  public:
   OwnPostgres() : port_(ackboard::trial::free_port()) {

@@ -14,18 +14,12 @@ inline bool works(const std::string& command) {
 }
 
 // Skips a test where a program is missing, and says so.
-#define NEEDS(command)                 \
-  if (!works(command)) {               \
-    WARN("skipped: no " << (command)); \
-    return;                            \
-  }
+#define NEEDS(command) \
+  if (!works(command)) SKIP_TEST("this command fails: " << (command))
 
 #define NEEDS_RABBITMQ()                                  \
   NEEDS("test -x /usr/lib/rabbitmq/bin/rabbitmq-server"); \
-  if (ackboard::trial::python_with_pika().empty()) {      \
-    WARN("skipped: no python3 with pika");                \
-    return;                                               \
-  }
+  if (ackboard::trial::python_with_pika().empty()) SKIP_TEST("no python3 has pika")
 
 using Names = std::vector<std::string>;
 

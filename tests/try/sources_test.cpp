@@ -178,7 +178,7 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
 TEST_CASE("a pg-boss worker is judged after its queue has redelivered", "[long][real]") {
   NEEDS_NODE_PACKAGE("pg-boss");
   const OwnPostgres postgres;
-  REQUIRE(postgres.is_there());
+  NEEDS_POSTGRES(postgres);
   const auto trial = [&](const std::string& design, const std::string& fault,
                          const std::string& timers = "") {
     const std::string add = "node " + guest_program("sdk/job_worker.js") + " pg-boss add " + postgres.url();

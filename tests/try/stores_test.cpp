@@ -293,7 +293,7 @@ struct ShopWithPostgres : Shop {
 TEST_CASE_METHOD(ShopWithPostgres, "PostgreSQL works with TLS, chains, pipelines, pools and --proxy",
                  "[real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2, psycopg'");
-  NEEDS(postgres.is_there() ? "true" : "false");
+  NEEDS_POSTGRES(postgres);
   CHECK(found("postgres_tls", "kill after the commit of job 1").empty());
   CHECK(found("postgres_pipeline", "kill after the commit of job 1").empty());
   CHECK(found("postgres_chain", "kill after the commit of job 1") == "payment 1 never counted");
@@ -310,7 +310,8 @@ TEST_CASE_METHOD(ShopWithPostgres, "PostgreSQL works with TLS, chains, pipelines
 
 TEST_CASE_METHOD(ShopWithPostgres, "correct endpoints pass all faults with each store", "[long][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2, psycopg'");
-  NEEDS(postgres.is_there() ? "redis-server --version && sqlite3 --version" : "false");
+  NEEDS_POSTGRES(postgres);
+  NEEDS("redis-server --version && sqlite3 --version");
   options.tries_many_at_once = true;
   const auto check_passes = [this](const std::string& design) {
     const TrialAnswer answer = trial(design);
