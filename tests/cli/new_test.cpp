@@ -5,9 +5,9 @@
 
 #include "io/files/embedded.hpp"
 #include "sim/handler.hpp"
-#include "tests/report/reference/json_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/json_schema.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 

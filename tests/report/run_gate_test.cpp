@@ -1,7 +1,7 @@
 // Ways in which `run` once passed a broken design, alone or against a baseline.
-#include "tests/report/reference/json_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/json_schema.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 

@@ -10,9 +10,9 @@
 #include "cli/report/search_report.hpp"
 #include "cli/search_file.hpp"
 #include "cli/search_json.hpp"
-#include "tests/report/reference/json_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/json_schema.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 

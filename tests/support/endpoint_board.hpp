@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/boards.hpp"
+#include "tests/support/searches.hpp"
 
 namespace ackboard::testing {
 

@@ -12,10 +12,10 @@
 #include "levels/level/level.hpp"
 #include "sim/fault.hpp"
 #include "sim/part_kind.hpp"
-#include "tests/report/reference/json_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/json_schema.hpp"
 #include "tests/support/scenario_samples.hpp"
 #include "tests/support/texts.hpp"
 

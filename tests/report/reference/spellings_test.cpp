@@ -8,9 +8,9 @@
 #include "io/text/notation.hpp"
 #include "io/text/unit_table.hpp"
 #include "io/text/unit_text.hpp"
-#include "tests/report/reference/json_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/json_schema.hpp"
 #include "tests/support/scenario_samples.hpp"
 #include "tests/support/texts.hpp"
 

@@ -191,7 +191,7 @@ std::string derived_section(const std::vector<Finding>& findings) {
          "each file names its source.\n"
          "For " +
          std::to_string(variants) +
-         " of their variants, [a test](../tests/scenarios/incidents_test.cpp) checks the deliveries, "
+         " of their variants, [a test](../tests/sim/fidelity/incidents_test.cpp) checks the deliveries, "
          "effects, dead "
          "letters and lost writes.\n"
          "The expected values are derived from each system's rules. They are not recordings, and the figures "

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/searches.hpp"
 
 namespace ackboard::testing::search_enough_jobs_test {
 namespace {

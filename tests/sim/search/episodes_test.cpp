@@ -5,9 +5,9 @@
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/run_judge.hpp"
 #include "tests/sim/search/search_text.hpp"
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/searches.hpp"
 
 namespace ackboard::testing::episodes_test {
 namespace {

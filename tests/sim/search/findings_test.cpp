@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 

@@ -6,8 +6,8 @@
 
 #include "sim/report.hpp"
 #include "sim/search/probes.hpp"
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/searches.hpp"
 
 namespace ackboard::testing::search_long_runs_test {
 namespace {

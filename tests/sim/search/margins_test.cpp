@@ -3,9 +3,9 @@
 #include <map>
 #include <string>
 
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/searches.hpp"
 
 namespace ackboard::testing::search_margins_test {
 namespace {

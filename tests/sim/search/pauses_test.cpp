@@ -2,10 +2,10 @@
 // handler.
 #include <string>
 
-#include "tests/sim/search/searches.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
 #include "tests/support/texts.hpp"
 
 namespace ackboard::testing::pauses_test {

@@ -3,11 +3,11 @@
 #include <string>
 
 #include "sim/simulation.hpp"
-#include "tests/sim/search/plain_search.hpp"
 #include "tests/sim/search/search_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/drafts.hpp"
 #include "tests/support/goals_without_faults.hpp"
+#include "tests/support/plain_search.hpp"
 #include "tests/support/random_designs.hpp"
 
 namespace ackboard::testing::search_cross_check_test {

@@ -1,4 +1,4 @@
-#include "tests/sim/search/plain_search.hpp"
+#include "tests/support/plain_search.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "tests/report/reference/json_schema.hpp"
+#include "tests/support/json_schema.hpp"
 
 #include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema.hpp>

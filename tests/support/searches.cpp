@@ -1,4 +1,4 @@
-#include "tests/sim/search/searches.hpp"
+#include "tests/support/searches.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>
