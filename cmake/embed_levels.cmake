@@ -1,10 +1,11 @@
 # Writes a C++ source that holds the level files, so that the library needs no file system at run time.
 #
-#   cmake -D FOLDER=levels/data -D OUTPUT=level_files.cpp -P embed_levels.cmake
+#   cmake -D OUTPUT=level_files.cpp -P embed_levels.cmake
 #
-# levels.txt in that folder lists the names of the levels, one a line, in the order of play. "# Chapter: TITLE" begins a
+# levels/data/levels.txt lists the names of the levels, one a line, in the order of play. "# Chapter: TITLE" begins a
 # chapter. After "# Retired:" a line is "NAME ORIGINAL-NAME ORIGINAL-PLACE" of a file in ../retired. Another "#" begins a
 # comment.
+set(FOLDER "${CMAKE_CURRENT_LIST_DIR}/../levels/data")
 file(STRINGS "${FOLDER}/levels.txt" lines)
 set(arrays "")
 set(rows "")

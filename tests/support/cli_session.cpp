@@ -117,13 +117,4 @@ std::size_t widest_shown(const std::string& output) {
   return widest;
 }
 
-std::string source_path(const std::string& path) { return ACKBOARD_SOURCE_DIR "/" + path; }
-
-std::string file_text(const std::string& path) {
-  std::ifstream stream(path, std::ios::binary);
-  std::ostringstream text;
-  text << stream.rdbuf();
-  return text.str();
-}
-
 }  // namespace ackboard::testing

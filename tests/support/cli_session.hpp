@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/command_line.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::testing {
 
@@ -30,13 +31,8 @@ Answer terminal_says(const std::vector<std::string>& arguments, unsigned short c
 // Of what a terminal got, without colour: the columns of the widest line that it showed, even for a moment.
 std::size_t widest_shown(const std::string& output);
 
-// A file of the checkout.
-std::string source_path(const std::string& path);
-
 // The two boards that must always hold.
 inline std::string mini_board() { return source_path("scenarios/mini-board.json"); }
 inline std::string idempotent_consumer() { return source_path("scenarios/idempotent-consumer.json"); }
-
-std::string file_text(const std::string& path);
 
 }  // namespace ackboard::testing

@@ -6,7 +6,7 @@
 #include <valijson/validation_results.hpp>
 #include <valijson/validator.hpp>
 
-#include "tests/support/cli_session.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::testing {
 

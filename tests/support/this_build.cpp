@@ -8,9 +8,7 @@ const std::uint64_t kOneIn = 11;
 const std::uint64_t kOneIn = 1;
 #endif
 
-const char* const kCommandPath = ACKBOARD_COMMAND;
-#ifdef ACKBOARD_PLAYER
-const char* const kPlayerPath = ACKBOARD_PLAYER;
-#endif
+const char* const kCommandPath = ACKBOARD_BINARY_DIR "/ackboard";
+const char* const kPlayerPath = ACKBOARD_BINARY_DIR "/ackboard-player";
 
 }  // namespace ackboard

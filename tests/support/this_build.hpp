@@ -1,4 +1,4 @@
-// The values that differ between builds. They are linked in, so that all builds can share the compiled tests.
+// The values that differ between builds.
 #pragma once
 
 #include <cstdint>

@@ -15,7 +15,7 @@
 #include "tests/sim/fidelity/real_redis.hpp"
 #include "tests/sim/fidelity/real_workers.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/cli_session.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::fidelity_test {
 namespace {

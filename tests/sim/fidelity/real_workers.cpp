@@ -3,7 +3,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "tests/support/cli_session.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::real_workers {
 namespace {

@@ -1,0 +1,28 @@
+// The headers that nearly every unit includes. A source file must still include what it uses.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <charconv>
+#include <chrono>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <span>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <unordered_map>
+#include <variant>
+#include <vector>
+
+#include "io/scenario/scenario.hpp"
+#include "sim/parts/consumer.hpp"
+#include "sim/search/search.hpp"
+#include "sim/simulation.hpp"

@@ -1,0 +1,92 @@
+# The functions with which each folder declares its targets.
+
+find_program(CCACHE_PROGRAM ccache)
+mark_as_advanced(CCACHE_PROGRAM)
+if(CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+  # ccache needs these settings to cache a file that uses a precompiled header.
+  set(CMAKE_CXX_COMPILER_LAUNCHER
+      env CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime "${CCACHE_PROGRAM}")
+  add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>"
+                      "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+endif()
+if(NOT ACKBOARD_FAST_BUILD OR EMSCRIPTEN)
+  set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
+endif()
+if(NOT ACKBOARD_OPTIMIZE_ALL)
+  add_compile_options(-Og)
+endif()
+
+# Gives a target the project's include path, warnings and unity batches. The files of a batch are one translation unit,
+# so names in unnamed namespaces must be unique within a target.
+function(ackboard_target target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 16)
+  target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
+  target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow
+                                           -Wold-style-cast -Wnon-virtual-dtor $<$<BOOL:${ACKBOARD_WERROR}>:-Werror>)
+  # g++ 12 reports false overlaps and uninitialized values in std::string and std::variant (bugs 105329, 105593, 105651).
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+    target_compile_options(${target} PRIVATE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)
+  endif()
+endfunction()
+
+# ackboard_library(NAME [SOURCES GLOB...] [EXCEPT GLOB...] [LINK LIBRARY...] [OPTIMIZE FLAG...])
+#
+# Adds the static library ackboard_NAME. A glob also matches in subfolders, and the default is *.cpp.
+# OPTIMIZE replaces the build's optimization level. Such a library cannot use the shared precompiled header.
+function(ackboard_library name)
+  cmake_parse_arguments(ARG "" "" "SOURCES;EXCEPT;LINK;OPTIMIZE" ${ARGN})
+  if(NOT ARG_SOURCES)
+    set(ARG_SOURCES *.cpp)
+  endif()
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${ARG_SOURCES})
+  if(ARG_EXCEPT)
+    file(GLOB_RECURSE excepted CONFIGURE_DEPENDS ${ARG_EXCEPT})
+    list(REMOVE_ITEM sources ${excepted})
+  endif()
+  add_library(ackboard_${name} STATIC ${sources})
+  ackboard_target(ackboard_${name})
+  target_link_libraries(ackboard_${name} PUBLIC ${ARG_LINK})
+  if(ARG_OPTIMIZE)
+    target_compile_options(ackboard_${name} PRIVATE ${ARG_OPTIMIZE})
+  else()
+    target_precompile_headers(ackboard_${name} REUSE_FROM ackboard_precompiled)
+  endif()
+endfunction()
+
+# ackboard_embed(TARGET FUNCTION GLOB...)
+#
+# Compiles files into a library, where FUNCTION returns them (io/files/embedded.hpp).
+function(ackboard_embed target function)
+  file(GLOB files CONFIGURE_DEPENDS ${ARGN})
+  ackboard_generate(${target} ${function} embed_files.cmake ${files})
+endfunction()
+
+# ackboard_generate(TARGET NAME SCRIPT FILE...)
+#
+# Adds NAME.cpp to a library. The script, which is in this folder, writes it from the files.
+function(ackboard_generate target name script)
+  set(output "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
+  set(script "${PROJECT_SOURCE_DIR}/cmake/${script}")
+  add_custom_command(OUTPUT "${output}"
+    COMMAND "${CMAKE_COMMAND}" -D "FILES=${ARGN}" -D "FUNCTION=${name}" -D "OUTPUT=${output}" -P "${script}"
+    DEPENDS ${ARGN} "${script}" COMMENT "Embedding ${name}" VERBATIM)
+  target_sources(${target} PRIVATE "${output}")
+  # Without a target of its own, the command would wait for every library that this one links.
+  add_custom_target(ackboard_${name} DEPENDS "${output}")
+  add_dependencies(${target} ackboard_${name})
+endfunction()
+
+# Adds a target that only precompiles a header, for other targets to reuse.
+function(ackboard_precompile target header)
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
+  ackboard_target(${target})
+  target_link_libraries(${target} PRIVATE ackboard_headers ${ARGN})
+  target_precompile_headers(${target} PRIVATE "<${header}>")
+endfunction()
+
+add_library(ackboard_headers INTERFACE)
+target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}" "${RANDOM123_INCLUDE_DIR}")
+target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)  # the engine uses none of Random123's SSE types
+target_link_libraries(ackboard_headers INTERFACE Threads::Threads)
+ackboard_precompile(ackboard_precompiled cmake/precompiled.hpp)

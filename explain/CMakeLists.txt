@@ -1,0 +1,1 @@
+ackboard_library(explain LINK ackboard_io)

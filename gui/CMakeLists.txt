@@ -1,0 +1,27 @@
+# The player's logic does not use ImGui, and its views do not use a window.
+ackboard_library(player_logic SOURCES logic/*.cpp LINK ackboard_levels Boost::program_options Boost::locale)
+target_include_directories(ackboard_player_logic SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
+ackboard_library(player_views SOURCES views/*.cpp LINK ackboard_player_logic PkgConfig::IMGUI)
+
+# gettext checks and compiles the translations.
+file(GLOB catalogs CONFIGURE_DEPENDS texts/*.po)
+foreach(catalog IN LISTS catalogs)
+  get_filename_component(language "${catalog}" NAME_WE)
+  set(compiled "${CMAKE_CURRENT_BINARY_DIR}/${language}.mo")
+  add_custom_command(OUTPUT "${compiled}" DEPENDS "${catalog}"
+                     COMMAND "${MSGFMT_PROGRAM}" --check-format --check-header -o "${compiled}" "${catalog}" VERBATIM)
+  list(APPEND compiled_catalogs "${compiled}")
+endforeach()
+ackboard_generate(ackboard_player_logic catalog_files embed_files.cmake ${compiled_catalogs})
+
+# In a browser, web/ takes the place of app/.
+if(EMSCRIPTEN)
+  set(compiled_catalogs ${compiled_catalogs} PARENT_SCOPE)
+  return()
+endif()
+ackboard_library(player_app SOURCES app/*.cpp EXCEPT app/main.cpp
+                 LINK ackboard_player_views glfw OpenGL::OpenGL OpenGL::EGL ${CMAKE_DL_LIBS})
+target_compile_definitions(ackboard_player_app PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
+add_executable(ackboard-player app/main.cpp)
+ackboard_target(ackboard-player)
+target_link_libraries(ackboard-player PRIVATE ackboard_player_app)

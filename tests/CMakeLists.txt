@@ -1,0 +1,53 @@
+if(ACKBOARD_BENCHMARKS)
+  add_subdirectory(benchmarks)
+endif()
+if(ACKBOARD_FUZZERS)
+  add_subdirectory(fuzz)
+endif()
+if(NOT ACKBOARD_TESTS)
+  return()
+endif()
+
+include("${PROJECT_SOURCE_DIR}/cmake/tests.cmake")
+add_subdirectory(support)
+
+# Each folder becomes the program ackboard_FOLDER_tests. CI builds the engine's tests with sanitizers, without the command.
+ackboard_tests(sim ackboard_test_session)
+foreach(folder io explain verdict levels report cli scenarios repository)
+  ackboard_tests(${folder} ackboard_test_session)
+endforeach()
+ackboard_tests(api ackboard_test_session ackboard::ackboard)
+if(ackboard_has_try)
+  ackboard_tests(try ackboard_try)
+  add_dependencies(ackboard_try_tests ackboard)
+endif()
+if(ackboard_has_player)
+  ackboard_tests(gui ackboard_player_app)
+  add_dependencies(ackboard_gui_tests ackboard-player)
+  ackboard_script_test("the player in a real window is clicked" gui gui/window.sh $<TARGET_FILE:ackboard-player>)
+endif()
+
+# CI builds these few tests of the engine a third time, with clang++ and ThreadSanitizer.
+ackboard_test_program(ackboard_determinism_tests sim/fingerprint_test.cpp sim/random_test.cpp sim/search/search_threads_test.cpp
+                      support/boards.cpp support/drafts.cpp support/random_boards.cpp)
+target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io)
+set_target_properties(ackboard_determinism_tests PROPERTIES EXCLUDE_FROM_ALL ON)
+
+add_test(NAME "every level is a good one" COMMAND ackboard levels check --threads 2)
+set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:${ackboard_is_sanitized}>,long,levels>
+                                                            TIMEOUT 7200 PROCESSORS 2)
+
+# A sanitizer replaces operator new, changes the instruction count and cannot be installed.
+if(ackboard_is_sanitized)
+  return()
+endif()
+ackboard_tests(allocations ackboard_levels)
+add_subdirectory(instructions)
+add_test(NAME "files and scripts of earlier releases still work"
+         COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/check.py" $<TARGET_FILE:ackboard>)
+ackboard_script_test("an unsupported library version gets a clear message" package package/versions.sh)
+foreach(route find_package FetchContent)
+  ackboard_script_test("an outside project runs the mini board through ${route}" package
+                       package/library.sh ${route} "${PROJECT_BINARY_DIR}")
+endforeach()
+ackboard_script_test("packages run where nothing else is installed" long package/install.sh "${PROJECT_SOURCE_DIR}")

@@ -1,0 +1,1 @@
+ackboard_library(verdict LINK ackboard_explain)
