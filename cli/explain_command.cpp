@@ -11,7 +11,6 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
-#include "cli/product_wording.hpp"
 #include "cli/progress.hpp"
 #include "cli/result_text.hpp"
 #include "cli/run_json.hpp"
@@ -100,7 +99,6 @@ std::vector<Problem> problems_of(const ExplainArguments& command, const Scenario
 // Runs the variant and hands its explanation on, while its trace is there; not if it is interrupted first.
 template <class Tell>
 void explain(const Variant& variant, std::uint64_t seed, const ExplainArguments& command, const Tell& tell) {
-  const ProductWording wording(variant.board);
   Simulation simulation(variant.board);
   simulation.reset({.seed = seed, .keep = Keep::trace, .event_limit = traced_event_limit(variant.board)});
   while (simulation.step()) {

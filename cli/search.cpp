@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "cli/product_wording.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
 #include "cli/search_extent.hpp"
@@ -19,7 +18,6 @@ bool SearchLimit::reached(std::int64_t hundredths) const {
 }
 
 std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed) {
-  const ProductWording wording(variant.board);
   return first_cause(variant.board, goal, seed);
 }
 
@@ -61,7 +59,6 @@ ExitStatus status_of(const ScenarioSearch& search) {
 }
 
 void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken) {
-  const ProductWording wording(variant.board);
   find_cause(variant.board, options, broken);
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <utility>
 
 #include "sim/parts/broker.hpp"
 #include "sim/queues/products.hpp"
@@ -15,74 +14,74 @@ namespace {
 constexpr std::array kProductTerms{
     ProductTerms{},
     ProductTerms{.family = "rabbitmq",
-                 .ack = "ack",
-                 .acked_it = "acked it",
-                 .was_acked = "it was acked",
-                 .requeued_it = "nacked it with requeue",
-                 .rejected_it = "nacked it without requeue",
-                 .ack_timeout = "consumer timeout",
-                 .dead_letters = "dead-letter exchange",
-                 .confirms = "publisher confirms"},
+                 .ack = later("ack"),
+                 .acked_it = later("acked it"),
+                 .was_acked = later("it was acked"),
+                 .requeued_it = later("nacked it with requeue"),
+                 .rejected_it = later("nacked it without requeue"),
+                 .ack_timeout = later("consumer timeout"),
+                 .dead_letters = later("dead-letter exchange"),
+                 .confirms = later("publisher confirms")},
     ProductTerms{.family = "sqs",
-                 .ack = "delete request",
-                 .acked_it = "sent a delete request for it",
-                 .was_acked = "it was deleted",
-                 .lease = "visibility timeout",
-                 .requeued_it = "made it visible again",
-                 .attempt = "receive",
+                 .ack = later("delete request"),
+                 .acked_it = later("sent a delete request for it"),
+                 .was_acked = later("it was deleted"),
+                 .lease = later("visibility timeout"),
+                 .requeued_it = later("made it visible again"),
+                 .attempt = later("receive"),
                  .renewal = "ChangeMessageVisibility"},
     ProductTerms{.family = "kafka",
-                 .ack = "offset commit",
-                 .acked_it = "marked its offset for commit",
-                 .was_acked = "its offset was committed",
-                 .requeued_it = "rewound to its offset",
+                 .ack = later("offset commit"),
+                 .acked_it = later("marked its offset for commit"),
+                 .was_acked = later("its offset was committed"),
+                 .requeued_it = later("rewound to its offset"),
                  .poll_timeout = "max.poll.interval.ms",
-                 .dead_letters = "dead-letter topic",
-                 .confirms = "producer acks"},
+                 .dead_letters = later("dead-letter topic"),
+                 .confirms = later("producer acks")},
     ProductTerms{.family = "service-bus",
-                 .ack = "Complete call",
-                 .acked_it = "completed it",
-                 .was_acked = "it was completed",
-                 .lease = "message lock",
-                 .requeued_it = "abandoned it",
-                 .renewal = "a lock renewal"},
+                 .ack = later("Complete call"),
+                 .acked_it = later("completed it"),
+                 .was_acked = later("it was completed"),
+                 .lease = later("message lock"),
+                 .requeued_it = later("abandoned it"),
+                 .renewal = later("a lock renewal")},
     ProductTerms{.family = "pubsub",
-                 .ack = "ack",
-                 .acked_it = "acked it",
-                 .was_acked = "it was acked",
-                 .lease = "ack deadline",
-                 .requeued_it = "nacked it",
-                 .dead_letters = "dead-letter topic",
+                 .ack = later("ack"),
+                 .acked_it = later("acked it"),
+                 .was_acked = later("it was acked"),
+                 .lease = later("ack deadline"),
+                 .requeued_it = later("nacked it"),
+                 .dead_letters = later("dead-letter topic"),
                  .renewal = "modifyAckDeadline"},
     ProductTerms{.family = "jetstream",
-                 .ack = "ack",
-                 .acked_it = "acked it",
-                 .was_acked = "it was acked",
+                 .ack = later("ack"),
+                 .acked_it = later("acked it"),
+                 .was_acked = later("it was acked"),
                  .lease = "AckWait",
-                 .requeued_it = "sent a nak for it",
-                 .rejected_it = "terminated it",
-                 .confirms = "publish acks",
-                 .renewal = "an in-progress ack"},
+                 .requeued_it = later("sent a nak for it"),
+                 .rejected_it = later("terminated it"),
+                 .confirms = later("publish acks"),
+                 .renewal = later("an in-progress ack")},
     ProductTerms{.family = "beanstalkd",
-                 .ack = "delete command",
-                 .acked_it = "sent a delete command for it",
-                 .was_acked = "it was deleted",
-                 .lease = "time to run",
-                 .requeued_it = "released it",
-                 .attempt = "reservation",
-                 .renewal = "the touch command"},
+                 .ack = later("delete command"),
+                 .acked_it = later("sent a delete command for it"),
+                 .was_acked = later("it was deleted"),
+                 .lease = later("time to run"),
+                 .requeued_it = later("released it"),
+                 .attempt = later("reservation"),
+                 .renewal = later("the touch command")},
     ProductTerms{.family = "celery",
-                 .ack = "ack",
-                 .acked_it = "acked it",
-                 .was_acked = "it was acked",
-                 .lease = "visibility timeout"},
+                 .ack = later("ack"),
+                 .acked_it = later("acked it"),
+                 .was_acked = later("it was acked"),
+                 .lease = later("visibility timeout")},
     ProductTerms{.family = "redis-streams",
                  .ack = "XACK",
-                 .acked_it = "sent XACK for it",
+                 .acked_it = later("sent XACK for it"),
                  .lease = "min-idle-time",
                  .renewal = "XCLAIM"},
     // The last row is for every webhook sender.
-    ProductTerms{.family = "webhook", .ack = "2xx response", .attempt = "attempt"},
+    ProductTerms{.family = "webhook", .ack = later("2xx response"), .attempt = later("attempt")},
 };
 
 const ProductTerms& terms_of_broker(const Part& broker) {
@@ -95,9 +94,34 @@ const ProductTerms& terms_of_broker(const Part& broker) {
   return found != kProductTerms.end() ? *found : kProductTerms.front();
 }
 
-std::string with_indefinite_article(std::string_view noun) {
-  const bool vowel_sound = std::string_view("aeiouAX").find(noun.front()) != std::string_view::npos;
-  return (vowel_sound ? "an " : "a ") + std::string(noun);
+struct TermSlot {
+  std::string_view name;
+  std::string_view ProductTerms::*term;
+  bool has_article = false;
+};
+
+constexpr TermSlot kTermSlots[] = {
+    {"<ack>", &ProductTerms::ack},
+    {"<an ack>", &ProductTerms::ack, true},
+    {"<acked it>", &ProductTerms::acked_it},
+    {"<it was acked>", &ProductTerms::was_acked},
+    {"<lease>", &ProductTerms::lease},
+    {"<a lease>", &ProductTerms::lease, true},
+    {"<requeued it>", &ProductTerms::requeued_it},
+    {"<rejected it>", &ProductTerms::rejected_it},
+    {"<attempt>", &ProductTerms::attempt},
+    {"<ack timeout>", &ProductTerms::ack_timeout},
+    {"<poll timeout>", &ProductTerms::poll_timeout},
+    {"<dead letters>", &ProductTerms::dead_letters},
+    {"<confirms>", &ProductTerms::confirms},
+    {"<renewal>", &ProductTerms::renewal},
+};
+
+std::string term_in_slot(const TermSlot& slot, const ProductTerms& terms) {
+  const std::string_view term = terms.*slot.term;
+  if (!slot.has_article) return say(term);
+  const bool has_vowel_sound = std::string_view("aeiouAX").find(term.front()) != std::string_view::npos;
+  return say(has_vowel_sound ? later("an {1}") : later("a {1}"), {say(term)});
 }
 
 }  // namespace
@@ -116,32 +140,19 @@ const ProductTerms& terms_of(const Board& board) {
 const ProductTerms& webhook_terms() { return kProductTerms.back(); }
 
 std::string in_terms(std::string_view text, const ProductTerms& terms) {
-  const std::string an_ack = with_indefinite_article(terms.ack),
-                    a_lease = with_indefinite_article(terms.lease);
-  const std::pair<std::string_view, std::string_view> slots[] = {
-      {"<ack>", terms.ack},
-      {"<an ack>", an_ack},
-      {"<acked it>", terms.acked_it},
-      {"<it was acked>", terms.was_acked},
-      {"<lease>", terms.lease},
-      {"<a lease>", a_lease},
-      {"<requeued it>", terms.requeued_it},
-      {"<rejected it>", terms.rejected_it},
-      {"<attempt>", terms.attempt},
-      {"<ack timeout>", terms.ack_timeout},
-      {"<poll timeout>", terms.poll_timeout},
-      {"<dead letters>", terms.dead_letters},
-      {"<confirms>", terms.confirms},
-      {"<renewal>", terms.renewal},
-  };
-  std::string filled(text);
-  for (const auto& [slot, term] : slots) {
-    for (auto at = filled.find(slot); at != std::string::npos; at = filled.find(slot, at + term.size()))
-      filled.replace(at, slot.size(), term);
+  std::string words(text);
+  for (auto at = words.find('<'); at != std::string::npos; at = words.find('<', at + 1)) {
+    for (const TermSlot& slot : kTermSlots) {
+      if (words.compare(at, slot.name.size(), slot.name) == 0)
+        words.replace(at, slot.name.size(), term_in_slot(slot, terms));
+    }
   }
-  return filled;
+  return words;
 }
 
-std::span<const ProductTerms> all_product_terms() { return kProductTerms; }
+std::string say_in(const ProductTerms& terms, std::string_view english,
+                   std::initializer_list<Filling> fillings) {
+  return fill_places(in_terms(translated(english), terms), fillings);
+}
 
 }  // namespace ackboard

@@ -119,7 +119,8 @@ enum class EventCategory : std::uint8_t {
   damage,      // an effect was duplicated, or a broker gave up a message
 };
 
-// What a view needs to explain and draw one kind of trace event. The texts are keys of the translations.
+// What a view needs to explain and draw one kind of trace event. The texts are keys of the translations, and
+// may have slots for the terms of a broker product, such as <lease>.
 struct EventKind {
   What what{};
   std::string_view name{};      // in exported traces: "key_recorded"

@@ -7,6 +7,7 @@
 
 #include "explain/film/film_designs.hpp"
 #include "explain/playback/pauses.hpp"
+#include "explain/product_terms.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
 #include "explain/story/webhook.hpp"
@@ -147,7 +148,7 @@ class FilmTeller {
  private:
   [[nodiscard]] Words tell_from_row(const Entry& entry) const {
     const EventKind& kind = event_kind(entry.what);
-    return {capitalized(the_part(board_, entry.part)) + ": " + std::string(kind.sentence),
+    return {capitalized(the_part(board_, entry.part)) + ": " + say_in(terms_of(board_), kind.sentence),
             "This affects " + job() + ".",
             kind.category == EventCategory::damage ? Words::Weight::bad : Words::Weight::usual};
   }
@@ -373,7 +374,7 @@ EndWords end_words(const Board& board, const Entry& entry) {
     default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.
       const EventKind& kind = event_kind(entry.what);
       if (!kind.ends_step || !is_highlight(entry.what)) return {};
-      return {3, DeliveryEnd::Kind::nothing, capitalized(std::string(kind.sentence))};
+      return {3, DeliveryEnd::Kind::nothing, capitalized(say_in(terms_of(board), kind.sentence))};
   }
 }
 

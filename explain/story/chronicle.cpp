@@ -177,7 +177,7 @@ PartId broker_of_publish(const Board& board, const Entry& published) {
 }
 
 Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes_on)
-    : board_(board), trace_(trace), goes_on_(goes_on), first_(board.jobs + 1, 0) {
+    : board_(board), terms_(terms_of(board)), trace_(trace), goes_on_(goes_on), first_(board.jobs + 1, 0) {
   for (const Entry& entry : trace) {
     if (entry.job != kNoJob) ++first_[index(entry.job) + 1];
   }

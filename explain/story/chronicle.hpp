@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "explain/product_terms.hpp"
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 
@@ -100,6 +101,7 @@ class Chronicle {
   Chronicle(const Board& board, std::span<const Entry> trace, bool goes_on = false);
 
   [[nodiscard]] const Board& board() const { return board_; }
+  [[nodiscard]] const ProductTerms& terms() const { return terms_; }
   [[nodiscard]] std::span<const Entry> trace() const { return trace_; }
   [[nodiscard]] bool goes_on() const { return goes_on_; }
   // Of kNoEntry: an entry, and a part, of which nothing is true.
@@ -130,6 +132,7 @@ class Chronicle {
   [[nodiscard]] EntryId last_of(const Entry& of_delivery, What what) const;
 
   const Board& board_;
+  const ProductTerms& terms_;
   std::span<const Entry> trace_;
   bool goes_on_;
   std::vector<std::size_t> first_;  // of each job, into by_job_; one more at the end

@@ -46,7 +46,7 @@ class Comeback {
     if (killed != kNoEntry && killed < delivery_.given_back() && !has(What::acknowledged)) {
       say_timeout(draft_, chronicle_, delivery_);
       if (has(What::lease_ended))
-        draft_.extend("{1}, so its lease ended {2}", {at_time(delivery_.given_back())});
+        draft_.extend("{1}, so its <lease> expired {2}", {at_time(delivery_.given_back())});
       return;
     }
     if (was_delayed(chronicle_, delivery_)) return say_delayed();
@@ -92,7 +92,7 @@ class Comeback {
   void say_connection() {
     const EntryId cause = chronicle_[delivery_.given_back()].cause;
     if (chronicle_[delivery_.given_back()].what == What::reopened) {
-      draft_.say("{1} crashed {2} before it had saved its acknowledgment",
+      draft_.say("{1} crashed {2} before it had saved its <ack>",
                  {broker_words(chronicle_.board(), chronicle_[cause].part), at_time(cause)});
       return;
     }
@@ -108,11 +108,10 @@ class Comeback {
     const bool is_requeued_with_batch = has(What::marked) && chronicle_[cause].job == delivery_.job;
     if (const EntryId failed = is_requeued_with_batch ? failure_in_batch() : kNoEntry;
         chronicle_[failed].what == What::failed) {
-      draft_.say("its batch came to nothing {1}, for {2} failed",
+      draft_.say("its batch failed {1}, because {2} failed",
                  {at_time(failed), job_words(chronicle_[failed].job)});
     } else if (has(What::acknowledgment_lost)) {
-      draft_.say("its acknowledgment was lost with its connection {1}",
-                 {at_time((*this)[What::acknowledgment_lost])});
+      draft_.say("its <ack> was lost with its connection {1}", {at_time((*this)[What::acknowledgment_lost])});
     } else if (has(What::delivery_lost)) {
       draft_.say("its delivery was lost with its connection {1}", {at_time((*this)[What::delivery_lost])});
     } else {
@@ -140,10 +139,8 @@ class Comeback {
 
   void say_went_back(EntryId failed) {
     const StoryPlace job = job_words(chronicle_[failed].job), when = at_time(failed);
-    if (has(What::marked))
-      return void(draft_.say("its batch came to nothing {1}, for {2} failed", {when, job}));
-    draft_.say("{1} failed, so {2} went back to it {3} and read on from there",
-               {job, chronicle_.part_of(failed).name, when});
+    if (has(What::marked)) return void(draft_.say("its batch failed {1}, because {2} failed", {when, job}));
+    draft_.say("{1} failed, so {2} rewound to that offset {3}", {job, chronicle_.part_of(failed).name, when});
   }
 
   // A handler requeued it, and the broker hid it for a while. No lease ran out.
@@ -163,13 +160,13 @@ class Comeback {
     const EntryId failed = (*this)[What::failed], trouble = trouble_behind(chronicle_, failed);
     const bool refused = has(What::rejected);
     if (trouble == kNoEntry) {
-      draft_.say(refused ? later("{1} had no answer in time and refused it {2}")
-                         : later("{1} had no answer in time and gave it back {2}"),
+      draft_.say(refused ? later("{1} timed out and <rejected it> {2}")
+                         : later("{1} timed out and <requeued it> {2}"),
                  {consumer().name, at_time(failed)});
       return;
     }
     say_trouble(draft_, chronicle_, trouble, (*this)[What::attempt_started]);
-    draft_.extend(refused ? later("{1}, so {2} refused it {3}") : later("{1}, so {2} gave it back {3}"),
+    draft_.extend(refused ? later("{1}, so {2} <rejected it> {3}") : later("{1}, so {2} <requeued it> {3}"),
                   {consumer().name, at_time(failed)});
   }
 
@@ -214,23 +211,22 @@ class Comeback {
       draft_.say("{1} cancelled its consumer {2}, because `ack_timeout` expired",
                  {broker_words(chronicle_.board(), entry.part), at_time(root)});
     } else if (entry.what == What::given_up_on) {
-      draft_.say(
-          chronicle_[entry.cause].what == What::sent
-              ? later("{1} closed its connection {2}, for a message had been unacknowledged for too long")
-              : later("{1} closed its connection {2}, for its heartbeats did not come"),
-          {broker_words(chronicle_.board(), entry.part), at_time(root)});
+      draft_.say(chronicle_[entry.cause].what == What::sent
+                     ? later("{1} closed its connection {2}, because the <ack timeout> expired")
+                     : later("{1} closed its connection {2}, because its heartbeats stopped"),
+                 {broker_words(chronicle_.board(), entry.part), at_time(root)});
     } else if (is_webhook()) {
       draft_.say("its connection was lost {1}", {at_time(root)});
       return say_progress(kWhileThisOne);
     } else if (entry.job != kNoJob && queues != nullptr && queues->has_positions) {
-      draft_.say("{1} went back to {2} {3} and read on from there", {consumer().name, whose, at_time(root)});
+      draft_.say("{1} rewound to the offset of {2} {3}", {consumer().name, whose, at_time(root)});
       return say_because(draft_, chronicle_, chronicle_.timeout_of(entry.message, entry.delivery));
     } else if (entry.job == kNoJob) {  // it was cut
       draft_.say("its connection was lost {1}", {at_time(root)});
     } else if (entry.what == What::failed || entry.what == What::threw) {
-      draft_.say("its batch came to nothing {1}, for {2} failed", {at_time(root), whose});
+      draft_.say("its batch failed {1}, because {2} failed", {at_time(root), whose});
     } else if (entry.what == What::acknowledgment_lost) {
-      draft_.say("its connection was lost {1} with the acknowledgment of {2}", {at_time(root), whose});
+      draft_.say("its connection was lost {1} with the <ack> of {2}", {at_time(root), whose});
     } else {
       draft_.say("its connection was lost {1} with the delivery of {2}", {at_time(root), whose});
     }
@@ -244,9 +240,9 @@ class Comeback {
     draft_.mention((*this)[What::settled_nothing]);
     // After the next delivery it changes nothing any more, and would be out of the order of time.
     if (delivery_.next != kNoEntry && acknowledged > delivery_.next) {
-      draft_.extend("{1}, {2} worked on all the same", {consumer().name});
+      draft_.extend("{1}, {2} kept working", {consumer().name});
     } else {
-      draft_.extend("{1}, {2} worked on all the same and its acknowledgment {3} settled nothing",
+      draft_.extend("{1}, {2} kept working and its <ack> {3} had no effect",
                     {consumer().name, at_time(acknowledged)});
     }
   }
@@ -256,12 +252,12 @@ class Comeback {
     const bool was_settled = has(What::settled) && (*this)[What::settled] < crash;
     if (is_webhook() && !is_stopped_by(crash)) return;
     if (!is_webhook() && has(What::acknowledged) && (*this)[What::acknowledged] < crash && !was_settled) {
-      draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::settled_nothing]);
+      draft_.extend("{1} before its <ack> arrived").mention((*this)[What::settled_nothing]);
     } else if (is_stopped_by(crash)) {
       draft_.extend("{1} and {2} stopped it", {consumer().name});
       say_progress(kStopped);
     } else {
-      draft_.extend(has(What::attempt_started) ? later("{1} before it was acknowledged")
+      draft_.extend(has(What::attempt_started) ? later("{1} before <it was acked>")
                                                : later("{1} before it was handled"));
     }
   }
@@ -272,7 +268,7 @@ class Comeback {
     const bool mine = at != nullptr && at->job == delivery_.job && at->message == delivery_.message &&
                       at->delivery == delivery_.number;
     if (mine) {
-      draft_.extend("{1} {2}", {crash_place(chronicle_.part_of(crash), entry)});
+      draft_.extend("{1} {2}", {crash_place(chronicle_, entry)});
     } else if (at != nullptr && at->job == delivery_.job) {
       draft_.extend("{1} on another delivery of it");
       say_progress(kWithThisOne);
@@ -293,7 +289,7 @@ class Comeback {
     } else if (has(What::attempt_ended) && !has(What::acknowledged)) {
       if (has(What::failed)) return;
       draft_.extend(phrase_at(chronicle_.board(), chronicle_[(*this)[What::sent]].part,
-                              later("{1}, and no step acknowledges it")));
+                              later("{1}, and no step sends <an ack>")));
     }
   }
 
@@ -303,13 +299,13 @@ class Comeback {
     if (before(What::delivery_lost)) {
       draft_.say("its delivery was lost {1}", {at_time((*this)[What::delivery_lost])});
     } else if (before(What::acknowledgment_lost)) {
-      draft_.say("its acknowledgment was lost {1}", {at_time((*this)[What::acknowledgment_lost])});
+      draft_.say("its <ack> was lost {1}", {at_time((*this)[What::acknowledgment_lost])});
     } else if (before(What::settled_nothing) || before(What::attempt_stopped) || before(What::discarded)) {
       say_loss();
     } else {
       return say_lease_alone(end);
     }
-    draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+    draft_.extend("{1}, so its <lease> expired {2}", {at_time(end)});
   }
 
   // Nothing was lost: the time was too short.
@@ -322,17 +318,17 @@ class Comeback {
           std::any_cast<const ConsumerParams&>(consumer().params).max_renewal.value_or(kEndless);
       draft_.say("{1} stopped renewing {2}, after its `max_renewal` of {3}",
                  {consumer().drafted, at_time(last), exact_text(most)});
-      draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+      draft_.extend("{1}, so its <lease> expired {2}", {at_time(end)});
     } else if (running && !acknowledged && would_have_fit(end)) {
       draft_.say("it waited in the buffer of {1} {2}",
                  {consumer().name, until_time((*this)[What::attempt_started])});
-      draft_.extend("{1}, so its lease ended {2}", {at_time(end)});
+      draft_.extend("{1}, so its <lease> expired {2}", {at_time(end)});
     } else {
-      draft_.say("its lease ended {1}", {at_time(end)});
+      draft_.say("its <lease> expired {1}", {at_time(end)});
     }
     EntryId trouble = kNoEntry;
     if (acknowledged) {
-      draft_.extend("{1} before its acknowledgment arrived").mention((*this)[What::acknowledged]);
+      draft_.extend("{1} before its <ack> arrived").mention((*this)[What::acknowledged]);
     } else if (running && has(What::attempt_ended) && (*this)[What::attempt_ended] < end) {
       say_no_acknowledgment(end);
     } else if (running) {
@@ -353,7 +349,7 @@ class Comeback {
   // The handler was done with it. In a batch its acknowledgment waits for the others.
   void say_no_acknowledgment(EntryId end) {
     if (has(What::failed)) {
-      draft_.extend("{1}, for its handler had failed {2}", {at_time((*this)[What::failed])});
+      draft_.extend("{1}, because its handler had failed {2}", {at_time((*this)[What::failed])});
       const EntryId trouble = trouble_behind(chronicle_, (*this)[What::failed]);
       const bool is_function = std::any_cast<const ConsumerParams&>(consumer().params).runtime.has_value();
       if (trouble == kNoEntry || !(is_function || is_refusal(chronicle_[trouble].what))) return;
@@ -363,7 +359,7 @@ class Comeback {
       return;
     }
     if (!has(What::marked)) {
-      draft_.extend("{1}, for its handler never acknowledges");
+      draft_.extend("{1}, because its handler never sends <an ack>");
       return;
     }
     const PartId worker = chronicle_[(*this)[What::marked]].part;
@@ -371,16 +367,16 @@ class Comeback {
       const Entry& entry = chronicle_[id];
       if (entry.part != worker) continue;
       if (entry.what == What::crashed) {
-        draft_.extend("{1}, for {2} crashed {3} before it had acknowledged its batch",
+        draft_.extend("{1}, because {2} crashed {3} before the <ack> of its batch",
                       {consumer().name, at_time(id)});
         return;
       }
       if (entry.what != What::failed) continue;
-      draft_.extend("{1}, for {2} failed {3} and with it the whole batch",
+      draft_.extend("{1}, because {2} failed {3} and with it the whole batch",
                     {job_words(entry.job), at_time(id)});
       return;
     }
-    draft_.extend("{1}, for its batch was not over yet");
+    draft_.extend("{1}, because its batch had not finished");
   }
   static EntryId next_of(EntryId id) { return EntryId{static_cast<std::uint32_t>(id) + 1}; }
 
@@ -392,8 +388,7 @@ class Comeback {
       return has(what) && (*this)[what] > end && (next == kNoEntry || (*this)[what] < next);
     };
     if (followed(What::acknowledgment_lost) && accepts_late(chronicle_[end].part)) {
-      draft_.extend("{1}, and its acknowledgment was lost {2}",
-                    {at_time((*this)[What::acknowledgment_lost])});
+      draft_.extend("{1}, and its <ack> was lost {2}", {at_time((*this)[What::acknowledgment_lost])});
     } else if (followed(What::attempt_stopped)) {
       StoryDraft loss(chronicle_);
       Comeback(loss, chronicle_, delivery_, true).say_loss();

@@ -87,9 +87,9 @@ StoryDraft after_what_is_told(const Chronicle& chronicle, const StoryDraft& reas
   StoryDraft draft(chronicle);
   draft.mention_all(reason);
   const bool is_crash = chronicle[reason.first_time()].what == What::crashed;
-  draft.say(
-      is_crash ? later("its lease ended {1} after that crash") : later("its lease ended {1} after that"),
-      {at_time(reason.last_time())});
+  draft.say(is_crash ? later("its <lease> expired {1} after that crash")
+                     : later("its <lease> expired {1} after that"),
+            {at_time(reason.last_time())});
   return draft;
 }
 
@@ -146,7 +146,7 @@ void say_comebacks(StoryDraft& draft, const Chronicle& chronicle,
       others += reasons[at].which.size();
     }
   }
-  if (others > 0) draft.clause().say("it came back {1} in other ways", {times_text(others)});
+  if (others > 0) draft.clause().say("it was redelivered {1} for other reasons", {times_text(others)});
 }
 
 }  // namespace ackboard

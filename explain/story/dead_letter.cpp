@@ -32,10 +32,10 @@ void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTra
   if (has_outstayed(chronicle, message.gone))
     return say_outstayed(draft.clause(), chronicle, message.gone, message.gone);
   const PartId broker = chronicle[message.gone].part;
-  draft.clause().say(
-      phrase_at(chronicle.board(), broker,
-                later("{1} dropped it {2} after {3}, for there is no dead-letter queue")),
-      {broker_words(chronicle.board(), broker), at_time(message.gone), nth_try(message.deliveries.size())});
+  draft.clause().say(phrase_at(chronicle.board(), broker,
+                               later("{1} dropped it {2} after {3}, because there is no <dead letters>")),
+                     {broker_words(chronicle.board(), broker), at_time(message.gone),
+                      nth_try(chronicle.terms(), message.deliveries.size())});
   say_late_losses(draft, chronicle, message.deliveries);
 }
 
@@ -48,7 +48,7 @@ Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryI
     say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
   } else {
     draft.say("{1} was dead-lettered {2} after {3}",
-              {job_words(track.job), at_time(set_aside), nth_try(tries)});
+              {job_words(track.job), at_time(set_aside), nth_try(chronicle.terms(), tries)});
   }
   const std::size_t before = publish_before(chronicle, track, message.publish);
   if (track.messages.size() > 1 && before != message.publish)
@@ -59,7 +59,7 @@ Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryI
   if (track.effects.empty()) return draft.finish(StoryKind::dead_lettered, set_aside);
   const EntryId effect = track.effects.front();
   draft.clause("{1}, though {2}")
-      .say(effect < set_aside ? later("it had been {1} {2}") : later("it was {1} {2} all the same"),
+      .say(effect < set_aside ? later("it had been {1} {2}") : later("it was still {1} {2}"),
            {done_words(chronicle, effect), at_time(effect)});
   return draft.finish(StoryKind::dead_lettered, set_aside);
 }

@@ -65,7 +65,8 @@ void StoryDraft::put(const StoryPlace& place) {
 
 void StoryDraft::expand(std::string_view english, std::vector<StoryPiece> so_far,
                         std::initializer_list<StoryPlace> places, std::size_t first) {
-  const std::string_view text = translated(english);
+  const std::string words = in_terms(translated(english), chronicle_.terms());
+  const std::string_view text = words;
   std::size_t from = 0;
   for (std::size_t at = text.find('{'); at != std::string_view::npos; at = text.find('{', at + 1)) {
     const std::size_t place = place_at(text, at);
@@ -208,16 +209,16 @@ std::string of_whom(const std::string& what, JobId job) {
   return job == kNoJob ? what : say("{1} of job {2}", {what, job_number(job)});
 }
 
-std::string after_handling(const Part& part, Handled handled, JobId of) {
-  const auto arrived = [of](const char* what) {
-    return say("right after {1} had arrived", {of_whom(say(what), of)});
+std::string after_handling(const ProductTerms& terms, const Part& part, Handled handled, JobId of) {
+  const auto arrived = [&](const char* what) {
+    return say("right after {1} had arrived", {of_whom(say_in(terms, what), of)});
   };
   switch (handled) {
     case Handled::publish:
       return arrived(later("a publish"));
     case Handled::acknowledgment:
       return arrived(part.queue_kind != nullptr && part.queue_kind->is_sender ? later("a 2xx response")
-                                                                              : later("an acknowledgment"));
+                                                                              : "<an ack>");
     case Handled::delivery:
       return arrived(later("a delivery"));
     case Handled::request:
@@ -225,7 +226,7 @@ std::string after_handling(const Part& part, Handled handled, JobId of) {
     case Handled::confirm:
       return arrived(later("a confirm"));
     case Handled::lease_end:
-      return say("right after {1} had ended", {of_whom(say("a lease"), of)});
+      return say("right after {1} had expired", {of_whom(say_in(terms, "<a lease>"), of)});
     case Handled::connection_loss:
       return say("right after it had learned of a lost connection");
     case Handled::subscription:
@@ -235,8 +236,8 @@ std::string after_handling(const Part& part, Handled handled, JobId of) {
     case Handled::reconnection:
       return say("right after it had connected again");
     case Handled::work:
-      return of == kNoJob ? say("right after it had done what was asked")
-                          : say("right after it had done what was asked of job {1}", {job_number(of)});
+      return of == kNoJob ? say("right after it had processed a request")
+                          : say("right after it had processed the request of job {1}", {job_number(of)});
   }
   return say("right after something had arrived");
 }
@@ -293,8 +294,9 @@ std::string times_text(std::size_t times) {
   return say("{1} times", {rounded_text(Quantity::count, static_cast<std::int64_t>(times))});
 }
 
-std::string nth_try(std::size_t number) {
-  return number == 1 ? say("its only try") : say("its {1} try", {ordinal(number)});
+std::string nth_try(const ProductTerms& terms, std::size_t number) {
+  return number == 1 ? say_in(terms, "its only <attempt>")
+                     : say_in(terms, "its {1} <attempt>", {ordinal(number)});
 }
 
 void say_times(StoryDraft& draft, const std::vector<EntryId>& times, bool goes_on) {
@@ -350,10 +352,12 @@ std::string step_words(const Part& part, std::size_t step) {
                    : say("step `{1}`", {kind->name});
 }
 
-std::string crash_place(const Part& part, const Entry& crash, JobId of) {
+std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of) {
+  const Part& part = chronicle.board().parts[index(crash.part)];
   if (crash.detail == kCrashedByTime) return {};
   if ((crash.detail & kCrashedAfterEvent) != 0)
-    return after_handling(part, static_cast<Handled>(crash.detail & ~kCrashedAfterEvent), of);
+    return after_handling(chronicle.terms(), part, static_cast<Handled>(crash.detail & ~kCrashedAfterEvent),
+                          of);
   const std::size_t step = (crash.detail - 1U) / 2;
   const bool after = (crash.detail - 1U) % 2 == 1;
   return between_steps(part, step + std::size_t{after}, of);

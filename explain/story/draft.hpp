@@ -5,7 +5,7 @@
 // likes:
 //
 //   draft.clause().say("{1} crashed {2}", {part.name, at_time(crash)});  // "payments crashed at 0.601 s"
-//   draft.extend("{1}, so its lease ended {2}", {at_time(end)});         // {1}: what the clause says so far
+//   draft.extend("{1}, so its <lease> expired {2}", {at_time(end)});     // {1}: what the clause says so far
 #pragma once
 
 #include <initializer_list>
@@ -56,7 +56,7 @@ class StoryDraft {
  public:
   explicit StoryDraft(const Chronicle& chronicle) : chronicle_(chronicle) {}
 
-  // All that the clause says. English, as in say().
+  // All that the clause says. English with slots for product terms, as in say_in().
   StoryDraft& say(std::string_view english, std::initializer_list<StoryPlace> places = {});
   // More of it: {1} is what it says so far, and the places count from {2}.
   StoryDraft& extend(std::string_view english, std::initializer_list<StoryPlace> places = {});
@@ -111,10 +111,10 @@ LateAck late_ack_of(const Board& board, PartId broker);
 // "payments' connection", "shop's connection".
 std::string connection_of(const std::string& owner);
 
-// "second", "third", ..., "11th"; "a third time", "an eighth time"; "its third try", "its only try".
+// "second", "third", ..., "11th"; "a third time", "an eighth time"; "its third delivery attempt".
 std::string ordinal(std::size_t number);
 std::string nth_time(std::size_t number);
-std::string nth_try(std::size_t number);
+std::string nth_try(const ProductTerms& terms, std::size_t number);
 
 // "once", "twice", "3 times", "25,037 times". Precondition: at least 1.
 std::string times_text(std::size_t times);
@@ -133,6 +133,6 @@ std::string step_words(const Part& part, std::size_t step);
 
 // "after step `effect` and before step `ack`", "right after a publish had arrived", or nothing for a crash
 // at a moment that the scenario names. `of`: the job whose that was, as in "after step `effect` of job 3".
-std::string crash_place(const Part& part, const Entry& crash, JobId of = kNoJob);
+std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of = kNoJob);
 
 }  // namespace ackboard

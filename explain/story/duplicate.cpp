@@ -41,26 +41,26 @@ std::string why_nothing_found(const DeliveryTrack& first, EntryId checked, const
   const EntryId committed = first[What::transaction_committed];
   const EntryId end = std::max(first[What::attempt_stopped], first[What::attempt_ended]);
   if (recorded != kNoEntry && recorded <= checked && committed > checked)
-    return say("its check found nothing, for the first attempt had not committed its record yet");
+    return say("its check found nothing, because the first attempt had not committed its key yet");
   if (recorded <= checked && end != kNoEntry && end < checked)
-    return say("its check found nothing, for {1} was never recorded", {effect});
-  return say("its check found nothing, for the first attempt had not recorded it yet");
+    return say("its check found nothing, because {1} was never recorded", {effect});
+  return say("its check found nothing, because the first attempt had not recorded it yet");
 }
 
 std::string why_not_in_record(KeyOf key) {
   switch (key) {
     case KeyOf::message_id:
-      return say("the record knows it by the id of its message, which was another one");
+      return say("its deduplication key was the message ID, which had changed");
     case KeyOf::delivery_tag:
-      return say("the record knows it by its delivery tag, which was another one");
+      return say("its deduplication key was the delivery tag, which had changed");
     case KeyOf::fresh:
     case KeyOf::per_call:
-      return say("the record knows it by a key of that attempt, which was another one");
+      return say("its deduplication key was new for each attempt");
     case KeyOf::none:
     case KeyOf::business_id:
       break;
   }
-  return say("the record knows it by its business id, which was another one");
+  return say("its deduplication key was the business ID, which had changed");
 }
 
 // Somebody else's system knows a payment by the key that it is given, and by nothing of ours.
@@ -71,18 +71,20 @@ std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const 
       });
   switch (call->key) {
     case KeyOf::none:
-      return say("no key told {1} that it was the same payment", {asked});
+      return say("the request to {1} had no idempotency key", {asked});
     case KeyOf::fresh:
     case KeyOf::per_call:
-      return say("its key was a new one, which could not tell {1} that it was the same payment", {asked});
+      return say("its idempotency key was new, so {1} saw a new payment", {asked});
     case KeyOf::message_id:
-      return say("its key named the message, not the payment, so {1} took it for another one", {asked});
+      return say("its idempotency key was the message ID, which had changed, so {1} saw a new payment",
+                 {asked});
     case KeyOf::delivery_tag:
-      return say("its key named the delivery, not the payment, so {1} took it for another one", {asked});
+      return say("its idempotency key was the delivery tag, which had changed, so {1} saw a new payment",
+                 {asked});
     case KeyOf::business_id:
       break;
   }
-  return say("{1} keeps no keys", {asked});
+  return say("{1} does not support idempotency keys", {asked});
 }
 
 bool came_with_new_id(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
@@ -107,8 +109,8 @@ std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack
   const Part& consumer = chronicle.part_of(repeat[What::attempt_started]);
   const bool was_there = first.has(What::key_recorded) || first.has(What::key_taken_up);
   if (was_there && !has_unique_record(chronicle.board(), consumer))
-    return say("the record, which has no unique key, let both in");
-  return say("its key was not in the record");
+    return say("the deduplication table has no unique constraint, so both inserts succeeded");
+  return say("its key was not in the deduplication table");
 }
 
 // Returns whether `keeper` forgot the key that it stored for `first`, before the effect `again`.
@@ -144,17 +146,18 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   if (remembers && came_with_new_id(chronicle, track, again)) return say("it came with a new business id");
   if (is_forgotten)
     return say("{1} had forgotten its key by then",
-               {asked.role == Role::called ? asked.name : say("the record")});
+               {asked.role == Role::called ? asked.name : say("the deduplication table")});
   if (asked.role == Role::called) return why_not_recognized(part, chronicle[again].detail, asked.name);
   const std::string noun = effect_noun(chronicle, before);
   const std::string effect = nth > 2 ? say("the {1}s before it", {noun}) : say("the first {1}", {noun});
   if (!remembers) return say("nothing remembered {1}", {effect});
   if (!share_record(chronicle.board(), part, other)) {
-    return say("the record of {1} knew nothing of {2}, which {3} made", {part.name, effect, other.name});
+    return say("the deduplication table of {1} did not have {2}, which {3} made",
+               {part.name, effect, other.name});
   }
   const DeliveryTrack& repeat = track.delivery(chronicle[again]);
   if (repeat.has(What::key_taken_up) && repeat[What::key_taken_up] < again)
-    return say("its key was in the record without an answer, so its handler went on");
+    return say("its key was in the deduplication table without a result, so its handler continued");
   const auto record = std::find_if(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
     return step.kind->role == StepRole::records;
   });
@@ -164,7 +167,8 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
     return why_nothing_found(first, repeat[What::key_not_found],
                              nth > 2 ? say("the {1} before it", {noun}) : effect);
   }
-  if (!has_step(part, StepRole::records)) return say("its check found nothing, for no step records the key");
+  if (!has_step(part, StepRole::records))
+    return say("its check found nothing, because no step records the key");
   return why_recorded_in_vain(chronicle, first, repeat, again);
 }
 
@@ -230,20 +234,20 @@ class Duplicate {
   Story tell_asked_again(const Part& consumer, const DeliveryTrack& delivery) {
     const std::string asked = chronicle_.part_of(again_).name;
     if (const EntryId lost = delivery[What::answer_lost]; lost != kNoEntry && lost < again_) {
-      draft_.clause().say("the answer of {1} was lost {2}", {asked, at_time(lost)});
+      draft_.clause().say("the response of {1} was lost {2}", {asked, at_time(lost)});
     } else if (const EntryId slow = delivery[What::slowed]; slow != kNoEntry && slow < again_) {
       say_trouble(draft_.clause(), chronicle_, slow);
     } else if (const Entry& next = chronicle_.trace()[index(rival_)];
                next.what == What::error_answered && next.cause == rival_) {
       say_trouble(draft_.clause(), chronicle_, EntryId{static_cast<std::uint32_t>(rival_) + 1});
     } else {
-      draft_.clause().say("{1} had not answered in time", {asked});
+      draft_.clause().say("{1} did not respond in time", {asked});
       if (const EntryId queued = trouble_before(chronicle_, rival_);
           chronicle_[queued].what == What::queued && chronicle_[queued].part == chronicle_[rival_].part)
         say_because(draft_, chronicle_, queued);
     }
-    draft_.clause().say("{1} asked again", {consumer.name});
-    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
+    draft_.clause().say("{1} retried", {consumer.name});
+    draft_.clause().say("{1}", {why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1)});
     return draft_.finish(StoryKind::duplicate, again_);
   }
 
@@ -270,12 +274,12 @@ class Duplicate {
     }
     if (!tells_each)
       draft_.clause().say(
-          "it came back {1} more times",
+          "it was redelivered {1} more times",
           {count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(to - from - 1)))});
     say_delivered(all[to - 1], to == from + 1);
     if (other > one) return;
     const Part& worker = chronicle_.part_of(track_.delivery(chronicle_[again_])[What::attempt_started]);
-    draft_.clause().say("{1} went on with its {2} delivery all the same", {worker.name, ordinal(other)});
+    draft_.clause().say("{1} kept working on its {2} delivery", {worker.name, ordinal(other)});
   }
 
   void say_delivered(const DeliveryTrack& delivery, bool is_next) {
@@ -379,7 +383,7 @@ class Duplicate {
                            chronicle_.part_of(checked).kind->keeps_records;
     if (has_raced) draft_.clause().say("its check found no key in {1}", {chronicle_.part_of(checked).name});
     say_expired_guard();
-    draft_.clause().say(why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1));
+    draft_.clause().say("{1}", {why_not_stopped(chronicle_, track_, rival_, again_, earlier_.size() + 1)});
   }
 
   // A call is repeated only if both the consumer's own table and the service let it through.

@@ -118,7 +118,7 @@ class GoalStory {
     if (!is_applied)
       draft_.extend(track_.effects.empty() ? later("{1}, and has no effect")
                                            : later("{1}, and lacks an effect"));
-    if (ended_unacknowledged()) draft_.extend(phrase(later("{1}, for its handler never acknowledges")));
+    if (ended_unacknowledged()) draft_.extend(phrase(later("{1}, because its handler never sends <an ack>")));
     return tell_causes();
   }
 

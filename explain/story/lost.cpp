@@ -167,14 +167,14 @@ class LostWrite {
     if (last.has(What::suppressed)) {
       if (!say_skipped_by_claim(draft_, chronicle_, track_, last))
         draft_.clause()
-            .say("the repeat was stopped, for its key was recorded")
+            .say("the redelivery was skipped, because its key was recorded")
             .mention(last[What::suppressed]);
     } else if (is_acknowledged_after_failure(last)) {
       say_acknowledged_after_failure(last);
     } else {
-      draft_.clause().say("{1} forgot it {2}", {broker(message.gone), at_time(message.gone)});
+      draft_.clause().say("{1} removed it {2}", {broker(message.gone), at_time(message.gone)});
     }
-    draft_.clause().say("nobody published it to {1}", {where});
+    draft_.clause().say("it was never published to {1}", {where});
     return finish(message.gone);
   }
 
@@ -205,17 +205,17 @@ class LostWrite {
 
   Story tell_ignored(const PublishTrack& publish) {
     if (const JobId other = job_of_same_content(publish.ignored); other != kNoJob) {
-      draft_.clause().say("it had the same content as {1}, by which {2} knows repeats",
+      draft_.clause().say("it had the same content as {1}, and {2} deduplicates by content",
                           {job_words(other), broker(publish.ignored)});
     }
-    draft_.clause().say("{1} took it for a repeat {2}, confirmed it and dropped it",
+    draft_.clause().say("{1} treated it as a duplicate {2}, confirmed it and dropped it",
                         {broker(publish.ignored), at_time(publish.ignored)});
     return finish(publish.ignored);
   }
 
   Story tell_unrouted(const PublishTrack& publish) {
     draft_.clause().say("{1} had no queue for it {2}", {broker(publish.ignored), at_time(publish.ignored)});
-    draft_.clause().say("whoever does not say `mandatory` is told that all is well");
+    draft_.clause().say("the publish was confirmed anyway, because `mandatory` is off");
     return finish(publish.ignored);
   }
 
@@ -226,14 +226,14 @@ class LostWrite {
     if (publish.refused != kNoEntry) {
       draft_.clause().say("{1} was full {2} and refused it",
                           {broker(publish.refused), at_time(publish.refused)});
-      draft_.clause().say("without confirms nobody was told");
+      draft_.clause().say("the producer did not notice, because <confirms> are off");
       return finish(publish.refused);
     }
     if (chronicle_[publish.ignored].what == What::unrouted) return tell_unrouted(publish);
     if (publish.ignored != kNoEntry) return tell_ignored(publish);
     draft_.clause();
     say_lost_publish(publish);
-    draft_.clause().say("without confirms nobody noticed");
+    draft_.clause().say("the producer did not notice, because <confirms> are off");
     return finish(publish.lost);
   }
 
@@ -266,7 +266,7 @@ class LostWrite {
     draft_.mention(chronicle_[message.gone].cause);
     draft_.clause().say(message.deliveries.empty()
                             ? later("{1} crashed {2} before it had delivered it")
-                            : phrase(message.gone, later("{1} crashed {2} before it was settled")),
+                            : phrase(message.gone, later("{1} crashed {2} before <it was acked>")),
                         {broker(message.gone), at_time(message.gone)});
     draft_.clause().say(why_forgotten(message));
     return finish(message.gone);
@@ -277,14 +277,15 @@ class LostWrite {
     if (std::any_cast<BrokerParams>(&broker.params)->outlives_crash == OutlivesCrash::nothing)
       return later("it keeps messages only in its memory");
     return awaits_confirms(chronicle_.part_of(track_.publishes.front().published))
-               ? later("what is not persistent does not outlive that")
-               : later("without confirms no message outlives that");
+               ? later("the message was not persistent")
+               : later("no message survives a crash without <confirms>");
   }
 
   Story tell_skipped(const MessageTrack& message) {
     say_comebacks(draft_, chronicle_, message.deliveries);
-    draft_.clause().say("its group had committed no position, so it began {1} behind all that was there",
-                        {at_time(message.gone)});
+    draft_.clause().say(
+        "its consumer group had no committed offset, so the group started {1} at the latest offset",
+        {at_time(message.gone)});
     return finish(message.gone);
   }
 
@@ -295,8 +296,8 @@ class LostWrite {
     if (last.has(What::attempt_stopped) && last[What::attempt_stopped] < message.gone)
       say_stop(draft_.clause(), chronicle_, last);
     draft_.clause().say(chronicle_.part_of(message.gone).queue_kind->has_positions
-                            ? later("the position that was committed with {1} {2} stood for it too")
-                            : later("the acknowledgment of {1} {2} stood for it too"),
+                            ? later("the offset commit of {1} {2} covered it too")
+                            : later("the <ack> of {1} {2} covered it too"),
                         {job_words(chronicle_[commit].job), at_time(commit)});
     const EntryId end = std::max(last[What::attempt_stopped], last[What::attempt_ended]);
     if (end > message.gone) {
@@ -316,7 +317,7 @@ class LostWrite {
     const std::string consumer =
         is_known ? board.parts[index(board.links[chronicle_[last[What::sent]].detail].client)].name
                  : ackboard::say("its consumer");
-    draft_.clause().say("the client library of {1} acknowledged it {2} before it was handled",
+    draft_.clause().say("the client library of {1} <acked it> {2} before it was handled",
                         {consumer, at_time(last[What::acknowledged])});
     if (const EntryId end = chronicle_[last[What::discarded]].cause; chronicle_[end].what == What::crashed)
       draft_.clause().say("{1} crashed {2}", {consumer, at_time(end)});
@@ -336,9 +337,8 @@ class LostWrite {
         consumer.steps.begin(), consumer.steps.end(),
         [this](const BoardStep& step) { return has_effect(step.kind->role) && step.effect == effect_; });
     if (effect == consumer.steps.end()) {
-      draft_.clause().say(
-          phrase(message.gone, later("it was acknowledged {1} by a handler that has no effect")),
-          {at_time(last[What::acknowledged])});
+      draft_.clause().say(phrase(message.gone, later("<it was acked> {1} by a handler that has no effect")),
+                          {at_time(last[What::acknowledged])});
       return finish(message.gone);
     }
     if (last.has(What::suppressed))
@@ -350,12 +350,13 @@ class LostWrite {
       return finish(message.gone);
     }
     if (effect->kind->role == StepRole::calls && last.has(What::recognized) && !last.has(What::failed)) {
-      draft_.clause().say("its key was one that {1} knew from another payment {2} and took it for",
-                          {chronicle_.part_of(last[What::recognized]).name, at_time(last[What::recognized])});
+      draft_.clause().say(
+          "{1} treated it as a duplicate {2}, because another payment had used the same idempotency key",
+          {chronicle_.part_of(last[What::recognized]).name, at_time(last[What::recognized])});
       return finish(message.gone);
     }
     draft_.clause().say(
-        phrase(message.gone, later("it was acknowledged {1} before {2}")),
+        phrase(message.gone, later("<it was acked> {1} before {2}")),
         {at_time(last[What::acknowledged]), step_words(consumer, step_that_counts(consumer, effect))});
     if (last.has(What::failed)) say_why_failed(draft_.clause(), chronicle_, last);
     if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
@@ -417,7 +418,7 @@ class LostWrite {
   Story tell_recorded_first(const MessageTrack& message, const DeliveryTrack& repeat) {
     if (const DeliveryTrack* const others = recorded_by_others(repeat)) {
       draft_.clause().say(
-          "{1} took it for a repeat {2}, for {3} had recorded the same key in the table that they share",
+          "{1} skipped it as a duplicate {2}, because {3} had recorded the same key in their shared table",
           {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed]),
            chronicle_.part_of((*others)[What::attempt_started]).name});
       return finish(message.gone);
@@ -441,7 +442,7 @@ class LostWrite {
     }
     draft_.clause().say(phrase(repeat[What::sent], later("{1} delivered it again {2}")),
                         {broker(repeat[What::sent]), at_time(repeat[What::received])});
-    draft_.clause().say("that repeat was stopped, for its key was recorded although it was never {1}",
+    draft_.clause().say("that redelivery was skipped, because its key was recorded although it was never {1}",
                         {say(effects_due(chronicle_, track_)[effect_].done)});
     draft_.mention(repeat[What::suppressed]);
     if (stopped_later != nullptr) say_bad_end(draft_, chronicle_, *stopped_later);

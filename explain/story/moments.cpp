@@ -14,11 +14,11 @@ namespace {
 const char* vain_for_message(What gone) {
   switch (gone) {
     case What::settled:
-      return later("the acknowledgment settled nothing, for the message was settled already");
+      return later("the <ack> had no effect, because the message was already done");
     case What::dead_lettered:
-      return later("the acknowledgment settled nothing, for the message was set aside already");
+      return later("the <ack> had no effect, because the message was already dead-lettered");
     default:
-      return later("the acknowledgment settled nothing, for the message was gone already");
+      return later("the <ack> had no effect, because the message was already gone");
   }
 }
 
@@ -55,7 +55,7 @@ std::string MomentWords::of_connection(const Entry& entry) const {
 
 std::string MomentWords::crash_words(const Entry& crash) const {
   const JobId job = crash.cause == kNoEntry ? kNoJob : chronicle_[crash.cause].job;
-  const std::string place = crash_place(part_of(crash), crash, job == job_ ? kNoJob : job);
+  const std::string place = crash_place(chronicle_, crash, job == job_ ? kNoJob : job);
   return place.empty() ? say("crashed") : say("crashed {1}", {place});
 }
 
@@ -85,21 +85,22 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
       if (entry.delivery > 1) return say("published it again");
       break;
     case What::publish_lost:
-      if (kind.role == Role::broker) return say("did not get the publish, for its connection was gone");
+      if (kind.role == Role::broker)
+        return say("did not receive the publish, because its connection was closed");
       break;
     case What::sent:
       if (entry.delivery > 1) return say("sent it again");
       break;
     case What::discarded:
       if (chronicle_[entry.cause].what == What::sent)
-        return say("did not get it, for its connection was gone");
+        return say("did not receive it, because its connection was closed");
       break;
     case What::lease_ended:
       if (entry.detail != 0) return say("its `returns_after` delay ended: it can be delivered again");
-      if (was_last_try(id)) return say("the lease of the last try ended");
+      if (was_last_try(id)) return say("the <lease> of the last <attempt> expired");
       break;
     case What::returned:
-      if (was_last_try(id)) return phrase(later("took it back after the last try"));
+      if (was_last_try(id)) return phrase(later("took it back after the last <attempt>"));
       break;
     case What::suppressed:
       if (chronicle_[entry.cause].what == claim_events().busy)
@@ -113,7 +114,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
         return say("could not respond, because the connection was closed");
       break;
     case What::settled:
-      if (is_accepted_late(entry)) return say("accepted the late acknowledgment and forgot the message");
+      if (is_accepted_late(entry)) return say("accepted the late <ack>, so the message is done");
       break;
     case What::effect_done:
       return say("made the {1} in its open transaction", {effect_noun(chronicle_, id)});
@@ -148,10 +149,10 @@ std::string MomentWords::of_vain_acknowledgment(EntryId id, const Entry& entry) 
   const bool has_come = part_of(entry).role == Role::broker;
   const EntryId end = track_.delivery(entry)[What::lease_ended];
   if (has_come && end != kNoEntry && end < id && !accepts_late(id, entry))
-    return say("the acknowledgment came after the lease had ended");
+    return say("the <ack> arrived after the <lease> had expired");
   const EntryId gone = track_.message(entry.message).gone;
   if (!has_come || gone == kNoEntry || gone > id)
-    return say("the acknowledgment settled nothing, for its connection was gone");
+    return say("the <ack> had no effect, because its connection was closed");
   return say(vain_for_message(chronicle_[gone].what));
 }
 

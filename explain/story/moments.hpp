@@ -15,6 +15,10 @@ class MomentWords {
   [[nodiscard]] std::string of(EntryId id) const;
 
  private:
+  [[nodiscard]] std::string say(std::string_view english,
+                                std::initializer_list<Filling> fillings = {}) const {
+    return say_in(chronicle_.terms(), english, fillings);
+  }
   [[nodiscard]] std::string of_connection(const Entry& entry) const;
   [[nodiscard]] std::string applied_words(EntryId id) const;
   [[nodiscard]] std::string of_job(EntryId id, const Entry& entry) const;

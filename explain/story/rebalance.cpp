@@ -32,16 +32,16 @@ void say_why_it_moved(StoryDraft& draft, const Chronicle& chronicle, const Deliv
     draft.say("{1} crashed {2}", {who, at_time(id)});
     const JobId job = chronicle[chronicle[id].cause].job;
     if (job == delivery.job) {
-      draft.extend("{1} {2}", {crash_place(chronicle.part_of(id), chronicle[id])});
+      draft.extend("{1} {2}", {crash_place(chronicle, chronicle[id])});
     } else if (job != kNoJob) {
       draft.extend("{1} on {2}", {job_words(job)});
     }
   } else if (chronicle[id].what == What::heartbeats_lost) {
-    draft.say("{1} was taken for dead {2}", {who, at_time(id)});
+    draft.say("the session of {1} timed out {2}", {who, at_time(id)});
   } else if (chronicle[id].what == What::polled_late) {
-    draft.say("{1} had worked for too long on what it had read {2}", {who, at_time(id)});
+    draft.say("{1} exceeded its <poll timeout> {2}", {who, at_time(id)});
   } else {
-    draft.say("the group changed {1}", {at_time(id)});
+    draft.say("the consumer group changed {1}", {at_time(id)});
   }
 }
 
@@ -58,7 +58,7 @@ void say_rebalance(StoryDraft& draft, const Chronicle& chronicle, const Delivery
       is_known ? board.parts[index(board.links[entry.detail].client)].name : say("another consumer");
   const std::size_t repeated = chronicle.handled_before(moved);
   draft.clause().say(
-      "the partition moved to {1} {2}, whose last committed position was {3}",
+      "a rebalance moved the partition to {1} {2}, and the last committed offset was {3}",
       {owner, at_time(moved), count_words(rounded_text(Quantity::count, std::int64_t{entry.delivery}))});
   if (repeated == 0) return;
   const StoryPiece count = count_words(rounded_text(Quantity::count, static_cast<std::int64_t>(repeated)));

@@ -27,11 +27,11 @@ LostCrossing lost_crossing(What what) {
     case What::delivery_lost:
       return {later("its delivery was lost {1}"), later("the delivery of {1} was lost {2}")};
     case What::acknowledgment_lost:
-      return {later("its acknowledgment was lost {1}"), later("the acknowledgment of {1} was lost {2}")};
+      return {later("its <ack> was lost {1}"), later("the <ack> of {1} was lost {2}")};
     case What::request_lost:
       return {later("its request was lost {1}"), later("the request of {1} was lost {2}")};
     case What::answer_lost:
-      return {later("its answer was lost {1}"), later("the answer of {1} was lost {2}")};
+      return {later("its response was lost {1}"), later("the response of {1} was lost {2}")};
     default:
       return {};
   }
@@ -44,7 +44,7 @@ void say_crash(StoryDraft& draft, const Chronicle& chronicle, EntryId id, JobId 
   const JobId job = crash.cause == kNoEntry ? kNoJob : chronicle[crash.cause].job;
   draft.say("{1} crashed {2} {3}",
             {part.role == Role::broker ? broker_words(chronicle.board(), crash.part) : part.name, at_time(id),
-             crash_place(part, crash, job == own ? kNoJob : job)});
+             crash_place(chronicle, crash, job == own ? kNoJob : job)});
 }
 
 bool repeats(const Entry& entry, const Entry& lost) {
@@ -68,7 +68,7 @@ void say_crash_or_loss(StoryDraft& draft, const Chronicle& chronicle, EntryId id
   if (entry.what == What::crashed) return say_crash(draft, chronicle, id, own);
   const LostCrossing lost = lost_crossing(entry.what);
   if (entry.what == What::asked_again) {
-    draft.say("its user asked for it again {1}", {at_time(id)});
+    draft.say("its client retried it {1}", {at_time(id)});
   } else if (lost.own == nullptr) {
     say_trouble(draft, chronicle, id);
   } else if (entry.job == own) {
@@ -158,7 +158,7 @@ void say_why_unconfirmed(StoryDraft& draft, const Chronicle& chronicle, const Pu
       return void(
           draft.say(chronicle.part_of(then).role == Role::relay
                         ? later("{1} crashed {2} before it had marked it as sent")
-                        : later("{1} crashed {2} before it had acknowledged what it had published it for"),
+                        : later("{1} crashed {2} before the <ack> of the message that it was handling"),
                     {chronicle.part_of(then).name, at_time(crash)}));
     if (chronicle[chronicle[then].cause].what == What::put_in_outbox)
       return void(draft.say("it was put into the outbox once more {1}", {at_time(chronicle[then].cause)}));
@@ -203,7 +203,7 @@ StoryDraft why_published_again(const Chronicle& chronicle, const JobTrack& track
   StoryDraft why(chronicle);
   const EntryId asked = asked_again_before(chronicle, track.publishes[publish].published);
   if (asked != kNoEntry) {
-    why.say("its user asked for it again {1}", {at_time(asked)});
+    why.say("its client retried it {1}", {at_time(asked)});
     return why;
   }
   const EntryId published = track.publishes[publish].published;

@@ -91,7 +91,7 @@ void say_trouble(StoryDraft& draft, const Chronicle& chronicle, EntryId trouble,
   const bool is_repeated = entry.what == What::error_answered && entry.cause != kNoEntry &&
                            chronicle[entry.cause].what == What::recognized;
   draft.say(
-      is_repeated ? later("{1} gave its first answer again, an error {2}") : event_kind(entry.what).trouble,
+      is_repeated ? later("{1} replayed its stored error response {2}") : event_kind(entry.what).trouble,
       {who, at_time(trouble)});
 }
 
@@ -99,7 +99,7 @@ void say_because(StoryDraft& draft, const Chronicle& chronicle, EntryId trouble)
   if (trouble == kNoEntry) return;
   StoryDraft reason(chronicle);
   say_trouble(reason, chronicle, trouble);
-  draft.extend("{1}, for {2}", {reason});
+  draft.extend("{1}, because {2}", {reason});
 }
 
 void say_why_failed(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "explain/playback/pauses.hpp"
+#include "explain/product_terms.hpp"
 #include "explain/story/highlights.hpp"
 #include "gui/logic/scene.hpp"
 #include "gui/logic/texts.hpp"
@@ -153,9 +154,10 @@ class Teller {
         return std::nullopt;
       default:
         if (!is_highlight(entry.what)) return std::nullopt;
-        return Said{
-            Weight::lost,
-            {board_.parts[index(entry.part)].name + ": " + say(event_kind(entry.what).sentence), who}};
+        return Said{Weight::lost,
+                    {board_.parts[index(entry.part)].name + ": " +
+                         say_in(terms_of(board_), event_kind(entry.what).sentence),
+                     who}};
     }
   }
 

@@ -14,7 +14,9 @@ const char* translation_of(std::string_view english, int number) {
   return translate == nullptr || english.empty() ? nullptr : translate(std::string(english).c_str(), number);
 }
 
-std::string filled(std::string_view text, const std::vector<Filling>& fillings) {
+}  // namespace
+
+std::string fill_places(std::string_view text, const std::vector<Filling>& fillings) {
   std::string words;
   for (std::size_t at = 0; at < text.size(); ++at) {
     const std::size_t place = place_at(text, at);
@@ -27,8 +29,6 @@ std::string filled(std::string_view text, const std::vector<Filling>& fillings) 
   }
   return words;
 }
-
-}  // namespace
 
 std::size_t place_at(std::string_view text, std::size_t at) {
   const bool is_place = text[at] == '{' && at + 2 < text.size() && text[at + 2] == '}' &&
@@ -44,7 +44,7 @@ std::string_view translated(std::string_view english) {
 }
 
 std::string say(std::string_view english, std::initializer_list<Filling> fillings) {
-  return filled(translated(english), fillings);
+  return fill_places(translated(english), fillings);
 }
 
 std::string capitalized(std::string text) {
@@ -53,7 +53,7 @@ std::string capitalized(std::string text) {
 }
 
 std::string said(const Sentence& sentence) {
-  return filled(translated(sentence.english), {sentence.values.begin(), sentence.values.end()});
+  return fill_places(translated(sentence.english), {sentence.values.begin(), sentence.values.end()});
 }
 
 std::string say_count(std::uint64_t number, std::string_view one, std::string_view many,
@@ -62,7 +62,7 @@ std::string say_count(std::uint64_t number, std::string_view one, std::string_vi
   fillings.insert(fillings.end(), others.begin(), others.end());
   const auto form = static_cast<int>(number % 1'000'000);  // no language looks further
   const char* found = translation_of(one, form);
-  return filled(found != nullptr ? std::string_view(found) : number == 1 ? one : many, fillings);
+  return fill_places(found != nullptr ? std::string_view(found) : number == 1 ? one : many, fillings);
 }
 
 }  // namespace ackboard

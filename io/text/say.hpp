@@ -9,6 +9,7 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/sentence.hpp"
 
@@ -44,6 +45,9 @@ std::string said(const Sentence& sentence);
 
 // The text as it is said, with its places not filled. It lives as long as the program, or as `english`.
 std::string_view translated(std::string_view english);
+
+// Puts the values into a text that is already in the reader's language.
+std::string fill_places(std::string_view text, const std::vector<Filling>& fillings);
 
 // Which place of a text begins at that byte, from 1; 0: none does.
 std::size_t place_at(std::string_view text, std::size_t at);

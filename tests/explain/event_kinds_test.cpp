@@ -5,6 +5,7 @@
 
 #include "cli/trace/trace_formats.hpp"
 #include "explain/film/film_story.hpp"
+#include "explain/product_terms.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
@@ -54,7 +55,7 @@ TEST_CASE("a job's timeline gives an event the sentence of its row, unless it kn
                    What::settled_nothing, What::suppressed, What::send_failed, What::effect_missing})) {
       CHECK(!words.empty());
     } else {
-      CHECK(words == kind.sentence);
+      CHECK(words == in_terms(kind.sentence, {}));
     }
   }
 }

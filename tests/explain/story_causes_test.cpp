@@ -39,21 +39,19 @@ TEST_CASE("a lease that ends does no harm where a late acknowledgment is accepte
   CHECK(told_of({.broker = kLease + R"(, "late_ack": "accepted_if_latest")",
                  .payments = R"("handler": "every_delivery_runs_the_effect")",
                  .faults = kLoseAck}) ==
-        Sentences{
-            "Job 1 was charged at 0.151 s and again at 0.302 s: its lease ended at 0.101 s while its handler "
-            "was still running, and its acknowledgment was lost at 0.151 s, the broker delivered it again at "
-            "0.152 s, and nothing remembered the first charge."});
+        Sentences{"Job 1 was charged at 0.151 s and again at 0.302 s: its lease expired at 0.101 s while its "
+                  "handler was still running, and its acknowledgment was lost at 0.151 s, the broker "
+                  "delivered it again at 0.152 s, and nothing remembered the first charge."});
 }
 
 TEST_CASE("a crash between effect and record is told although the lease had ended before") {
   CHECK(told_of({.broker = kLease + R"(, "late_ack": "accepted")",
                  .payments = R"("handler": "check_then_act")",
                  .faults = R"({"kind": "crash", "part": "payments", "after": "effect", "job": 1})"}) ==
-        Sentences{
-            "Job 1 was charged at 0.151 s and again at 1.308 s: its lease ended at 0.101 s while its handler "
-            "was still running, and payments crashed at 0.151 s after step `effect` and before step "
-            "`record`, the broker delivered it again at 1.158 s, and its check found nothing, for the first "
-            "charge was never recorded."});
+        Sentences{"Job 1 was charged at 0.151 s and again at 1.308 s: its lease expired at 0.101 s while its "
+                  "handler was still running, and payments crashed at 0.151 s after step `effect` and before "
+                  "step `record`, the broker delivered it again at 1.158 s, and its check found nothing, "
+                  "because the first charge was never recorded."});
 }
 
 TEST_CASE("a broker that crashes after it had the acknowledgment stops the attempt, and no more") {
@@ -75,10 +73,8 @@ TEST_CASE("what gave a message back is told, not what stopped its attempt later"
                                  "restart_after": "never"})"})
             .back() ==
         "Job 2 was lost: the first time its connection was lost at 0.151 s with the acknowledgment of job 1, "
-        "the "
-        "second time payments crashed at 0.157 s with it on its way, and the broker dropped it at 0.158 s "
-        "after "
-        "its second try, for there is no dead-letter queue.");
+        "the second time payments crashed at 0.157 s with it on its way, and the broker dropped it at 0.158 "
+        "s after its second delivery attempt, because there is no dead-letter queue.");
 }
 
 TEST_CASE("an acknowledgment inside a transaction comes before the commit, not before the effect") {
@@ -108,10 +104,10 @@ TEST_CASE("a repeat that came before its attempt was stopped is told in that ord
                      R"({"kind": "crash", "part": "payments", "after": "delivery", "job": 1, "delivery": 2})",
                  .first_link = R"("in_process")",
                  .second_link = R"("http1", "rtt": "200 ms")"}) ==
-        Sentences{
-            "Job 1 was lost: its lease ended at 0.1 s before it had arrived, the broker delivered it again "
-            "at 0.2 s, that repeat was stopped, for its key was recorded although it was never charged, and "
-            "payments crashed at 0.2 s on another delivery of it, during step `effect` of this one."});
+        Sentences{"Job 1 was lost: its lease expired at 0.1 s before it had arrived, the broker delivered it "
+                  "again at 0.2 s, that redelivery was skipped, because its key was recorded although it was "
+                  "never charged, and payments crashed at 0.2 s on another delivery of it, during step "
+                  "`effect` of this one."});
 }
 
 TEST_CASE(
@@ -186,12 +182,10 @@ TEST_CASE("a loss after the last lease is told: without it the job would have ha
   CHECK(told_of(short_lease).empty());  // dropped, and charged
   Pieces crash = short_lease;
   crash.faults = R"({"kind": "crash", "part": "broker", "at": "50 ms"})";
-  CHECK(
-      told_of(crash) ==
-      Sentences{
-          "Job 1 was lost: its lease ended at 0.021 s before it had arrived, the broker dropped it at 0.021 "
-          "s after its only try, for there is no dead-letter queue, and the broker crashed at 0.05 s before "
-          "it was handled."});
+  CHECK(told_of(crash) ==
+        Sentences{"Job 1 was lost: its lease expired at 0.021 s before it had arrived, the broker dropped it "
+                  "at 0.021 s after its only delivery attempt, because there is no dead-letter queue, and "
+                  "the broker crashed at 0.05 s before it was handled."});
 }
 
 }  // namespace ackboard::story_causes_test

@@ -11,7 +11,7 @@ TEST_CASE("a crash falls between two steps of the handler") {
                   "remembered the first charge."});
   CHECK(told_patched(kLeaseBoard, one_job("", crash_once("before", "ack"))) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 30.151 s: payments crashed at 0.151 s after "
-                  "step `effect` and before step `ack`, so its lease ended at 30.0005 s, the broker "
+                  "step `effect` and before step `ack`, so its lease expired at 30.0005 s, the broker "
                   "delivered it again at 30.001 s, and nothing remembered the first charge."});
 }
 
@@ -19,7 +19,7 @@ TEST_CASE("a crash between effect and record leaves nothing for the check to fin
   CHECK(told_patched(kBoard, one_job(handler("check_then_act"), crash_once("after", "effect"))) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.308 s: payments crashed at 0.151 s after step "
                   "`effect` and before step `record`, the broker delivered it again at 0.158 s, and its "
-                  "check found nothing, for the first charge was never recorded."});
+                  "check found nothing, because the first charge was never recorded."});
 }
 
 TEST_CASE("a crash over one job stops the handlers of others") {

@@ -1,5 +1,4 @@
-// The explanations of webhooks, claims, timeouts, event order and load, as the command words them.
-#include "cli/product_wording.hpp"
+// The explanations of webhooks, claims, timeouts, event order and load.
 #include "explain/story/story.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/told.hpp"
@@ -13,15 +12,14 @@ Board incident(const std::string& name, const std::string& patch = "{}") {
   return patched(base, patch);
 }
 
-Sentences told_by_command(const Board& board) {
-  const ProductWording wording(board);
+Sentences all_told(const Board& board) {
   Sentences told = told_of(board);
   REQUIRE_FALSE(told.empty());
   return told;
 }
 
-std::string first_told(const Board& board) { return told_by_command(board).front(); }
-std::string last_told(const Board& board) { return told_by_command(board).back(); }
+std::string first_told(const Board& board) { return all_told(board).front(); }
+std::string last_told(const Board& board) { return all_told(board).back(); }
 
 std::string first_in(const std::string& name, const std::string& wanted) {
   for (const Variant& variant : variants_of(text_of_file("scenarios/incidents/" + name + ".json"))) {
@@ -31,7 +29,6 @@ std::string first_in(const std::string& name, const std::string& wanted) {
 }
 
 std::string cause_on(const Board& board, ToldBy told_by) {
-  const ProductWording wording(board);
   Simulation simulation(board);
   simulation.run({.keep = Keep::trace});
   return tell_cause(board, simulation.trace(), told_by).sentence;

@@ -63,7 +63,8 @@ TEST_CASE("a job that its users could never publish is told with the broker that
 
 TEST_CASE("what a handler never acknowledges is told as held for that") {
   CHECK(cause_of("drain_time", R"({"board": {"payments": {"handler": ["effect"]}}})")
-            .find(" is still held by the broker, for its handler never acknowledges") != std::string::npos);
+            .find(" is still held by the broker, because its handler never sends an acknowledgment") !=
+        std::string::npos);
 }
 
 TEST_CASE("what the end of the trace cuts off is no other cause") {
@@ -73,7 +74,7 @@ TEST_CASE("what the end of the trace cuts off is no other cause") {
       {"lease": "151 ms", "tries": "unlimited"}, "payments": {"prefetch": 2}}})",
                                      kLeaseBoard);
   CHECK(cause ==
-        "Job 1 is still held by the broker: each time its lease ended before its acknowledgment arrived "
+        "Job 1 is still held by the broker: each time its lease expired before its acknowledgment arrived "
         "(0.152 s, 0.453 s and 0.754 s).");
 }
 
@@ -129,8 +130,8 @@ TEST_CASE("who finishes without a connection is not told to acknowledge before t
                                  lose_acknowledgment(1) + "]}")
             .back() ==
         "Job 2 was charged at 0.104 s and again at 0.186 s: its connection was lost at 0.052 s with the "
-        "acknowledgment of job 1, payments worked on all the same, the broker delivered it again at 0.059 s, "
-        "and nothing remembered the first charge.");
+        "acknowledgment of job 1, payments kept working, the broker delivered it again at 0.059 s, and "
+        "nothing remembered the first charge.");
 }
 
 TEST_CASE("a lease that ran on through a crash that is told is told with the crash, which is named once") {
@@ -142,7 +143,7 @@ TEST_CASE("a lease that ran on through a crash that is told is told with the cra
                                      kLeaseBoard);
   CHECK(cause ==
         "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, the users "
-        "published it again at 1.069 s, and its lease ended at 2.005 s after that crash.");
+        "published it again at 1.069 s, and its lease expired at 2.005 s after that crash.");
 }
 
 }  // namespace ackboard::story_goals_test

@@ -43,9 +43,8 @@ TEST_CASE(
       "late_ack": "accepted"}, "payments": {"workers": 2, "handler": "id_check"}}})"));
   INFO(lines);
   CHECK(
-      lines.ends_with("broker accepted the late acknowledgment and forgot the message\n"
-                      "broker the acknowledgment settled nothing, for the message was settled already "
-                      "(delivery 2)\n"));
+      lines.ends_with("broker accepted the late acknowledgment, so the message is done\nbroker the "
+                      "acknowledgment had no effect, because the message was already done (delivery 2)\n"));
 }
 
 TEST_CASE(
@@ -54,8 +53,8 @@ TEST_CASE(
       "late_ack": "accepted_if_latest"}, "payments": {"workers": 2, "handler": "id_check"}}})"));
   INFO(lines);
   CHECK(
-      lines.ends_with("broker the acknowledgment came after the lease had ended\n"
-                      "broker had the acknowledgment and forgot the message (delivery 2)\n"));
+      lines.ends_with("broker the acknowledgment arrived after the lease had expired\nbroker received the "
+                      "acknowledgment, so the message is done (delivery 2)\n"));
 }
 
 TEST_CASE("a record that finds its key after the effect stopped nothing") {
@@ -69,7 +68,7 @@ TEST_CASE("a record that finds its key after the effect stopped nothing") {
   CHECK(late.find("found its key recorded, too late to stop the charge (delivery 2)") != std::string::npos);
   const std::string early = handled_by(R"("id_check")");
   INFO(early);
-  CHECK(early.find("found its key recorded: a repeat, which it stopped (delivery 2)") != std::string::npos);
+  CHECK(early.find("found its key recorded, and skipped the duplicate (delivery 2)") != std::string::npos);
 }
 
 TEST_CASE("a lease of the last try brings no message back, and nothing says so") {
@@ -77,9 +76,9 @@ TEST_CASE("a lease of the last try brings no message back, and nothing says so")
       lines_of(patched(kLeaseBoard, R"({"board": {"broker": {"lease": "100 ms", "tries": 2,
       "dead_letter_queue": true}}})"));
   INFO(lines);
-  CHECK(lines.find("broker the lease ended: it can be delivered again\n") != std::string::npos);
-  CHECK(lines.find("broker the lease of the last try ended (delivery 2)\n"
-                   "broker set it aside as a dead letter (delivery 2)\n") != std::string::npos);
+  CHECK(lines.find("broker the lease expired: it can be delivered again\n") != std::string::npos);
+  CHECK(lines.find("broker the lease of the last delivery attempt expired (delivery 2)\nbroker dead-lettered "
+                   "it (delivery 2)\n") != std::string::npos);
 }
 
 TEST_CASE("a lost connection after the last try puts nothing back into the queue") {
@@ -88,8 +87,8 @@ TEST_CASE("a lost connection after the last try puts nothing back into the queue
       "faults": [)" + lose_acknowledgment(1) + "]}"));
   INFO(lines);
   CHECK(
-      lines.ends_with("broker took it back after the last try\n"
-                      "broker dropped it, for there is no dead-letter queue\n"));
+      lines.ends_with("broker took it back after the last delivery attempt\nbroker dropped it, because there "
+                      "is no dead-letter queue\n"));
 }
 
 TEST_CASE("the story of a job says of which other job the step or the crossing was that a crash followed") {
@@ -119,7 +118,7 @@ TEST_CASE("what was sent over a connection that is gone is told as not got") {
                            "]}"),
                2);
   INFO(lines);
-  CHECK(lines.find("payments did not get it, for its connection was gone\n") != std::string::npos);
+  CHECK(lines.find("payments did not receive it, because its connection was closed\n") != std::string::npos);
 }
 
 }  // namespace ackboard::story_moments_test

@@ -11,10 +11,10 @@ TEST_CASE("a lost confirm has the job published again, and both copies are charg
                   "connection at 0.001 s, the users published it again at 0.007 s, the broker delivered the "
                   "second copy at 0.008 s, and nothing remembered the first charge."});
   CHECK(told_patched(kBoard, one_job(handler("check_then_act") + R"(, "workers": 2)", confirm)) ==
-        Sentences{
-            "Job 1 was charged at 0.151 s and again at 0.158 s: its confirm was lost with the users' "
-            "connection at 0.001 s, the users published it again at 0.007 s, the broker delivered the second "
-            "copy at 0.008 s, and its check found nothing, for the first attempt had not recorded it yet."});
+        Sentences{"Job 1 was charged at 0.151 s and again at 0.158 s: its confirm was lost with the users' "
+                  "connection at 0.001 s, the users published it again at 0.007 s, the broker delivered the "
+                  "second copy at 0.008 s, and its check found nothing, because the first attempt had not "
+                  "recorded it yet."});
   CHECK(told_in_file("lost-confirm.json", "every-delivery").front() ==
         "Job 5 was charged at 0.961 s and again at 2.112 s: its confirm was lost at 0.81 s, the users "
         "published it again at 1.8 s, the broker delivered the second copy at 1.962 s, and nothing "

@@ -18,13 +18,13 @@ constexpr std::string_view kWithDatabase = R"({"version": 1, "name": "with-datab
 
 TEST_CASE("a client that finishes what it holds does it twice") {
   const std::string finish = R"("on_connection_loss": "finish", "workers": 2, "prefetch": 3)";
-  CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 50 ms"}, "payments": {)" +
-                                 finish + "," + handler("check_then_act") + R"(}}, "faults": [)" +
-                                 lose_acknowledgment(1) + "]}") ==
-        Sentences{"Job 2 was charged at 0.201 s and again at 0.308 s: its connection was lost at 0.151 s "
-                  "with the acknowledgment of job 1, payments worked on all the same, the broker delivered "
-                  "it again at 0.158 s, and its check found "
-                  "nothing, for the first attempt had not recorded it yet."});
+  CHECK(
+      told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "arrivals": "every 50 ms"}, "payments": {)" +
+                               finish + "," + handler("check_then_act") + R"(}}, "faults": [)" +
+                               lose_acknowledgment(1) + "]}") ==
+      Sentences{"Job 2 was charged at 0.201 s and again at 0.308 s: its connection was lost at 0.151 s with "
+                "the acknowledgment of job 1, payments kept working, the broker delivered it again at 0.158 "
+                "s, and its check found nothing, because the first attempt had not recorded it yet."});
 }
 
 TEST_CASE("the record does not help where it comes after the effect, in a commit of its own") {
@@ -39,12 +39,12 @@ TEST_CASE("the record does not help without a unique key, or if nothing is recor
   CHECK(told_patched(kBoard,
                      one_job(handler("id_check") + R"(, "unique_record": false)", lose_acknowledgment(1))) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.308 s: its acknowledgment was lost with its "
-                  "connection at 0.151 s, the broker delivered it again at 0.158 s, and the record, which "
-                  "has no unique key, let both in."});
+                  "connection at 0.151 s, the broker delivered it again at 0.158 s, and the deduplication "
+                  "table has no unique constraint, so both inserts succeeded."});
   CHECK(told_patched(kBoard, one_job(R"("handler": ["check", "effect", "ack"])", lose_acknowledgment(1))) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.308 s: its acknowledgment was lost with its "
                   "connection at 0.151 s, the broker delivered it again at 0.158 s, and its check found "
-                  "nothing, for no step records the key."});
+                  "nothing, because no step records the key."});
 }
 
 TEST_CASE("the database says whether its record has a unique key") {
@@ -52,7 +52,7 @@ TEST_CASE("the database says whether its record has a unique key") {
             ["begin", "record", "effect", "commit", "ack"]}}, "faults": [)" +
                                         lose_acknowledgment(1) + "]}")
             .front()
-            .ends_with(", and the record, which has no unique key, let both in."));
+            .ends_with(", and the deduplication table has no unique constraint, so both inserts succeeded."));
 }
 
 TEST_CASE("a key without an answer stops no repeat, and is not told as one that comes too late") {
@@ -60,7 +60,8 @@ TEST_CASE("a key without an answer stops no repeat, and is not told as one that 
             ["record", "effect", "save_result", "ack"]}}, "faults": [)" +
                                         crash_once("before", "save_result") + "]}")
             .front()
-            .ends_with(", and its key was in the record without an answer, so its handler went on."));
+            .ends_with(
+                ", and its key was in the deduplication table without a result, so its handler continued."));
 }
 
 TEST_CASE("a second consumer has a record of its own") {
@@ -72,8 +73,8 @@ TEST_CASE("a second consumer has a record of its own") {
     "faults": [{"kind": "lose", "what": "acknowledgment", "job": 1}]})";
   CHECK(told_patched(kLeaseBoard, second) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 30.151 s: its acknowledgment was lost at 0.151 "
-                  "s, so its lease ended at 30.0005 s, the broker delivered it again at 30.001 s, and the "
-                  "record of shop knew nothing of the first charge, which payments made."});
+                  "s, so its lease expired at 30.0005 s, the broker delivered it again at 30.001 s, and the "
+                  "deduplication table of shop did not have the first charge, which payments made."});
 }
 
 }  // namespace ackboard::story_record_test

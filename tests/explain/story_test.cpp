@@ -66,7 +66,7 @@ TEST_CASE("the story of a job tells what happened to it and to its connection, i
   CHECK(text == R"(0.0000 users published it
 0.0005 broker stored it
 0.0005 broker sent it
-0.0010 users had the confirm
+0.0010 users received the confirm
 0.0010 payments received it
 0.1510 payments the acknowledgment of job 1 was lost
 0.1510 payments lost its connection
@@ -81,7 +81,7 @@ TEST_CASE("the story of a job tells what happened to it and to its connection, i
 0.4580 payments charged it (delivery 2)
 0.4580 payments acknowledged it (delivery 2)
 0.4580 payments was done with it (delivery 2)
-0.4585 broker had the acknowledgment and forgot the message (delivery 2)
+0.4585 broker received the acknowledgment, so the message is done (delivery 2)
 )");
 }
 

@@ -8,9 +8,11 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "explain/product_terms.hpp"
 #include "explain/story/story.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/scenario/scenario.hpp"
@@ -66,6 +68,16 @@ unsigned places_in(std::string_view text) {
   return places | 1U;
 }
 
+// The slots for product terms, such as "<ack>", without their brackets.
+std::multiset<std::string_view> slots_in(std::string_view text) {
+  std::multiset<std::string_view> slots;
+  for (auto at = text.find('<'); at != std::string_view::npos; at = text.find('<', at + 1)) {
+    const auto end = text.find('>', at);
+    if (end != std::string_view::npos) slots.insert(text.substr(at + 1, end - at - 1));
+  }
+  return slots;
+}
+
 }  // namespace
 
 TEST_CASE("a translation has a place for each value of the text, and no other", "[player][texts]") {
@@ -76,6 +88,21 @@ TEST_CASE("a translation has a place for each value of the text, and no other", 
       if (many.empty()) CHECK(places_in(translated(one)) == places_in(one));
     }
   }
+  use_language("en");
+}
+
+TEST_CASE("a translation keeps the slots for product terms, and each slot is filled", "[player][texts]") {
+  for (const std::string_view language : languages()) {
+    REQUIRE(use_language(language));
+    for (const auto& [one, many] : all_texts()) {
+      INFO(language << ": " << one << " -> " << translated(one));
+      CHECK(slots_in(translated(one)) == slots_in(one));
+      CHECK(slots_in(say_in({}, one)).empty());
+    }
+  }
+  REQUIRE(use_language("id"));
+  CHECK(say_in({}, "{1}, and no step sends <an ack>", {"<lease>"}) ==
+        "<lease>, dan tak ada langkah yang mengirim ack");
   use_language("en");
 }
 

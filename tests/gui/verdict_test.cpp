@@ -182,7 +182,7 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
   CHECK(why(level_named("two-hands").untouched).starts_with("A race condition"));
   CHECK(why(level_named("slow-hands").untouched).starts_with("The visibility timeout of payment 1 ran out"));
   CHECK(why(level_named("the-out-tray").untouched).ends_with("But Cleo had no parcel yet."));
-  CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease ended"));
+  CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease expired"));
 }
 
 TEST_CASE("a record that follows the call is not credited with stopping the charge", "[player][stage]") {

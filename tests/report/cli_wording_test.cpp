@@ -1,15 +1,12 @@
 // Verdicts, product terms, definitions and stated simplifications in the text of the commands.
-#include <cstddef>
 #include <filesystem>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "cli/measure_terms.hpp"
-#include "cli/product_wording.hpp"
+#include "explain/product_terms.hpp"
 #include "io/scenario/scenario.hpp"
-#include "io/text/say.hpp"
 #include "sim/queues/products.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
@@ -27,14 +24,6 @@ std::string product_board(std::string_view product) {
     "links": [{"from": "users", "to": "queue", "protocol": "http2"},
               {"from": "queue", "to": "lease", "protocol": "http2"}],
     "faults": [{"kind": "crash", "part": "lease", "after": "effect", "job": 1}], "goals": {"duplicates": "none"}})";
-}
-
-std::multiset<std::size_t> places_of(std::string_view phrase) {
-  std::multiset<std::size_t> places;
-  for (std::size_t at = 0; at < phrase.size(); ++at) {
-    if (place_at(phrase, at) > 0) places.insert(place_at(phrase, at));
-  }
-  return places;
 }
 
 }  // namespace
@@ -64,7 +53,6 @@ TEST_CASE("explanations use the terms of the product and keep the user's names")
     CHECK(says(answer.out, "so its visibility timeout expired at "));
     CHECK(says(answer.out, "send the delete request after the commit"));
   }
-  CHECK(say("a lease") == "a lease");  // only while a command explains
 }
 
 TEST_CASE("every broker product has terms of its own") {
@@ -73,18 +61,6 @@ TEST_CASE("every broker product has terms of its own") {
     const ReadResult read = read_scenario(product_board(product), {});
     REQUIRE(read.scenario);
     CHECK_FALSE(terms_of(read.scenario.value().variants.front().board).family.empty());
-  }
-}
-
-TEST_CASE("every reworded phrase is one that stories use, and keeps its values") {
-  std::string catalog = file_text(source_path("gui/texts/id.po"));
-  for (auto at = catalog.find("\"\n\""); at != std::string::npos; at = catalog.find("\"\n\"", at))
-    catalog.erase(at, 3);
-  for (const StoryPhrase& phrase : story_phrases()) {
-    CAPTURE(phrase.story);
-    CHECK(contains(catalog, "msgid \"" + std::string(phrase.story) + "\"\n"));
-    CHECK(places_of(phrase.command) == places_of(phrase.story));
-    CHECK_FALSE(contains(in_terms(phrase.command, {}), "<"));
   }
 }
 

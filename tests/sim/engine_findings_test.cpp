@@ -206,10 +206,9 @@ TEST_CASE("the catalog does not credit the IETF draft with running a failed requ
 }
 
 TEST_CASE("a write that is lost to `on_failure: ack` is blamed on the error") {
-  CHECK(
-      stories_of("200-on-error").at(0) ==
-      "Job 2 was lost: endpoint ended in an error at 1.038 s, it was acknowledged anyway at 1.038 s, because "
-      "`on_failure` is `ack`, and the broker had nothing left to deliver again.");
+  CHECK(stories_of("200-on-error").at(0) ==
+        "Job 2 was lost: endpoint raised an error at 1.038 s, it was acknowledged anyway at 1.038 s, because "
+        "`on_failure` is `ack`, and the broker had nothing left to deliver again.");
 }
 
 TEST_CASE("a delay after a requeue is not explained as a lease") {
@@ -226,7 +225,8 @@ TEST_CASE("an expired key is blamed on the component that forgot it") {
         .at(0);
   };
   const std::string guard = R"("redis": {"record_kept_for": "30 s"})";
-  CHECK(says(story(guard), "redis had forgotten its key by then, and no key told stripe"));
+  CHECK(says(story(guard),
+             "redis had forgotten its key by then, and the request to stripe had no idempotency key"));
   CHECK(says(story(guard + R"(, "stripe": {"keys_kept_for": "10 s"},
                    "consumer": {"handler": ["record", {"step": "call", "key": "business_id"}, "ack"]})"),
              "redis had forgotten its key by then, and stripe had forgotten its key by then"));

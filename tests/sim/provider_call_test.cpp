@@ -110,11 +110,11 @@ TEST_CASE("a commit that had arrived takes its own time, whatever the next proce
 }
 
 TEST_CASE("a second charge at a provider is told by the key that did not name the payment") {
-  CHECK(
-      told_in_file(kFile, "dies-no-key").front().ends_with("no key told bank that it was the same payment."));
+  CHECK(told_in_file(kFile, "dies-no-key").front().ends_with("the request to bank had no idempotency key."));
   CHECK(told_in_file(kFile, "confirm-lost-message-id")
             .front()
-            .ends_with("its key named the message, not the payment, so bank took it for another one."));
+            .ends_with(
+                "its idempotency key was the message ID, which had changed, so bank saw a new payment."));
 }
 
 namespace {
@@ -158,7 +158,7 @@ TEST_CASE("slower than every repeated request waits, a provider breaks the board
   const Sentences stories = told_of(patched(provider_board(), later));
   REQUIRE(stories.size() == 1);
   INFO(stories.front());
-  CHECK(has(stories.front(), "each time bank was still busy with the first request, so worker gave it back"));
+  CHECK(has(stories.front(), "each time bank was still busy with the first request, so worker requeued it"));
 }
 
 }  // namespace ackboard::provider_call_test

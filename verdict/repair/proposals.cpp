@@ -58,7 +58,7 @@ const Handler& Proposals::handler() const {
 
 Remedy& Proposals::add(std::string_view topic, Symptoms helps, const char* reason, const std::string& value) {
   const bool is_webhook = is_webhook_part(board_, PartId{part_.first_replica});
-  const std::string advice = in_terms(say(reason, {value}), is_webhook ? webhook_terms() : terms_of(board_));
+  const std::string advice = say_in(is_webhook ? webhook_terms() : terms_of(board_), reason, {value});
   changes_.push_back(
       {part_.drafted, std::string(topic), say("In {1}, {2}", {in_quotes(part_.drafted), advice}), helps});
   return changes_.back();
