@@ -1,44 +1,14 @@
 #include "cli/answer.hpp"
 
-#include <utility>
-
 #include "cli/comparison.hpp"
 #include "cli/level_output.hpp"
-#include "cli/progress.hpp"
 #include "cli/run_json.hpp"
-#include "cli/search_text.hpp"
+#include "cli/search_words.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/board_code.hpp"
 
 namespace ackboard {
-
-AnswerResult judge_answer(const Level& level, ReadAnswer answer, std::uint32_t threads, Console& console) {
-  const JudgeOptions options{
-      .threads = threads, .stop = {}, .progress = {}, .keep_going = [](const RunProgress&) {
-        return !interrupted();
-      }};
-  AnswerResult result;
-  result.level = &level;
-  result.answer = std::move(answer);
-  const Variant& variant = *result.answer.variant;
-  result.judgement = judge_without_search(level, variant, options);
-  result.search.name = level.name;
-  result.search.keeps_faults = true;
-  result.search.options = star_search(level, options);
-  for (const GoalResult& goal : result.judgement.report.goals) {
-    if (goal.met) continue;
-    BrokenGoal missed{goal.goal, {}, {}, {}, goal.value};
-    explain_break(variant, result.search.options, missed);
-    result.missed.push_back(std::move(missed));
-  }
-  if (!result.judgement.stars[Star::goals]) return result;
-  // The search refers to the variant that it is given, so it gets one that stays.
-  search_variants({variant}, SearchLimit(std::nullopt), 100, result.search, console);
-  result.search.variants.front().variant = &variant;
-  add_search(result.judgement, result.search.variants.front().result);
-  return result;
-}
 
 namespace {
 
@@ -110,13 +80,6 @@ std::string broken_text(const BrokenGoal& broken, const AnswerResult& result, co
   return text;
 }
 
-// Matches the exit status.
-std::string answer_verdict(const Judgement& judgement) {
-  if (interrupted()) return "INTERRUPTED";
-  if (!judgement.report.met) return "FAIL";
-  return judgement.dodged.empty() ? "PASS" : "INCONCLUSIVE";
-}
-
 }  // namespace
 
 std::string answer_text(const AnswerResult& result, const Style& style) {
@@ -125,7 +88,7 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
   std::string text =
       inked(style, Ink::bold,
             paragraph("",
-                      answer_verdict(result.judgement) + ": " + counted(stars, "star") + " of " +
+                      std::string(verdict_word(status_of(result))) + ": " + counted(stars, "star") + " of " +
                           std::to_string(kStars) + " on " + (level.is_retired ? "the retired level " : "") +
                           level.lesson.title + " (" + level.name + ").",
                       style.columns));
@@ -144,9 +107,11 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
 namespace {
 
 Json goals_with_units(const RunReport& report) {
-  Json goals = goals_json(report);
-  for (std::size_t at = 0; at < goals.size(); ++at)
-    goals[at]["unit"] = unit_name(*report.goals[at].goal.measure);
+  Json goals = Json::array();
+  for (const GoalResult& result : report.goals) {
+    goals.push_back(goal_json(result));
+    goals.back()["unit"] = unit_name(*result.goal.measure);
+  }
   return goals;
 }
 

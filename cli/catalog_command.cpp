@@ -7,8 +7,8 @@
 
 #include "cli/catalog.hpp"
 #include "cli/command.hpp"
+#include "cli/input.hpp"
 #include "cli/json.hpp"
-#include "cli/problems.hpp"
 #include "cli/schema/scenario_schema.hpp"
 #include "cli/terminal.hpp"
 #include "io/text/nearest.hpp"

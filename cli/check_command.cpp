@@ -7,6 +7,7 @@
 #include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/problems.hpp"
+#include "cli/problems_json.hpp"
 #include "cli/result_text.hpp"
 #include "cli/terminal.hpp"
 #include "io/scenario/open_values.hpp"

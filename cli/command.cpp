@@ -72,9 +72,11 @@ CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::opti
       name, [&value](const std::string& text) { value = text; }, help);
 }
 
+std::uint32_t all_processors() { return std::max(std::thread::hardware_concurrency(), 1U); }
+
 void add_threads_option(CLI::App& app, std::uint32_t& threads) {
   constexpr int kMostThreads = 1024;
-  threads = std::max(std::thread::hardware_concurrency(), 1U);
+  threads = all_processors();
   app.add_option("--threads", threads, "Number of threads (default: one for each processor)")
       ->check(CLI::Range(1, kMostThreads).description(""))
       ->type_name("N");

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/console.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/terminal.hpp"
 #include "io/scenario/scenario.hpp"
 
 namespace ackboard {
@@ -34,6 +34,7 @@ void add_format(CLI::App& app, Format& format, const std::vector<Format>& possib
 CLI::Option* add_optional_text(CLI::App& app, const std::string& name, std::optional<std::string>& value,
                                const std::string& help);
 
+std::uint32_t all_processors();
 // --threads. It also sets the default, which is one for each processor.
 void add_threads_option(CLI::App& app, std::uint32_t& threads);
 // --shard K/N, for a distributed `work`: "search".

@@ -12,11 +12,13 @@
 #include <ostream>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "cli/command.hpp"
 #include "cli/help_layout.hpp"
+#include "cli/input.hpp"
 #include "cli/json.hpp"
-#include "cli/problems.hpp"
+#include "cli/problems_json.hpp"
 #include "io/text/nearest.hpp"
 
 namespace ackboard {
@@ -38,6 +40,25 @@ extern const Command levels_command;
 extern const Command catalog_command;
 
 namespace {
+
+std::string numeral(ExitStatus status) { return std::to_string(static_cast<int>(status)); }
+
+std::string exit_status_help() {
+  std::vector<ExitMeaning> by_number(exit_meanings().begin(), exit_meanings().end());
+  std::sort(by_number.begin(), by_number.end(),
+            [](const ExitMeaning& left, const ExitMeaning& right) { return left.status < right.status; });
+  std::string text = "Exit status:\n";
+  for (const ExitMeaning& row : by_number) {
+    const std::string number = numeral(row.status);
+    text += "  " + number + std::string(5 - number.size(), ' ') + std::string(row.word) + ": " +
+            std::string(row.meaning) + "\n";
+  }
+  text += "With several files, the first of these that applies is used: ";
+  for (std::size_t i = 0; i < exit_meanings().size(); ++i) {
+    text += (i == 0 ? "" : ", ") + numeral(exit_meanings()[i].status);
+  }
+  return text + ".";
+}
 
 // In the order of the help.
 std::span<const Command* const> commands() {

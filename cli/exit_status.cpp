@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <vector>
 
 namespace ackboard {
 namespace {
@@ -29,8 +28,6 @@ std::size_t rank(ExitStatus status) {
   return static_cast<std::size_t>(place - kMeanings.begin());
 }
 
-std::string numeral(ExitStatus status) { return std::to_string(static_cast<int>(status)); }
-
 }  // namespace
 
 std::span<const ExitMeaning> exit_meanings() { return kMeanings; }
@@ -38,22 +35,5 @@ std::span<const ExitMeaning> exit_meanings() { return kMeanings; }
 ExitStatus worse(ExitStatus left, ExitStatus right) { return rank(left) <= rank(right) ? left : right; }
 
 std::string_view verdict_word(ExitStatus status) { return kMeanings.at(rank(status)).word; }
-
-std::string exit_status_help() {
-  std::vector<ExitMeaning> by_number(kMeanings.begin(), kMeanings.end());
-  std::sort(by_number.begin(), by_number.end(),
-            [](const ExitMeaning& left, const ExitMeaning& right) { return left.status < right.status; });
-  std::string text = "Exit status:\n";
-  for (const ExitMeaning& row : by_number) {
-    const std::string number = numeral(row.status);
-    text += "  " + number + std::string(5 - number.size(), ' ') + std::string(row.word) + ": " +
-            std::string(row.meaning) + "\n";
-  }
-  text += "With several files, the first of these that applies is used: ";
-  for (std::size_t i = 0; i < kMeanings.size(); ++i) {
-    text += (i == 0 ? "" : ", ") + numeral(kMeanings[i].status);
-  }
-  return text + ".";
-}
 
 }  // namespace ackboard

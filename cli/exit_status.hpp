@@ -2,7 +2,6 @@
 #pragma once
 
 #include <span>
-#include <string>
 #include <string_view>
 
 namespace ackboard {
@@ -32,8 +31,5 @@ ExitStatus worse(ExitStatus left, ExitStatus right);
 
 // The word that begins a result: PASS, FAIL, INCONCLUSIVE, ERROR or INTERRUPTED.
 std::string_view verdict_word(ExitStatus status);
-
-// The table of exit statuses for the foot of a help text.
-std::string exit_status_help();
 
 }  // namespace ackboard

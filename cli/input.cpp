@@ -12,6 +12,8 @@
 #include <iostream>
 #include <utility>
 
+#include "cli/problems.hpp"
+#include "cli/problems_json.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 
@@ -71,21 +73,36 @@ Input read_input(const std::string& file, Console& console) {
   return input;
 }
 
-ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
-  ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
-  result.text = as_utf8(result.text);
-  ReadResult read = read_scenario_or_level(result.text, options);
-  result.problems = std::move(read.problems);
-  if (result.problems.empty()) result.scenario = std::move(read.scenario);
-  return result;
-}
-
 ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console) {
   Input input = read_input(file, console);
   if (input.text) return scenario_of_text(file, std::move(*input.text), options);
   ScenarioFile result{file, input.name, {}, {}, {}};
-  result.problems.push_back({{}, "", "The file cannot be read: " + input.fault + ".", ""});
+  result.problems.push_back(unreadable(input));
   return result;
+}
+
+ExitStatus report_error(const InputError& error, Format format, Console& console) {
+  if (format == Format::json) {
+    write_json(console.out, problems_json(error.file, error.problems));
+  } else if (error.file) {
+    console.error << problems_text(error.name, error.problems, error.text, console.error_style);
+  } else {
+    const Problem& problem = error.problems.front();
+    console.error << "ackboard: " << printable(problem.message);
+    if (!problem.nearest.empty()) console.error << " (did you mean \"" << problem.nearest << "\"?)";
+    console.error << "\n";
+  }
+  return ExitStatus::bad_input;
+}
+
+ExitStatus report_problems(const ScenarioFile& file, const std::vector<Problem>& problems, Format format,
+                           Console& console) {
+  return report_error(error_in(file, problems), format, console);
+}
+
+ExitStatus report_bad_input(const std::string& message, const std::string& nearest, Format format,
+                            Console& console) {
+  return report_error(argument_error(message, nearest), format, console);
 }
 
 }  // namespace ackboard

@@ -5,8 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/terminal.hpp"
+#include "cli/console.hpp"
+#include "cli/exit_status.hpp"
+#include "cli/scenario_file.hpp"
 #include "io/scenario/scenario.hpp"
+#include "levels/level/level.hpp"
 
 namespace ackboard {
 
@@ -19,17 +22,20 @@ struct Input {
   std::string fault;                // then why: "no such file or directory"
 };
 
+inline Problem unreadable(const Input& input) {
+  return {{}, "", "The file cannot be read: " + input.fault + ".", ""};
+}
+
+// Prints the error, on standard output if the format is JSON. All three return ExitStatus::bad_input.
+ExitStatus report_error(const InputError& error, Format format, Console& console);
+ExitStatus report_problems(const ScenarioFile& file, const std::vector<Problem>& problems, Format format,
+                           Console& console);
+// For an error in the arguments. `nearest` is the name that may have been meant, or empty.
+ExitStatus report_bad_input(const std::string& message, const std::string& nearest, Format format,
+                            Console& console);
+
 // A file, or standard input for "-".
 Input read_input(const std::string& file, Console& console);
-
-// A scenario, read and validated.
-struct ScenarioFile {
-  std::string file;                  // as given: a path or "-"
-  std::string name;                  // for people
-  std::string text;                  // empty if it could not be read
-  std::optional<Scenario> scenario;  // there exactly if there are no problems
-  std::vector<Problem> problems;
-};
 
 // What was given, with the scenarios of each folder, and of the folders in it, in its place.
 struct GivenFiles {
@@ -40,7 +46,6 @@ struct GivenFiles {
 };
 GivenFiles files_of(const std::vector<std::string>& given);
 
-ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options);
 ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console);
 
 }  // namespace ackboard

@@ -8,9 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "cli/terminal.hpp"
 #include "sim/measure_kind.hpp"
+#include "sim/time.hpp"
 
 namespace ackboard {
+
+struct Node;
 
 // Members stay in the order in which they were added: output must read well, and be the same everywhere.
 using Json = nlohmann::ordered_json;
@@ -25,6 +29,8 @@ inline constexpr int kSchemaVersion = 2;
 // valid, and no character in it steers a terminal.
 void write_json(std::ostream& out, const Json& document);
 
+std::string json_text(const Json& document);
+
 // One file gives a document, several an array of them.
 void write_json_of_files(std::ostream& out, const std::vector<Json>& documents, std::size_t files);
 
@@ -32,10 +38,22 @@ void write_json_of_files(std::ostream& out, const std::vector<Json>& documents, 
 // as a boolean, and null for a value that does not exist.
 Json amount_json(Unit unit, std::optional<std::int64_t> amount);
 
+// How many of the engine's integer units make up one unit of amount_json().
+double parts_of_unit(Unit unit);
+
 // What the number counts: "s", "USD", "effects", ...
 std::string_view unit_name(const MeasureKind& measure);
 
-// A fingerprint as people and files write it: always 16 digits, in lower case.
-std::string hexadecimal(std::uint64_t value);
+// In seconds; null if there is no duration, or if it is endless.
+Json duration_json(std::optional<Duration> duration);
+
+template <class Value>
+Json value_or_null(const std::optional<Value>& value) {
+  return value ? Json(*value) : Json();
+}
+inline Json text_or_null(const std::string& text) { return text.empty() ? Json() : Json(text); }
+
+// The value of a document, without its places.
+Json json_of(const Node& node);
 
 }  // namespace ackboard

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/terminal.hpp"
-#include "levels/level/judge.hpp"
+#include "cli/answer_input.hpp"
+#include "cli/console.hpp"
 #include "levels/level/level.hpp"
 
 namespace ackboard {
@@ -19,18 +19,8 @@ CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& hel
 // The levels that `level` may mean, as levels_known_as() gives them. Reports an error if there is none.
 std::vector<Level> chosen_levels(const std::string& level, Format format, Console& console);
 
-// The built-in level at that index, which a test has read.
-Level built_in_level(std::size_t at);
-
 // The level of a file, built in or not; nothing after a report of what is wrong.
 std::optional<Level> read_level_file(const std::string& file, Format format, Console& console);
-
-// A board for a level.
-struct AnswerInput {
-  Level level;
-  ReadAnswer answer;     // with a variant
-  bool is_code = false;  // it was given as a code
-};
 
 // `level` may be empty for a code, which names its level; a code may have blanks around it. The board goes to
 // the first of chosen_levels() that accepts it. Nothing after a report of what is wrong.

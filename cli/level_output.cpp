@@ -12,6 +12,7 @@
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
+#include "levels/level/retired.hpp"
 
 namespace ackboard {
 namespace {
@@ -160,6 +161,10 @@ std::string board_file_text(const Level& level, const Variant& board) {
   return document_text(variant_file(board, level.original_name, level.summary, level.seed));
 }
 
+Json board_file_json(const Level& level, const Variant& board) {
+  return json_of(variant_file(board, level.original_name, level.summary, level.seed));
+}
+
 std::string level_text(const Level& level, const LevelParts& parts, const Style& style) {
   const Lesson& lesson = level.lesson;
   const std::optional<std::size_t> at = find_level(level.name);
@@ -184,10 +189,6 @@ std::string level_text(const Level& level, const LevelParts& parts, const Style&
 }
 
 namespace {
-
-Json scenario_of(const Level& level, const Variant& board) {
-  return Json::parse(board_file_text(level, board));
-}
 
 Json rules_json(const Level& level) {
   Json rules = Json::array();
@@ -230,7 +231,7 @@ Json par_json(const Par& par) {
 
 void add_solution(const Level& level, Json& json) {
   const Debrief& debrief = level.lesson.debrief;
-  json["solution"] = scenario_of(level, level.solution);
+  json["solution"] = board_file_json(level, level.solution);
   json["debrief"] = {{"why", debrief.why}, {"where", debrief.where}, {"source", debrief.source}};
   if (const auto& taught = level.lesson.at_work) {
     json["concept"] = {{"term", taught->term},
@@ -268,7 +269,7 @@ Json level_json(const Level& level, const LevelParts& parts) {
   json["may_change"] = rules_json(level);
   json["fault_kinds"] = kinds_json(level);
   json["par"] = par_json(lesson.par);
-  json["scenario"] = scenario_of(level, level.untouched);
+  json["scenario"] = board_file_json(level, level.untouched);
   if (lesson.prediction) {
     json["prediction"] = prediction_json(level, *lesson.prediction, parts.solution);
   }
@@ -354,6 +355,32 @@ Json proof_json(const Level& level, const Proof& proof) {
           {"schedules", proof.schedules},
           {"claims", std::move(claims)},
           {"advice", notes_json(advice_on(level))}};
+}
+
+Json level_list_json() {
+  Json json = {{"schema_version", kSchemaVersion}, {"levels", Json::array()}, {"retired", Json::array()}};
+  for (std::size_t at = 0; at < level_files().size(); ++at)
+    json["levels"].push_back(level_head_json(built_in_level(at)));
+  for (const RetiredLevelFile& file : retired_level_files())
+    json["retired"].push_back(level_head_json(read_retired_level(file)));
+  return json;
+}
+
+std::string level_list_text(const Style& style) {
+  std::string text;
+  for (std::size_t at = 0; at < level_files().size(); ++at) {
+    const Chapter& chapter = chapter_of(at);
+    if (at == chapter.first) text += (at == 0 ? "" : "\n") + inked(style, Ink::bold, chapter.title) + "\n";
+    const Level level = built_in_level(at);
+    const std::string place = std::to_string(at + 1);
+    text += paragraph((place.size() < 2 ? " " : "") + place + "  ",
+                      level.lesson.title + " (" + level.name + ")", style.columns) +
+            paragraph("    ", level.lesson.task, style.columns);
+  }
+  std::vector<std::string> retired;
+  for (const RetiredLevelFile& file : retired_level_files()) retired.emplace_back(file.name);
+  return text + "\n" +
+         paragraph("", "Retired levels, which still open by name: " + listed(retired) + '.', style.columns);
 }
 
 }  // namespace ackboard

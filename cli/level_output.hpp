@@ -22,10 +22,14 @@ struct LevelParts {
 // chapter.
 Json level_head_json(const Level& level);
 
+std::string level_list_text(const Style& style);
+Json level_list_json();
+
 std::string level_text(const Level& level, const LevelParts& parts, const Style& style);
 
 // A board of the level as a scenario file, which can be run, changed and judged.
 std::string board_file_text(const Level& level, const Variant& board);
+Json board_file_json(const Level& level, const Variant& board);
 
 // "payments.prefetch: 3 -> 1", one for each change.
 std::vector<std::string> change_words(const Level& level, const Changes& changes);

@@ -8,12 +8,12 @@
 
 #include "cli/answer.hpp"
 #include "cli/command.hpp"
-#include "cli/commands.hpp"
+#include "cli/input.hpp"
 #include "cli/json.hpp"
 #include "cli/level_input.hpp"
 #include "cli/level_output.hpp"
-#include "cli/problems.hpp"
 #include "cli/progress.hpp"
+#include "cli/search_extent.hpp"
 #include "cli/terminal.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/unit_text.hpp"
@@ -27,54 +27,25 @@ namespace {
 
 // ---- list ----
 
-ExitStatus list_as_json(Console& console) {
-  Json json = {{"schema_version", kSchemaVersion}, {"levels", Json::array()}, {"retired", Json::array()}};
-  for (std::size_t at = 0; at < level_files().size(); ++at)
-    json["levels"].push_back(level_head_json(built_in_level(at)));
-  for (const RetiredLevelFile& file : retired_level_files())
-    json["retired"].push_back(level_head_json(read_retired_level(file)));
-  write_json(console.out, json);
-  return ExitStatus::all_met;
-}
-
-ExitStatus list_as_text(Console& console) {
-  const Style& style = console.out_style;
-  for (std::size_t at = 0; at < level_files().size(); ++at) {
-    const Chapter& chapter = chapter_of(at);
-    if (at == chapter.first)
-      console.out << (at == 0 ? "" : "\n") << inked(style, Ink::bold, chapter.title) << "\n";
-    const Level level = built_in_level(at);
-    const std::string place = std::to_string(at + 1);
-    console.out << paragraph((place.size() < 2 ? " " : "") + place + "  ",
-                             level.lesson.title + " (" + level.name + ")", style.columns)
-                << paragraph("    ", level.lesson.task, style.columns);
-  }
-  std::vector<std::string> retired;
-  for (const RetiredLevelFile& file : retired_level_files()) retired.emplace_back(file.name);
-  console.out << "\n"
-              << paragraph("", "Retired levels, which still open by name: " + listed(retired) + '.',
-                           style.columns);
-  return ExitStatus::all_met;
-}
-
-}  // namespace
-
-ExitStatus list_levels(Format format, Console& console) {
-  return format == Format::json ? list_as_json(console) : list_as_text(console);
-}
-
-namespace {
-
 CommandAction declare_levels_list(CLI::App& app) {
   const auto format = std::make_shared<Format>(Format::text);
   add_format(app, *format, {Format::text, Format::json});
   app.footer("Example:\n  ackboard levels list");
-  return [format](Console& console) { return list_levels(*format, console); };
+  return [format](Console& console) {
+    console.out << (*format == Format::json ? json_text(level_list_json())
+                                            : level_list_text(console.out_style));
+    return ExitStatus::all_met;
+  };
 }
 
 // ---- show ----
 
-}  // namespace
+struct ShowArguments {
+  std::string level = "1";
+  LevelParts parts;
+  bool scenario = false;
+  Format format = Format::text;
+};
 
 ExitStatus show_level(const ShowArguments& arguments, Console& console) {
   const std::vector<Level> levels = chosen_levels(arguments.level, arguments.format, console);
@@ -89,8 +60,6 @@ ExitStatus show_level(const ShowArguments& arguments, Console& console) {
   }
   return ExitStatus::all_met;
 }
-
-namespace {
 
 CommandAction declare_levels_show(CLI::App& app) {
   const auto arguments = std::make_shared<ShowArguments>();
@@ -113,25 +82,31 @@ CommandAction declare_levels_show(CLI::App& app) {
 
 // ---- check ----
 
-}  // namespace
+// Of a level or a file; with a board, that board is judged instead.
+struct LevelsCheckArguments {
+  std::string file;
+  std::string level;
+  std::string board;  // a scenario file or a code
+  std::uint32_t threads = 1;
+  Format format = Format::text;
+};
 
 ExitStatus check_board(const LevelsCheckArguments& arguments, Console& console) {
   const std::optional<AnswerInput> input =
       read_answer_input(arguments.board, arguments.level, arguments.format, console);
   if (!input) return ExitStatus::bad_input;
   const InterruptWatch watch;
-  const AnswerResult result = judge_answer(input->level, input->answer, arguments.threads, console);
+  const Context context = command_context(arguments.threads);
+  AnswerResult result = start_grading(input->level, input->answer, context);
+  search_with_progress(result.search, context, console,
+                       [&result](const Context& shown) { finish_grading(result, shown); });
   if (arguments.format == Format::json) {
     write_json(console.out, answer_json(result));
   } else {
     console.out << answer_text(result, console.out_style);
   }
-  if (interrupted()) return ExitStatus::interrupted;
-  if (!result.judgement.report.met) return ExitStatus::goal_missed;
-  return result.judgement.dodged.empty() ? ExitStatus::all_met : ExitStatus::inconclusive;
+  return status_of(result);
 }
-
-namespace {
 
 // The levels to prove: that of a file, the one that was asked for, or all that are built in.
 std::vector<Level> levels_to_check(const LevelsCheckArguments& arguments, Console& console) {
@@ -303,13 +278,12 @@ ExitStatus translate(const CodeArguments& arguments, Console& console) {
   if (!input) return ExitStatus::bad_input;
   const std::string code = board_code(input->level, input->answer.changes);
   if (arguments.format == Format::json) {
-    write_json(console.out,
-               {{"schema_version", kSchemaVersion},
-                {"level", input->level.original_name},
-                {"retired", input->level.is_retired},
-                {"code", code},
-                {"changes", change_words(input->level, input->answer.changes)},
-                {"scenario", Json::parse(board_file_text(input->level, *input->answer.variant))}});
+    write_json(console.out, {{"schema_version", kSchemaVersion},
+                             {"level", input->level.original_name},
+                             {"retired", input->level.is_retired},
+                             {"code", code},
+                             {"changes", change_words(input->level, input->answer.changes)},
+                             {"scenario", board_file_json(input->level, *input->answer.variant)}});
   } else if (input->is_code) {
     console.out << board_file_text(input->level, *input->answer.variant);
   } else {

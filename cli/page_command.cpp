@@ -12,7 +12,6 @@
 #include "cli/page/page.hpp"
 #include "cli/page/page_search.hpp"
 #include "cli/page/site.hpp"
-#include "cli/problems.hpp"
 #include "cli/progress.hpp"
 #include "cli/run.hpp"
 #include "io/files/whole_file.hpp"
@@ -52,11 +51,11 @@ struct RunFile {
 bool read_and_run(const std::string& path, const ReadOptions& options, RunFile& run, Console& console) {
   run.file = read_scenario_file(path, options, console);
   if (!run.file.scenario) {
-    report_problems(run.file.file, run.file.name, run.file.text, run.file.problems, Format::text, console);
+    report_problems(run.file, run.file.problems, Format::text, console);
     return false;
   }
   const InterruptWatch watch;
-  run.result = run_scenario(*run.file.scenario, {}, console);
+  run.result = run_with_progress(*run.file.scenario, {}, console);
   return run.result.is_complete();
 }
 

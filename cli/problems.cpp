@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <ostream>
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -141,58 +140,6 @@ std::string notes_text(std::string_view file, const std::vector<Problem>& notes,
     text += problem_text(file, notes[at], "note: ", style);
   }
   return text + more_text(file, notes.size(), "note");
-}
-
-namespace {
-
-Json problem_json(const Problem& problem) {
-  const bool has_place = problem.place.line > 0;
-  return {{"line", has_place ? Json(problem.place.line) : Json()},
-          {"column", has_place ? Json(problem.place.column) : Json()},
-          {"path", problem.path},
-          {"message", problem.message},
-          {"nearest", problem.nearest.empty() ? Json() : Json(problem.nearest)}};
-}
-
-}  // namespace
-
-Json problems_json(const std::optional<std::string>& file, const std::vector<Problem>& problems) {
-  Json errors = Json::array();
-  for (const Problem& problem : problems) errors.push_back(problem_json(problem));
-  return {{"schema_version", kSchemaVersion},
-          {"file", file ? Json(*file) : Json()},
-          {"errors", std::move(errors)}};
-}
-
-Json notes_json(const std::vector<Problem>& notes) {
-  Json list = Json::array();
-  for (const Problem& note : notes) {
-    list.push_back(problem_json(note));
-    list.back().erase("nearest");
-  }
-  return list;
-}
-
-ExitStatus report_problems(const std::string& file, std::string_view name, std::string_view source,
-                           const std::vector<Problem>& problems, Format format, Console& console) {
-  if (format == Format::json) {
-    write_json(console.out, problems_json(file, problems));
-  } else {
-    console.error << problems_text(name, problems, source, console.error_style);
-  }
-  return ExitStatus::bad_input;
-}
-
-ExitStatus report_bad_input(const std::string& message, const std::string& nearest, Format format,
-                            Console& console) {
-  if (format == Format::json) {
-    write_json(console.out, problems_json({}, {{{}, "", message, nearest}}));
-    return ExitStatus::bad_input;
-  }
-  console.error << "ackboard: " << printable(message);
-  if (!nearest.empty()) console.error << " (did you mean \"" << nearest << "\"?)";
-  console.error << "\n";
-  return ExitStatus::bad_input;
 }
 
 }  // namespace ackboard

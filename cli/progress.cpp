@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -76,19 +77,45 @@ std::chrono::milliseconds pause_between_lines(std::chrono::milliseconds passed) 
   return std::clamp<std::chrono::milliseconds>(passed / 10, 5s, 60s);
 }
 
-ProgressBar::ProgressBar(const Console& console, std::size_t runs)
-    : line_(console, [this, runs](std::chrono::milliseconds passed) {
-        return progress_text(finished_, thousandths_, runs, static_cast<std::size_t>(passed / 1s));
-      }) {}
-
-void ProgressBar::run_advanced(std::uint64_t done, std::uint64_t all) {
-  const std::uint64_t now = all == 0 ? 0 : std::min<std::uint64_t>(done, all) * kWhole / all;
-  thousandths_ = std::max<std::size_t>(thousandths_, now);
+Context command_context(std::uint32_t threads, std::optional<Duration> budget) {
+  // More threads than the processors can use would only take memory. No result depends on their number.
+  Context context{.interrupt = interrupted,
+                  .threads = std::min(threads, 4 * std::max(std::thread::hardware_concurrency(), 1U))};
+  if (budget) {
+    context.spent = [start = std::chrono::steady_clock::now(), all = *budget](std::int64_t percent) {
+      return std::chrono::steady_clock::now() - start >= all / 100 * percent;
+    };
+  }
+  return context;
 }
 
-void ProgressBar::run_finished() {
-  thousandths_ = 0;
-  ++finished_;
+WatchedWork::WatchedWork(const Console& console, Context context, Text text)
+    : context_(std::move(context)),
+      line_(console, [this, text = std::move(text)](std::chrono::milliseconds passed) {
+        const std::lock_guard lock(mutex_);
+        return text(work_, passed);
+      }) {
+  if (console.progress == ProgressShown::never) return;
+  context_.on_progress = [this](const WorkDone& work) {
+    const std::lock_guard lock(mutex_);
+    // Threads may report out of order, and the line never goes back.
+    if (work.step != work_.step || work.done >= work_.done) work_ = work;
+  };
+}
+
+WatchedWork::Text progress_of_runs(std::size_t runs) {
+  return [runs](const WorkDone& now, std::chrono::milliseconds passed) {
+    const std::uint64_t thousandths = now.all == 0 ? 0 : std::min(now.done, now.all) * kWhole / now.all;
+    return progress_text(now.step, thousandths, runs, static_cast<std::size_t>(passed / 1s));
+  };
+}
+
+ScenarioResult run_with_progress(const Scenario& scenario, const RunnerOptions& options,
+                                 const Console& console) {
+  const std::size_t runs =
+      scenario.variants.size() * (options.seeds + std::size_t{options.check_determinism});
+  const WatchedWork work(console, command_context(), progress_of_runs(runs));
+  return run_scenario(scenario, options, work.context());
 }
 
 std::string progress_text(std::size_t finished, std::size_t thousandths, std::size_t runs,
@@ -96,6 +123,13 @@ std::string progress_text(std::size_t finished, std::size_t thousandths, std::si
   const std::string bar = bar_text(finished * kWhole + thousandths, runs * kWhole);
   const std::string time = ", " + std::to_string(seconds) + " s";
   return bar + " run " + std::to_string(std::min(finished + 1, runs)) + " of " + std::to_string(runs) + time;
+}
+
+std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
+  const std::string what = all == 0     ? "baseline run without faults"
+                           : done < all ? "fault " + std::to_string(done + 1) + " of " + std::to_string(all)
+                                        : "many payments at once";
+  return bar_text(done, all) + " " + what + ", " + std::to_string(passed / std::chrono::seconds(1)) + " s";
 }
 
 std::string bar_text(std::size_t done, std::size_t all) {

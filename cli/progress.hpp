@@ -1,7 +1,6 @@
 // While runs go on: a line that says how far they are, and Ctrl-C.
 #pragma once
 
-#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <csignal>
@@ -9,11 +8,15 @@
 #include <cstdint>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <thread>
 
-#include "cli/terminal.hpp"
+#include "cli/console.hpp"
+#include "cli/context.hpp"
+#include "cli/run.hpp"
+#include "sim/time.hpp"
 
 namespace ackboard {
 
@@ -53,24 +56,35 @@ std::string fitted_progress(std::string text, std::size_t columns);
 // How long it takes until the next line where there is no terminal: 5 s at first, later less often.
 std::chrono::milliseconds pause_between_lines(std::chrono::milliseconds passed);
 
-// "[#####.....] run 3 of 6, 4 s".
-class ProgressBar {
- public:
-  ProgressBar(const Console& console, std::size_t runs);
+// The context of a command: signals interrupt it, and the clock of its budget starts now.
+Context command_context(std::uint32_t threads = 1, std::optional<Duration> budget = {});
 
-  // How far the run is that goes on, in thousandths; it never goes back.
-  void run_advanced(std::uint64_t done, std::uint64_t all);
-  void run_finished();
+// Shows the progress of an operation that is given context(), for as long as this object lives.
+class WatchedWork {
+ public:
+  using Text = std::function<std::string(const WorkDone&, std::chrono::milliseconds passed)>;
+
+  WatchedWork(const Console& console, Context context, Text text);
+
+  [[nodiscard]] const Context& context() const { return context_; }
 
  private:
-  std::atomic<std::size_t> finished_{0};
-  std::atomic<std::size_t> thousandths_{0};
+  std::mutex mutex_;
+  WorkDone work_;  // guarded by mutex_
+  Context context_;
   ProgressLine line_;
 };
 
-// One line without a line break. `thousandths`: of the run that goes on.
+WatchedWork::Text progress_of_runs(std::size_t runs);
+ScenarioResult run_with_progress(const Scenario& scenario, const RunnerOptions& options,
+                                 const Console& console);
+
+// "[#####.....] run 3 of 6, 4 s". `thousandths`: of the run that goes on.
 std::string progress_text(std::size_t finished, std::size_t thousandths, std::size_t runs,
                           std::size_t seconds);
+
+// "[#####...............] fault 10 of 36, 3 s", for a trial.
+std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
 
 // "[#####...............]": `done` of `all`.
 std::string bar_text(std::size_t done, std::size_t all);

@@ -1,9 +1,6 @@
 #include "cli/result_text.hpp"
 
-#include <algorithm>
-
 #include "io/text/quoted_text.hpp"
-#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 
@@ -33,34 +30,6 @@ std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& s
 std::string variant_title(const VariantHead& variant) {
   if (variant.label.empty() || variant.label == variant.name) return printable(variant.name);
   return printable(variant.name) + " (\"" + printable(variant.label) + "\")";
-}
-
-std::string hosted_provider_line(const Board& board) {
-  for (const Part& part : board.parts) {
-    if (part.role != Role::consumer || part.kind->name != "payment_provider") continue;
-    return "Provider " + in_quotes(part.drafted) +
-           " hosts the handler, so a rollback undoes its charge, unlike a real charge.";
-  }
-  return {};
-}
-
-std::string hosted_provider_line(const Scenario& scenario) {
-  for (const Variant& variant : scenario.variants) {
-    if (std::string line = hosted_provider_line(variant.board); !line.empty()) return line;
-  }
-  return {};
-}
-
-std::string hosted_provider_line(const std::vector<std::string>& files) {
-  if (files.empty()) return {};
-  const std::string others = files.size() > 1 ? " and " + counted(files.size() - 1, "other file") : "";
-  return "In " + printable(files.front()) + others +
-         ", a provider hosts the handler, so a rollback undoes its charge, unlike a real charge.";
-}
-
-void add_once(std::vector<std::string>& entries, const std::string& entry) {
-  if (!entry.empty() && std::find(entries.begin(), entries.end(), entry) == entries.end())
-    entries.push_back(entry);
 }
 
 }  // namespace ackboard

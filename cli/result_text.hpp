@@ -8,9 +8,9 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/terminal.hpp"
+#include "cli/verdict.hpp"
 #include "cli/verified_fix.hpp"
 #include "io/scenario/scenario.hpp"
-#include "sim/board.hpp"
 
 namespace ackboard {
 
@@ -25,15 +25,5 @@ std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& s
 
 // The name of the variant, followed by its label in quotes if it has one.
 std::string variant_title(const VariantHead& variant);
-
-// One line that says that a rollback undoes a charge on this board. Empty unless a provider hosts a handler.
-std::string hosted_provider_line(const Board& board);
-std::string hosted_provider_line(const Scenario& scenario);  // of the first variant that has one
-
-// The same line once for these files. Empty if there are none.
-std::string hosted_provider_line(const std::vector<std::string>& files);
-
-// Adds the entry unless it is empty or already there.
-void add_once(std::vector<std::string>& entries, const std::string& entry);
 
 }  // namespace ackboard

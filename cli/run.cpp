@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/commands.hpp"
-#include "cli/progress.hpp"
-#include "cli/result_text.hpp"
-#include "cli/search.hpp"
+#include "cli/terminal.hpp"
 #include "cli/verdict.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
+#include "verdict/broken_goal.hpp"
 
 namespace ackboard {
 namespace {
@@ -92,34 +90,18 @@ std::vector<FaultResult> fault_results(const Variant& variant, const RunReport& 
 // A trace of more jobs takes too much memory for a run. `ackboard explain` still records it.
 constexpr std::uint32_t kMostExplainedJobs = 5'000;
 
-// Each violated goal is explained on the seed that gave its worst value, and the fix is for the first of
-// them.
-void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry) {
-  if (variant.board.jobs > kMostExplainedJobs) return;
-  std::optional<std::uint64_t> first_seed;
-  for (std::size_t at = 0; at < entry.report.goals.size() && !interrupted(); ++at) {
-    if (entry.report.goals[at].met) continue;
-    const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
-    if (!first_seed) first_seed = worst;
-    add_once(entry.causes, cause_of_violation(variant, entry.report.goals[at].goal, worst));
-  }
-  if (first_seed) entry.fix = fix_for_run(variant, *first_seed);
-}
-
 class ScenarioRun {
  public:
-  ScenarioRun(const Scenario& scenario, const RunnerOptions& options, Console& console)
-      : scenario_(scenario),
-        options_(options),
-        progress_(console,
-                  scenario.variants.size() * (options.seeds + std::size_t{options.check_determinism})) {}
+  ScenarioRun(const Scenario& scenario, const RunnerOptions& options, const Context& context)
+      : scenario_(scenario), options_(options), context_(context) {}
 
   // Nothing if an interrupt came before its end.
   std::optional<VariantResult> run(const Variant& variant) {
     VariantResult entry;
     static_cast<JudgedRun&>(entry) = judge_runs(variant, scenario_.seed, options_.seeds,
                                                 [&](std::uint64_t seed) { return run_once(variant, seed); });
-    if (options_.check_determinism && !interrupted()) entry.repeat = run_once(variant, scenario_.seed);
+    if (options_.check_determinism && !context_.is_interrupted())
+      entry.repeat = run_once(variant, scenario_.seed);
     if (entry.report.interrupted || (entry.repeat && entry.repeat->interrupted)) return std::nullopt;
     entry.until = variant.board.until;
     entry.conditions = conditions_of(variant.board);
@@ -128,36 +110,87 @@ class ScenarioRun {
     entry.assumed = with_defaults(variant.assume, variant.board);
     entry.faults = fault_results(variant, entry.report);
     entry.simplification = hosted_provider_line(variant.board);
-    if (!kIsJsonOnly && options_.explains && verdict_of(entry) == Verdict::misses)
-      explain_failure(variant, scenario_.seed, entry);
+    if (options_.explain != nullptr && verdict_of(entry) == Verdict::misses)
+      options_.explain(variant, scenario_.seed, entry, context_);
     return entry;
   }
 
  private:
   RunReport run_once(const Variant& variant, std::uint64_t seed) {
     RunReport report = options_.run(variant.board, seed, variant.goals, [this](const RunProgress& now) {
-      progress_.run_advanced(now.jobs_done, now.jobs);
-      return !interrupted();
+      context_.progress({now.jobs_done, now.jobs, finished_});
+      return !context_.is_interrupted();
     });
-    progress_.run_finished();
+    context_.progress({.step = ++finished_});
     // A short run may end without asking, and there may be a million seeds.
-    if (seed != scenario_.seed && interrupted()) report.interrupted = true;
+    if (seed != scenario_.seed && context_.is_interrupted()) report.interrupted = true;
     return report;
   }
 
   const Scenario& scenario_;
   const RunnerOptions& options_;
-  ProgressBar progress_;
+  const Context& context_;
+  std::size_t finished_ = 0;
 };
+
+// One fault of the file: variants that do not change it share it.
+struct SharedFault {
+  std::uint64_t hits = 0;
+  std::vector<std::string> variants;
+};
+
+std::string where_text(const SharedFault& fault, const ScenarioResult& result) {
+  if (result.variants.size() == 1) return "in this run";
+  if (fault.variants.size() == result.variants.size()) return "in any variant";
+  return (fault.variants.size() == 1 ? "in variant " : "in variants ") + listed(fault.variants);
+}
+
+bool is_explained(const std::vector<Problem>& notes, const std::string& path) {
+  return std::any_of(notes.begin(), notes.end(),
+                     [&path](const Problem& note) { return note.path.starts_with(path + '.'); });
+}
 
 }  // namespace
 
-ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, Console& console) {
+void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry,
+                     const Context& context) {
+  if (variant.board.jobs > kMostExplainedJobs) return;
+  std::optional<std::uint64_t> first_seed;
+  for (std::size_t at = 0; at < entry.report.goals.size() && !context.is_interrupted(); ++at) {
+    if (entry.report.goals[at].met) continue;
+    const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
+    if (!first_seed) first_seed = worst;
+    add_once(entry.causes, first_cause(variant.board, entry.report.goals[at].goal, worst));
+  }
+  if (first_seed) entry.fix = fix_for_run(variant, *first_seed, context);
+}
+
+// A fault of which the file alone shows why it hits nothing gets no second note.
+std::vector<Problem> run_notes(const Scenario& scenario, const ScenarioResult& result) {
+  std::map<std::pair<Place, std::string>, SharedFault> faults;
+  for (const VariantResult& variant : result.variants) {
+    for (const FaultResult& fault : variant.faults) {
+      SharedFault& shared = faults[{fault.place, fault.path}];
+      shared.hits += fault.hits;
+      shared.variants.push_back(in_quotes(variant.name));
+    }
+  }
+  std::vector<Problem> notes = scenario.notes;
+  for (const auto& [key, fault] : faults) {
+    if (fault.hits > 0 || is_explained(scenario.notes, key.second)) continue;
+    notes.push_back({key.first, key.second, "was never triggered " + where_text(fault, result), {}});
+  }
+  std::stable_sort(notes.begin(), notes.end(),
+                   [](const Problem& left, const Problem& right) { return left.place < right.place; });
+  return notes;
+}
+
+ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, const Context& context) {
   ScenarioResult result{scenario.name, scenario.summary, scenario.seed, scenario.variants.size(), {},
                         scenario.show};
-  ScenarioRun run(scenario, options, console);
+  ScenarioRun run(scenario, options, context);
   for (const Variant& variant : scenario.variants) {
-    std::optional<VariantResult> entry = interrupted() ? std::nullopt : run.run(variant);
+    std::optional<VariantResult> entry = context.is_interrupted() ? std::nullopt : run.run(variant);
     if (!entry) break;
     result.variants.push_back(std::move(*entry));
   }

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/terminal.hpp"
+#include "cli/context.hpp"
 #include "cli/verified_fix.hpp"
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
@@ -44,7 +44,7 @@ struct VariantResult : JudgedRun {
   bool replaces_faults = false;  // it does not meet those of the file, for it has its own
   std::string simplification;    // see hosted_provider_line()
   Assumptions stated, assumed;   // of a search: as the file states them, and with their defaults
-  // Filled in for a failing variant if RunnerOptions::explains is set.
+  // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
   std::vector<std::string> causes;
   std::optional<VerifiedFix> fix;
 
@@ -66,15 +66,23 @@ struct ScenarioResult {
 using Runner =
     std::function<RunReport(const Board&, std::uint64_t seed, const std::vector<Goal>&, const KeepGoing&)>;
 
+// Adds the cause of each violated goal, on the seed that gave its worst value, and a fix for the first.
+void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& result,
+                     const Context& context);
+
 struct RunnerOptions {
   bool check_determinism = false;  // run each variant twice
   std::uint64_t seeds = 1;         // run each on so many, from the scenario's own on
-  bool explains = false;           // find the causes of each failure, and a fix
+  // Called for each variant that fails. A program that leaves it empty links no repair search.
+  decltype(&explain_failure) explain = nullptr;
   Runner run = run_and_judge;
 };
 
 // Stops when an interrupt comes. The result then lacks the variant that was running, and says that it is
 // incomplete.
-ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, Console& console);
+ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, const Context& context);
+
+// The notes of the file, and one for each fault that was never triggered, sorted by place.
+std::vector<Problem> run_notes(const Scenario& scenario, const ScenarioResult& result);
 
 }  // namespace ackboard

@@ -5,10 +5,9 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/commands.hpp"
+#include "cli/problems.hpp"
 #include "cli/report/gate.hpp"
 #include "cli/report/gate_options.hpp"
-#include "cli/report/run_output.hpp"
 #include "cli/result_text.hpp"
 #include "cli/run.hpp"
 #include "cli/run_text.hpp"
@@ -33,19 +32,50 @@ constexpr const char* kRunFooter =
     "  ackboard run scenarios --report junit=ackboard.xml --report github=-\n"
     "  ackboard run scenarios --baseline main.json --fail-on regression";
 
-void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gate) {
-  const RunnerOptions options{.check_determinism = arguments.check_determinism,
-                              .seeds = arguments.seeds,
-                              .explains = arguments.is_text() || !arguments.reports.empty()};
-  const ScenarioResult result = run_scenario(*file.scenario, options, gate.console());
-  add_run(gate, arguments, file, result);
-  // The player reads the file as it is.
-  const bool as_it_is = arguments.read.set.empty() && !arguments.read.seed;
-  if (arguments.is_text() && as_it_is && !gate.is_in_lines())
-    gate.console().out << player_hint(file.file, result, arguments.player_url);
+struct RunArguments : GateArguments {
+  bool check_determinism = false;
+  bool search_follows = false;  // the reports must not say that no search ran
+  std::uint64_t seeds = 1;
+  std::string player_url;  // of a player in a browser, for links to what went wrong
+};
+
+void print_run(Gate& gate, const RunArguments& arguments, const ScenarioFile& file,
+               const ScenarioResult& result) {
+  Console& console = gate.console();
+  if (arguments.quiet) {
+    console.out << scenario_text_if_wrong(result, console.out_style);
+  } else if (gate.is_in_lines()) {
+    console.out << scenario_line(file.name, result, console.out_style);
+  } else {
+    console.out << (gate.report().files.empty() ? "" : "\n") << scenario_text(result, console.out_style);
+  }
 }
 
-}  // namespace
+void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gate) {
+  const RunnerOptions options{
+      .check_determinism = arguments.check_determinism,
+      .seeds = arguments.seeds,
+      .explain = arguments.is_text() || !arguments.reports.empty() ? explain_failure : nullptr};
+  Console& console = gate.console();
+  const auto run =
+      std::make_shared<const FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});
+  const ScenarioResult& result = run->result;
+  const ExitStatus status = interrupted() ? ExitStatus::interrupted : status_of(result);
+  FileFindings findings{.file = file.file, .name = file.name};
+  if (gate.wants_report())
+    findings =
+        findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
+  findings.status = status;
+  if (arguments.is_text()) print_run(gate, arguments, file, result);
+  gate.add(std::move(findings));
+  if (gate.is_in_lines()) return;
+  console.out.flush();  // so that on a terminal both streams come in order
+  if (!arguments.quiet)
+    console.error << notes_text(file.name, run_notes(*file.scenario, result), console.error_style);
+  // The player reads the file as it is.
+  if (arguments.is_text() && arguments.read.set.empty() && !arguments.read.seed)
+    console.out << player_hint(file.file, result, arguments.player_url);
+}
 
 ExitStatus run_files(const RunArguments& arguments, Console& console) {
   Gate gate(kRunCommand, arguments, console);
@@ -61,8 +91,6 @@ ExitStatus run_files(const RunArguments& arguments, Console& console) {
                                       gate.console().out_style);
   return gate.finish();
 }
-
-namespace {
 
 CommandAction declare_run(CLI::App& app) {
   const auto arguments = std::make_shared<RunArguments>();

@@ -17,16 +17,19 @@ Json measures_json(const RunReport& report) {
 
 }  // namespace
 
+Json goal_json(const GoalResult& result) {
+  const MeasureKind& measure = *result.goal.measure;
+  Json json = {{"measure", measure.name},
+               {"goal", result.goal.text},
+               {"value", amount_json(measure.unit, result.value)},
+               {"met", result.met}};
+  if (result.goal.is_implied) json["implied"] = true;
+  return json;
+}
+
 Json goals_json(const RunReport& report) {
   Json goals = Json::array();
-  for (const GoalResult& result : report.goals) {
-    const MeasureKind& measure = *result.goal.measure;
-    goals.push_back({{"measure", measure.name},
-                     {"goal", result.goal.text},
-                     {"value", amount_json(measure.unit, result.value)},
-                     {"met", result.met}});
-    if (result.goal.is_implied) goals.back()["implied"] = true;
-  }
+  for (const GoalResult& result : report.goals) goals.push_back(goal_json(result));
   return goals;
 }
 
@@ -55,6 +58,8 @@ Json faults_json(const VariantResult& variant) {
   return faults;
 }
 
+}  // namespace
+
 Json variant_json(const VariantResult& variant, const VariantResult& first) {
   const RunReport& report = variant.report;
   Json json = {{"name", variant.name},
@@ -72,7 +77,7 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
                {"faults", faults_json(variant)},
                {"same_traffic", variant.conditions.traffic == first.conditions.traffic},
                {"same_faults", variant.conditions.faults == first.conditions.faults}};
-  add_assumptions_json(json, variant);
+  add_assumptions_json(json, variant.stated, variant.assumed);
   if (!variant.simplification.empty()) json["simplification"] = variant.simplification;
   if (report.draws > 0) json["draws"] = report.draws;
   if (variant.seeds > 1) json["seeds"] = {{"count", variant.seeds}, {"goals", spreads_json(variant)}};
@@ -81,32 +86,23 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
   return json;
 }
 
-}  // namespace
-
-void add_assumptions_json(Json& json, const VariantResult& variant) {
-  Json assumed = Json::object(), stated = Json::array();
+void add_assumptions_json(Json& json, const Assumptions& stated, const Assumptions& assumed) {
+  Json values = Json::object(), names = Json::array();
   for (const AssumptionSpec& spec : assumption_specs()) {
-    const std::optional<Duration>& duration = variant.assumed.*spec.member;
-    if (!duration) continue;
-    assumed[std::string(spec.param.name)] =
-        *duration == kEndless ? Json() : amount_json(Unit::duration, duration->count());
-    if (variant.stated.*spec.member) stated.push_back(spec.param.name);
+    if (!(assumed.*spec.member)) continue;
+    values[std::string(spec.param.name)] = duration_json(assumed.*spec.member);
+    if (stated.*spec.member) names.push_back(spec.param.name);
   }
-  json["assume"] = std::move(assumed);
-  json["assume_stated"] = std::move(stated);
+  json["assume"] = std::move(values);
+  json["assume_stated"] = std::move(names);
 }
 
-Json scenario_json(const std::string& file, const ScenarioResult& scenario) {
-  Json json = {{"schema_version", kSchemaVersion},
-               {"file", file},
-               {"scenario", scenario.name},
-               {"seed", scenario.seed},
-               {"engine", kEngine}};
-  if (!scenario.is_complete()) json["interrupted"] = true;
-  Json& variants = json["variants"] = Json::array();
-  for (const VariantResult& variant : scenario.variants)
-    variants.push_back(variant_json(variant, scenario.variants.front()));
-  return json;
+Json scenario_head_json(const std::string& file, const std::string& scenario, std::uint64_t seed) {
+  return {{"schema_version", kSchemaVersion},
+          {"file", file},
+          {"scenario", scenario},
+          {"seed", seed},
+          {"engine", kEngine}};
 }
 
 std::string_view ending_name(Ending ending, Duration until) {

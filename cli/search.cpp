@@ -1,29 +1,21 @@
 #include "cli/search.hpp"
 
 #include <algorithm>
+#include <atomic>
 
-#include "cli/progress.hpp"
-#include "cli/run.hpp"
-#include "cli/search_extent.hpp"
 #include "explain/story/story.hpp"
+#include "io/document/spot.hpp"
 #include "io/scenario/open_values.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/report.hpp"
 
 namespace ackboard {
 
-SearchLimit::SearchLimit(std::optional<Duration> budget) : budget_(budget), start_(Clock::now()) {}
-
-bool SearchLimit::reached(std::int64_t hundredths) const {
-  return interrupted() || (budget_ && Clock::now() - start_ >= *budget_ / 100 * hundredths);
-}
-
-std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed) {
-  return first_cause(variant.board, goal, seed);
-}
-
-void find_fixes(ScenarioSearch& search, const SearchLimit& limit) {
+void find_fixes(ScenarioSearch& search, const Context& context) {
   SearchOptions options = search.options;
-  options.stop = [&limit] { return limit.reached(); };
+  options.stop = [&context] { return context.should_stop(); };
   for (VariantSearch& each : search.variants) {
     if (each.broken.empty()) continue;
     // Failures under the fewest faults are the ones to fix first.
@@ -55,11 +47,7 @@ ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search)
 ExitStatus status_of(const ScenarioSearch& search) {
   ExitStatus status = ExitStatus::all_met;
   for (const VariantSearch& variant : search.variants) status = worse(status, status_of(variant, search));
-  return interrupted() ? worse(status, ExitStatus::interrupted) : status;
-}
-
-void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken) {
-  find_cause(variant.board, options, broken);
+  return search.end == SearchEnd::interrupted ? worse(status, ExitStatus::interrupted) : status;
 }
 
 namespace {
@@ -73,44 +61,8 @@ BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, con
   for (const Injection& injection : found.faults) {
     broken.faults.push_back(fault_words(variant.board, injection));
   }
-  explain_break(variant, options, broken);
+  find_cause(variant.board, options, broken);
   return broken;
-}
-
-std::optional<SingleFaults> count_faults(const Board& board, SearchOptions options) {
-  const auto all = count_single_faults(board, options);
-  if (!all || options.kinds_together.empty())
-    return all ? std::optional(SingleFaults{*all, *all}) : std::nullopt;
-  options.kinds = options.kinds_together;
-  const auto together = count_single_faults(board, options);
-  return together ? std::optional(SingleFaults{*all, *together}) : std::nullopt;
-}
-
-// Says how much there is to try, and returns of how many schedules in all that is; 0: not known.
-double announce(const std::vector<Variant>& variants, const SearchLimit& limit, const ScenarioSearch& search,
-                Console& console) {
-  SearchOptions options = search.options;
-  options.stop = [&limit] { return limit.reached(); };
-  double expected = 0;
-  bool all_known = true;
-  for (const Variant& variant : variants) {
-    const std::string name = printable(variant.name);
-    if (has_open_values(variant)) continue;
-    if (const auto single_faults = count_faults(variant.board, options_for(variant, options))) {
-      console.error << paragraph("", announced_text(name, *single_faults, options.most_faults),
-                                 console.error_style.columns);
-      expected += expected_schedules(*single_faults, options.most_faults);
-      continue;
-    }
-    all_known = false;
-    // Faults can come at every moment of a run, and this one has no last moment.
-    if (limit.reached() || limit.budget() || search.most_schedules) continue;
-    console.error << name << " never finishes, even without a fault, so the search can take very long. "
-                  << "Limit it with --budget 10s or --max-schedules 100000.\n";
-  }
-  if (search.most_schedules)
-    return std::min(all_known ? expected : 1e18, static_cast<double>(*search.most_schedules));
-  return all_known ? expected : 0;
 }
 
 // The cost of pairs grows with the cube of the number of single faults. With this many, they can take
@@ -125,16 +77,21 @@ bool fails_before_costly_pairs(const Variant& variant, SearchOptions options) {
   return !search(variant.board, variant.goals, options).breaks.empty();
 }
 
-VariantSearch search_variant(const Variant& variant, SearchOptions options, bool may_skip_pairs) {
-  const bool skips_pairs =
-      may_skip_pairs && !has_open_values(variant) && fails_before_costly_pairs(variant, options);
-  if (skips_pairs) options.most_faults = 1;
-  VariantSearch one{judge_search(variant, options), &variant};
-  one.skipped_pairs = skips_pairs;
+// Only the default search skips pairs.
+bool may_skip_pairs(const SearchPolicy& settings) {
+  return settings.most_faults == 2 && !settings.kinds_together.empty() && !settings.needs_all_pairs &&
+         !settings.most_schedules && !settings.budget && settings.parts == nullptr;
+}
+
+void search_variant(VariantSearch& one, SearchOptions options, const SearchPolicy& settings) {
+  const Variant& variant = *one.stated;
+  one.skipped_pairs =
+      may_skip_pairs(settings) && !has_open_values(variant) && fails_before_costly_pairs(variant, options);
+  if (one.skipped_pairs) options.most_faults = 1;
+  static_cast<JudgedSearch&>(one) = judge_search(variant, options);
   one.variant = &searched_variant(one, variant);
   for (const Break& found : one.result.breaks)
     one.broken.push_back(broken_goal(*one.variant, options, found));
-  return one;
 }
 
 // Of `all` that the variants share: how many the next one may have when so many are `used`. What one does not
@@ -144,11 +101,11 @@ std::uint64_t share_of(std::uint64_t all, std::uint64_t used, std::size_t varian
   return std::max<std::uint64_t>(up_to_this - std::min(used, up_to_this), 1);
 }
 
-SearchEnd end_of(const SearchResult& result) {
+SearchEnd end_of(const SearchResult& result, const Context& context) {
   if (result.exhausted || result.endless) return SearchEnd::finished;
   if (result.reached_limit) return SearchEnd::schedules;
   if (result.out_of_memory) return SearchEnd::memory;
-  return interrupted() ? SearchEnd::interrupted : SearchEnd::budget;
+  return context.is_interrupted() ? SearchEnd::interrupted : SearchEnd::budget;
 }
 
 // What engines found out that run this board otherwise is left aside: all is searched here then.
@@ -162,35 +119,141 @@ void take_part(SearchParts& parts, std::size_t variant, const Board& board, Sear
   options.learned = &parts.learned[variant];
 }
 
+Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
+  const FaultKind* kind = find_fault_kind(lower_case(name));
+  if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
+  const std::vector<std::string_view> names = names_of(searched_fault_kinds());
+  std::string sentence =
+      "\"" + name + "\" is not a fault kind that can be searched; expected " + choice_text(names);
+  const std::string nearest = nearest_name(name, names);
+  if (kind == nullptr && !nearest.empty()) sentence += " (did you mean \"" + nearest + "\"?)";
+  return {std::nullopt, std::move(sentence)};
+}
+
+bool has_written_goal(const Variant& variant) {
+  if (has_open_values(variant)) return true;  // its goals are only suspended, and it must not be skipped
+  return std::any_of(variant.goals.begin(), variant.goals.end(),
+                     [](const Goal& goal) { return !goal.is_implied; });
+}
+
+// Unless all are wanted, those that are not expected to fail and have goals.
+void choose_variants(const Scenario& scenario, ScenarioSearch& search) {
+  const SearchPolicy& settings = search.settings;
+  const bool any_goals =
+      std::any_of(scenario.variants.begin(), scenario.variants.end(),
+                  [](const Variant& each) { return !each.search_expects_miss && has_written_goal(each); });
+  for (const Variant& variant : scenario.variants) {
+    if (!settings.takes_all_variants && variant.search_expects_miss) {
+      search.left_out.push_back(variant.name);
+    } else if (!settings.takes_all_variants && any_goals && !has_written_goal(variant)) {
+      search.without_goals.push_back(variant.name);
+    } else {
+      if (!settings.keeps_faults && !variant.board.faults.empty())
+        search.without_faults.push_back(variant.name);
+      Variant chosen = variant_to_search(variant, settings.keeps_faults);
+      if (settings.restart_after) chosen.assume.outage = settings.restart_after;
+      VariantSearch& planned = search.variants.emplace_back();
+      planned.stated = std::make_shared<const Variant>(std::move(chosen));
+      planned.variant = planned.stated.get();
+    }
+  }
+}
+
+std::vector<Problem> problems_of_plan(const std::vector<VariantSearch>& variants) {
+  std::vector<Problem> problems;
+  if (variants.empty()) {
+    problems.push_back({{},
+                        "variants",
+                        "Every variant is expected to fail (\"expect\": \"miss\"), so there is nothing to "
+                        "search; choose one with --variant.",
+                        ""});
+  }
+  for (const VariantSearch& each : variants) {
+    if (has_written_goal(*each.stated)) continue;
+    problems.push_back({{},
+                        "goals",
+                        "There are no goals to check in the variant \"" + each.stated->name +
+                            "\"; state at least one, such as \"goals\": {\"duplicates\": \"none\"}.",
+                        ""});
+  }
+  return problems;
+}
+
 }  // namespace
 
-void search_variants(const std::vector<Variant>& variants, const SearchLimit& limit, std::int64_t hundredths,
-                     ScenarioSearch& search, Console& console) {
-  std::atomic<std::uint64_t> schedules{0};
-  std::atomic<std::size_t> begun{0};
-  SearchOptions options = search.options;
-  // A variant that needs less than its share leaves the rest to those after it.
-  options.stop = [&] {
-    const std::int64_t share =
-        hundredths * static_cast<std::int64_t>(begun) / static_cast<std::int64_t>(variants.size());
-    return limit.reached(std::max<std::int64_t>(share, 1));
-  };
-  options.progress = [&schedules](std::uint64_t more) { schedules += more; };
-  const double expected = announce(variants, limit, search, console);
-  const ProgressLine line(console, [&](std::chrono::milliseconds passed) {
-    return search_progress_text({schedules, passed, limit.budget(), expected, begun, variants.size()});
-  });
-  std::uint64_t judged = 0;
-  for (const Variant& variant : variants) {
-    ++begun;
-    if (search.most_schedules)
-      options.most_schedules = share_of(*search.most_schedules, judged, begun, variants.size());
-    if (search.parts != nullptr) take_part(*search.parts, search.variants.size(), variant.board, options);
-    search.variants.push_back(search_variant(variant, options, search.may_skip_pairs && !limit.budget()));
-    const SearchResult& result = search.variants.back().result;
-    judged += result.schedules();
-    search.end = std::max(search.end, end_of(result));
+Parsed<FaultKinds> parse_fault_kinds(std::string_view names) {
+  FaultKinds kinds;
+  for (;;) {
+    const std::size_t comma = names.find(',');
+    Parsed<const FaultKind*> kind = parse_fault_kind(std::string(names.substr(0, comma)));
+    if (!kind) return {std::nullopt, std::move(kind.sentence)};
+    if (std::find(kinds.begin(), kinds.end(), *kind.value) == kinds.end()) kinds.push_back(*kind.value);
+    if (comma == std::string_view::npos) return {std::move(kinds), {}};
+    names.remove_prefix(comma + 1);
   }
+}
+
+SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings, const Context& context) {
+  SearchOptions options;
+  options.seed = seed;
+  options.most_faults = settings.most_faults;
+  options.kinds = settings.kinds;
+  options.kinds_together = settings.kinds_together;
+  options.threads = context.threads;
+  options.restart_after = settings.restart_after.value_or(kUsualRestart);
+  return options;
+}
+
+std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
+                                         const Context& context) {
+  options = options_for(variant, std::move(options));
+  options.stop = [&context] { return context.should_stop(); };
+  const auto all = count_single_faults(variant.board, options);
+  if (!all || options.kinds_together.empty())
+    return all ? std::optional(SingleFaults{*all, *all}) : std::nullopt;
+  options.kinds = options.kinds_together;
+  const auto together = count_single_faults(variant.board, options);
+  return together ? std::optional(SingleFaults{*all, *together}) : std::nullopt;
+}
+
+ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& settings, const Context& context) {
+  ScenarioSearch search;
+  search.name = scenario.name;
+  search.summary = scenario.summary;
+  search.settings = settings;
+  search.options = search_options_of(scenario.seed, settings, context);
+  choose_variants(scenario, search);
+  search.problems = problems_of_plan(search.variants);
+  return search;
+}
+
+void run_search(ScenarioSearch& search, const Context& context, std::int64_t percent) {
+  const SearchPolicy& settings = search.settings;
+  const std::size_t count = search.variants.size();
+  std::atomic<std::uint64_t> schedules{0};
+  std::uint64_t judged = 0;
+  for (std::size_t at = 0; at < count; ++at) {
+    VariantSearch& each = search.variants[at];
+    // A variant that needs less than its share leaves the rest to those after it.
+    const std::int64_t share = percent * static_cast<std::int64_t>(at + 1) / static_cast<std::int64_t>(count);
+    SearchOptions options = search.options;
+    options.stop = [&context, share] { return context.should_stop(std::max<std::int64_t>(share, 1)); };
+    options.progress = [&](std::uint64_t more) { context.progress({.done = schedules += more, .step = at}); };
+    options.progress(0);
+    if (settings.most_schedules)
+      options.most_schedules = share_of(*settings.most_schedules, judged, at + 1, count);
+    if (settings.parts != nullptr) take_part(*settings.parts, at, each.stated->board, options);
+    search_variant(each, options, settings);
+    judged += each.result.schedules();
+    search.end = std::max(search.end, end_of(each.result, context));
+  }
+}
+
+ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
+                               const Context& context) {
+  ScenarioSearch search = plan_search(scenario, settings, context);
+  if (search.problems.empty()) run_search(search, context);
+  return search;
 }
 
 }  // namespace ackboard

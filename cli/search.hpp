@@ -1,18 +1,19 @@
 // Searches the variants of a scenario, within a budget of time; what that amounted to, for renderers.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "cli/context.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/terminal.hpp"
 #include "cli/verified_fix.hpp"
 #include "io/counterexample/shrink.hpp"
 #include "io/scenario/scenario.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/search/search.hpp"
 #include "sim/search/state_table.hpp"
 #include "sim/time.hpp"
@@ -21,11 +22,35 @@
 
 namespace ackboard {
 
+using FaultKinds = std::vector<const FaultKind*>;
+// "lose,crash".
+Parsed<FaultKinds> parse_fault_kinds(std::string_view names);
+inline constexpr std::string_view kUsualTogether = "lose,crash";
+
+struct SearchParts;
+
+// The defaults are those of `ackboard search`.
+struct SearchPolicy {
+  std::uint32_t most_faults = 2;
+  FaultKinds kinds{searched_fault_kinds().begin(), searched_fault_kinds().end()};
+  FaultKinds kinds_together = *parse_fault_kinds(kUsualTogether).value;  // empty: all of `kinds`
+  std::optional<Duration> budget{};               // only for messages: Context::spent keeps the time
+  std::optional<std::uint64_t> most_schedules{};  // in all variants together
+  std::optional<Duration> restart_after{};        // overrides the outage that each variant assumes
+  bool keeps_faults = false;                      // inject the variant's own faults too
+  bool takes_all_variants = false;                // also those that are expected to fail
+  bool needs_all_pairs = false;  // never skip pairs, even if there are very many and a single fault fails
+  SearchParts* parts = nullptr;  // of a search that is divided into shards
+};
+
+SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings, const Context& context);
+
 struct VariantSearch : JudgedSearch {
-  const Variant* variant = nullptr;
+  const Variant* variant = nullptr;  // that the result refers to: `stated`, or `with_more_jobs`
+  std::shared_ptr<const Variant> stated{};
   std::vector<BrokenGoal> broken{};  // result.breaks, explained
   std::optional<VerifiedFix> fix{};
-  bool skipped_pairs = false;  // see ScenarioSearch::may_skip_pairs
+  bool skipped_pairs = false;  // see SearchPolicy::needs_all_pairs
 };
 
 // The counterexample that --out asked for.
@@ -51,16 +76,13 @@ enum class SearchEnd : std::uint8_t { finished, schedules, budget, memory, inter
 struct ScenarioSearch {
   std::string name;
   std::string summary;
-  std::string budget;                           // as it was given
-  std::optional<std::uint64_t> most_schedules;  // in all variants together
-  bool keeps_faults = false;
-  bool may_skip_pairs = false;  // if there are very many, and a single fault already fails
+  SearchPolicy settings;
   SearchOptions options;
-  SearchParts* parts = nullptr;             // of a search that is divided
   std::vector<VariantSearch> variants;      // in the order of the file
   std::vector<std::string> left_out;        // variants that are there to fail
   std::vector<std::string> without_goals;   // variants that have nothing to break
   std::vector<std::string> without_faults;  // variants whose faults were left out
+  std::vector<Problem> problems;            // why the scenario cannot be searched; no variants is one reason
   SearchEnd end = SearchEnd::finished;
   std::optional<WrittenFile> written;
   std::string not_written;  // why --out wrote nothing; empty: it did, or was not asked for
@@ -69,36 +91,26 @@ struct ScenarioSearch {
 ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search);
 ExitStatus status_of(const ScenarioSearch& search);
 
-// When a search has to end: its budget of time, or an interrupt. The only clock of a search is here; the
-// engine asks. Starts when it is made. May be asked from any thread.
-class SearchLimit {
- public:
-  explicit SearchLimit(std::optional<Duration> budget);
+// Chooses the variants to search, and removes their own faults unless they are to be kept.
+ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& settings, const Context& context);
 
-  // The whole budget, if there is one, or so many hundredths of it are over; or an interrupt has come.
-  [[nodiscard]] bool reached(std::int64_t hundredths = 100) const;
-  [[nodiscard]] std::optional<Duration> budget() const { return budget_; }
+// Searches the planned variants until `percent` of the budget is over or an interrupt comes. The remaining
+// variants are then judged without faults only. Precondition: the plan has no problems.
+void run_search(ScenarioSearch& search, const Context& context, std::int64_t percent = 100);
 
- private:
-  using Clock = std::chrono::steady_clock;
+// Plans the search, and runs it unless there are problems.
+ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
+                               const Context& context);
 
-  std::optional<Duration> budget_;
-  Clock::time_point start_;
+// The number of single faults, and how many of them are combined with others.
+struct SingleFaults {
+  std::uint64_t all = 0, together = 0;
 };
+// Nothing if the run without faults never finishes, or if the context stops it.
+std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
+                                         const Context& context);
 
-// find_cause(), in the terms of the board's broker product.
-void explain_break(const Variant& variant, const SearchOptions& options, BrokenGoal& broken);
-
-// Why the run with this seed violates the goal. Empty if no job explains it.
-std::string cause_of_violation(const Variant& variant, const Goal& goal, std::uint64_t seed);
-
-// Looks for a fix for each variant that has a counterexample, until the limit is reached.
-void find_fixes(ScenarioSearch& search, const SearchLimit& limit);
-
-// Searches each variant of `scenario` into `search`, which has the options, and says on standard error how
-// much there is to try. Stops when so many hundredths of the budget are over or an interrupt has come; what
-// comes after that is judged without faults only.
-void search_variants(const std::vector<Variant>& variants, const SearchLimit& limit, std::int64_t hundredths,
-                     ScenarioSearch& search, Console& console);
+// Looks for a fix for each variant that has a counterexample.
+void find_fixes(ScenarioSearch& search, const Context& context);
 
 }  // namespace ackboard

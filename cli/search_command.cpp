@@ -5,18 +5,15 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <utility>
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/commands.hpp"
 #include "cli/input.hpp"
-#include "cli/problems.hpp"
+#include "cli/parts/part_file.hpp"
 #include "cli/report/gate_options.hpp"
+#include "cli/search_extent.hpp"
 #include "cli/search_flags.hpp"
-#include "io/document/spot.hpp"
-#include "io/text/nearest.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/search/search.hpp"
@@ -24,19 +21,7 @@
 namespace ackboard {
 namespace {
 
-constexpr std::string_view kUsualTogether = "lose,crash";
 constexpr std::uint64_t kMostSchedules = 1'000'000'000'000;  // weeks
-
-Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
-  const FaultKind* kind = find_fault_kind(lower_case(name));
-  if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
-  const std::vector<std::string_view> names = names_of(searched_fault_kinds());
-  std::string sentence =
-      "\"" + name + "\" is not a fault kind that can be searched; expected " + choice_text(names);
-  const std::string nearest = nearest_name(name, names);
-  if (kind == nullptr && !nearest.empty()) sentence += " (did you mean \"" + nearest + "\"?)";
-  return {std::nullopt, std::move(sentence)};
-}
 
 FaultKinds read_kinds(const std::string& names) {
   Parsed<FaultKinds> kinds = parse_fault_kinds(names);
@@ -51,7 +36,7 @@ Duration read_duration(const std::string& option, const std::string& text) {
 }
 
 // `settings` must outlive the parsing.
-void add_search_options(CLI::App& app, SearchArguments& settings) {
+void add_search_options(CLI::App& app, SearchPolicy& settings) {
   add_fault_options(app, settings);
   app.add_option_function<std::string>(
          "--restart-after",
@@ -68,7 +53,6 @@ void add_search_options(CLI::App& app, SearchArguments& settings) {
                  "Stop after N fault schedules; the result is the same on every machine")
       ->check(CLI::Range(std::uint64_t{1}, kMostSchedules).description(""))
       ->type_name("N");
-  add_threads_option(app, settings.threads);
 }
 
 constexpr const char* kSearchFooter =
@@ -92,7 +76,7 @@ constexpr const char* kSearchFooter =
 
 }  // namespace
 
-void add_fault_options(CLI::App& app, SearchArguments& settings) {
+void add_fault_options(CLI::App& app, SearchPolicy& settings) {
   app.add_option("--faults", settings.most_faults, "Maximum number of faults in one run (default: 2)")
       ->check(CLI::Range(1U, kMostFaults).description(""))
       ->type_name("N");
@@ -114,29 +98,47 @@ void add_budget_option(CLI::App& app, std::optional<Duration>& budget) {
       ->type_name("TIME");
 }
 
-SearchArguments::SearchArguments()
-    : kinds(searched_fault_kinds().begin(), searched_fault_kinds().end()),
-      kinds_together(*parse_fault_kinds(kUsualTogether).value),
-      threads(std::max(std::thread::hardware_concurrency(), 1U)) {}
-
-Parsed<FaultKinds> parse_fault_kinds(std::string_view names) {
-  FaultKinds kinds;
-  for (;;) {
-    const std::size_t comma = names.find(',');
-    Parsed<const FaultKind*> kind = parse_fault_kind(std::string(names.substr(0, comma)));
-    if (!kind) return {std::nullopt, std::move(kind.sentence)};
-    if (std::find(kinds.begin(), kinds.end(), *kind.value) == kinds.end()) kinds.push_back(*kind.value);
-    if (comma == std::string_view::npos) return {std::move(kinds), {}};
-    names.remove_prefix(comma + 1);
-  }
+SearchPolicy SearchArguments::search_settings() const {
+  SearchPolicy all = settings;
+  all.takes_all_variants = !read.variants.empty();
+  all.needs_all_pairs = baseline.has_value();
+  return all;
 }
 
 namespace {
 
-ExitStatus search_shard(const SearchArguments& command, Console& console) {
+struct ShardArguments : SearchArguments {
+  std::uint32_t part = 0, parts = 0;  // from 1; 0: the whole search
+};
+
+ExitStatus write_shard(const ShardArguments& command, Console& console) {
+  const ScenarioFile file = read_scenario_file(command.files.front(), command.read, console);
+  if (!file.scenario) return report_problems(file, file.problems, command.format, console);
+  SearchParts shard{.part = command.part - 1, .parts = command.parts};
+  SearchRequest request{file.file, file.text, command.read, command.search_settings()};
+  request.settings.parts = &shard;
+  const Context context = command_context(command.threads);
+  ScenarioSearch search = plan_search(*file.scenario, request.settings, context);
+  if (!search.problems.empty()) return report_problems(file, search.problems, command.format, console);
+  const InterruptWatch watch;
+  search_with_progress(search, context, console,
+                       [&search](const Context& shown) { run_search(search, shown); });
+  if (interrupted() || search.end == SearchEnd::memory) {
+    console.error << "ackboard: this shard did not finish, so nothing was written\n";
+    return interrupted() ? ExitStatus::interrupted : ExitStatus::internal_fault;
+  }
+  std::size_t states = 0;
+  for (const std::vector<KnownState>& learned : shard.learned) states += learned.size();
+  console.out << part_text(request, search);
+  console.error << "Shard " << command.part << " of " << command.parts << " is done, with "
+                << number_text(states) << " states. Run ackboard merge on all shards to get the result.\n";
+  return ExitStatus::all_met;
+}
+
+ExitStatus search_shard(const ShardArguments& command, Console& console) {
   const auto refuse = [&](const char* why) { return report_bad_input(why, "", command.format, console); };
   // Each shard would reach the end of a budget at a different point.
-  if (command.budget || command.out)
+  if (command.settings.budget || command.out)
     return refuse(
         "--shard cannot be combined with --budget or --out; use --max-schedules, and give --out to ackboard "
         "merge");
@@ -144,13 +146,14 @@ ExitStatus search_shard(const SearchArguments& command, Console& console) {
     return refuse("a shard has no verdict; give --report, --baseline and --fail-on to ackboard merge");
   if (command.files.size() > 1 || files_of(command.files).has_folder)
     return refuse("--shard needs a single scenario file");
-  return search_file(command, console);
+  return write_shard(command, console);
 }
 
 CommandAction declare_search(CLI::App& app) {
-  const auto command = std::make_shared<SearchArguments>();
+  const auto command = std::make_shared<ShardArguments>();
   add_files(app, command->files);
-  add_search_options(app, *command);
+  add_search_options(app, command->settings);
+  add_threads_option(app, command->threads);
   add_read_options(app, command->read, "Search only this variant (repeatable)");
   add_format(app, command->format, {Format::text, Format::json});
   add_gate_options(app, *command);

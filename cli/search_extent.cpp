@@ -1,10 +1,12 @@
 #include "cli/search_extent.hpp"
 
 #include <algorithm>
+#include <ostream>
 #include <vector>
 
 #include "cli/progress.hpp"
-#include "cli/search_text.hpp"
+#include "cli/search_words.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -27,6 +29,32 @@ std::uint64_t rough(double estimate) {
   std::uint64_t unit = 1;
   while (capped / static_cast<double>(unit) >= 100) unit *= 10;
   return static_cast<std::uint64_t>(capped / static_cast<double>(unit) + 0.5) * unit;
+}
+
+// Says how much there is to try, and returns of how many schedules in all that is; 0: not known.
+double announce(const ScenarioSearch& search, const Context& context, const Console& console) {
+  const SearchPolicy& settings = search.settings;
+  double expected = 0;
+  bool all_known = true;
+  for (const VariantSearch& each : search.variants) {
+    const Variant& variant = *each.stated;
+    const std::string name = printable(variant.name);
+    if (has_open_values(variant)) continue;
+    if (const auto single_faults = count_faults(variant, search.options, context)) {
+      console.error << paragraph("", announced_text(name, *single_faults, search.options.most_faults),
+                                 console.error_style.columns);
+      expected += expected_schedules(*single_faults, search.options.most_faults);
+      continue;
+    }
+    all_known = false;
+    // Faults can come at every moment of a run, and this one has no last moment.
+    if (context.should_stop() || settings.budget || settings.most_schedules) continue;
+    console.error << name << " never finishes, even without a fault, so the search can take very long. "
+                  << "Limit it with --budget 10s or --max-schedules 100000.\n";
+  }
+  if (settings.most_schedules)
+    return std::min(all_known ? expected : 1e18, static_cast<double>(*settings.most_schedules));
+  return all_known ? expected : 0;
 }
 
 }  // namespace
@@ -65,6 +93,17 @@ std::string search_progress_text(const SearchProgress& progress) {
           std::to_string(elapsed / 1000) + " s";
   if (progress.variants == 1) return text;
   return text + ", variant " + std::to_string(progress.variant) + " of " + std::to_string(progress.variants);
+}
+
+void search_with_progress(const ScenarioSearch& search, const Context& context, const Console& console,
+                          const std::function<void(const Context&)>& run) {
+  const SearchProgress plan{.budget = search.settings.budget,
+                            .expected = announce(search, context, console),
+                            .variants = search.variants.size()};
+  const WatchedWork work(console, context, [&plan](const WorkDone& now, std::chrono::milliseconds passed) {
+    return search_progress_text({now.done, passed, plan.budget, plan.expected, now.step + 1, plan.variants});
+  });
+  run(work.context());
 }
 
 }  // namespace ackboard

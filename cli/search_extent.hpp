@@ -6,14 +6,10 @@
 #include <optional>
 #include <string>
 
+#include "cli/console.hpp"
 #include "cli/search.hpp"
 
 namespace ackboard {
-
-// How many single faults there are, and how many of them are tried with others.
-struct SingleFaults {
-  std::uint64_t all = 0, together = 0;
-};
 
 // Of how many schedules there are. One fault: exact. More at a time: as if no fault changed what comes after
 // it, so it is an estimate, and too low where faults make work.
@@ -34,5 +30,9 @@ struct SearchProgress {
 // "[###.................] 1,234,567 of about 9,800,000 schedules, 412,000/s, 3 s, variant 1 of 2". The bar is
 // that of the budget, if there is one.
 std::string search_progress_text(const SearchProgress& progress);
+
+// Says on standard error how much there is to try, and then calls `run` with a context that shows progress.
+void search_with_progress(const ScenarioSearch& search, const Context& context, const Console& console,
+                          const std::function<void(const Context&)>& run);
 
 }  // namespace ackboard

@@ -1,5 +1,6 @@
 #include "cli/search_json.hpp"
 
+#include "cli/run_json.hpp"
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 
@@ -27,12 +28,11 @@ Json conditions_json(const ScenarioSearch& search) {
   for (const FaultKind* kind : search.options.kinds) kinds.push_back(kind->name);
   Json together = Json::array();
   for (const FaultKind* kind : search.options.kinds_of(2)) together.push_back(kind->name);
-  const Duration restart = search.options.restart_after;
   return {{"faults", search.options.most_faults},
           {"kinds", std::move(kinds)},
           {"kinds_together", std::move(together)},
-          {"restart_after", restart == kEndless ? Json() : amount_json(Unit::duration, restart.count())},
-          {"with_faults", search.keeps_faults}};
+          {"restart_after", duration_json(search.options.restart_after)},
+          {"with_faults", search.settings.keeps_faults}};
 }
 
 Json depths_json(const SearchResult& result) {
@@ -41,7 +41,7 @@ Json depths_json(const SearchResult& result) {
     const SearchDepth& depth = result.depths[faults];
     depths.push_back({{"faults", faults},
                       {"schedules", depth.schedules},
-                      {"total", depth.total ? Json(*depth.total) : Json()},
+                      {"total", value_or_null(depth.total)},
                       {"run", depth.states},
                       {"equal", depth.schedules - depth.states},
                       {"broken", depth.broken}});
@@ -54,7 +54,7 @@ Json schedule_json(const BrokenGoal& broken, const Variant& variant, const Searc
   Json faults = Json::array();
   for (std::size_t at = 0; at < broken.found.faults.size(); ++at) {
     const Node fault = exact_fault(variant.board, options, broken.found.faults, at);
-    faults.push_back({{"words", broken.faults[at]}, {"fault", Json::parse(document_text(fault))}});
+    faults.push_back({{"words", broken.faults[at]}, {"fault", json_of(fault)}});
   }
   return faults;
 }
@@ -86,15 +86,40 @@ Json places_json(const SearchResult& result) {
   return rows;
 }
 
-Json seconds_json(std::optional<Duration> duration) {
-  return !duration || *duration == kEndless ? Json() : amount_json(Unit::duration, duration->count());
+Json assumptions_json(const Assumptions& assumed) {
+  return {{"outage", duration_json(assumed.outage)},
+          {"pause", duration_json(assumed.pause)},
+          {"retry_within", duration_json(assumed.retry_within)},
+          {"redrive_within", duration_json(assumed.redrive_within)}};
 }
 
-Json assumptions_json(const Assumptions& assumed) {
-  return {{"outage", seconds_json(assumed.outage)},
-          {"pause", seconds_json(assumed.pause)},
-          {"retry_within", seconds_json(assumed.retry_within)},
-          {"redrive_within", seconds_json(assumed.redrive_within)}};
+Json written_json(const ScenarioSearch& search) {
+  if (!search.written) return {};
+  const WrittenFile& written = *search.written;
+  return {{"file", written.file},     {"variant", written.of->variant->name},
+          {"jobs", written.jobs},     {"jobs_before", written.jobs_before},
+          {"faults", written.faults}, {"fewest", written.end == ShrinkEnd::finished}};
+}
+
+}  // namespace
+
+Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
+                  const SearchOptions& options) {
+  Json margins = Json::array();
+  for (const ExplainedMargin& margin : found) {
+    const std::vector<Injection>& beyond = margin.limit.faults;
+    Json faults = Json::array();
+    for (std::size_t at = 0; at < beyond.size(); ++at)
+      faults.push_back(json_of(exact_fault(board, options, beyond, at)));
+    margins.push_back({{"assumption", assumption_name(margin.assumption)},
+                       {"where", text_or_null(margin.where)},
+                       {"safe_up_to", duration_json(margin.safe_up_to)},
+                       {"breaks_at", beyond.empty() ? Json() : duration_json(beyond.back().amount)},
+                       {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
+                       {"text", margin_sentence(margin)},
+                       {"faults", std::move(faults)}});
+  }
+  return margins;
 }
 
 Json variant_json(const VariantSearch& search, const SearchOptions& options) {
@@ -124,50 +149,21 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
   return json;
 }
 
-Json written_json(const ScenarioSearch& search) {
-  if (!search.written) return {};
-  const WrittenFile& written = *search.written;
-  return {{"file", written.file},     {"variant", written.of->variant->name},
-          {"jobs", written.jobs},     {"jobs_before", written.jobs_before},
-          {"faults", written.faults}, {"fewest", written.end == ShrinkEnd::finished}};
-}
-
-}  // namespace
-
-Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
-                  const SearchOptions& options) {
-  Json margins = Json::array();
-  for (const ExplainedMargin& margin : found) {
-    const std::vector<Injection>& beyond = margin.limit.faults;
-    Json faults = Json::array();
-    for (std::size_t at = 0; at < beyond.size(); ++at)
-      faults.push_back(Json::parse(document_text(exact_fault(board, options, beyond, at))));
-    margins.push_back({{"assumption", assumption_name(margin.assumption)},
-                       {"where", margin.where.empty() ? Json() : Json(margin.where)},
-                       {"safe_up_to", seconds_json(margin.safe_up_to)},
-                       {"breaks_at", beyond.empty() ? Json() : seconds_json(beyond.back().amount)},
-                       {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
-                       {"text", margin_sentence(margin)},
-                       {"faults", std::move(faults)}});
-  }
-  return margins;
+void add_search_members(Json& json, const ScenarioSearch& search, Json variants) {
+  json["search"] = conditions_json(search);
+  json["ended"] = end_name(search.end);
+  json["left_out"] = search.left_out;
+  json["without_goals"] = search.without_goals;
+  json["variants"] = std::move(variants);
+  json["counterexample"] = written_json(search);
+  if (!search.not_written.empty()) json["not_written"] = search.not_written;
 }
 
 Json search_json(const std::string& file, const ScenarioSearch& search) {
   Json variants = Json::array();
   for (const VariantSearch& each : search.variants) variants.push_back(variant_json(each, search.options));
-  Json json = {{"schema_version", kSchemaVersion},
-               {"file", file},
-               {"scenario", search.name},
-               {"seed", search.options.seed},
-               {"engine", kEngine},
-               {"search", conditions_json(search)},
-               {"ended", end_name(search.end)},
-               {"left_out", search.left_out},
-               {"without_goals", search.without_goals},
-               {"variants", std::move(variants)},
-               {"counterexample", written_json(search)}};
-  if (!search.not_written.empty()) json["not_written"] = search.not_written;
+  Json json = scenario_head_json(file, search.name, search.options.seed);
+  add_search_members(json, search, std::move(variants));
   return json;
 }
 

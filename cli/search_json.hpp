@@ -14,4 +14,9 @@ Json search_json(const std::string& file, const ScenarioSearch& search);
 Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
                   const SearchOptions& options);
 
+Json variant_json(const VariantSearch& search, const SearchOptions& options);
+
+// The members that search_json() and a file of a report share.
+void add_search_members(Json& json, const ScenarioSearch& search, Json variants);
+
 }  // namespace ackboard

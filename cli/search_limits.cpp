@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "cli/result_text.hpp"
+#include "cli/terminal.hpp"
+#include "cli/verdict.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -60,7 +61,7 @@ std::string seed_of_search(const ScenarioSearch& search) {
                                      [](const VariantSearch& each) { return each.draws > 0; });
   std::string text = "The search used the file's jobs and seed " + std::to_string(search.options.seed) + ".";
   if (is_random) text += " The board uses random numbers; --seed N tries others.";
-  if (search.keeps_faults) return text + " The file's own faults were injected too.";
+  if (search.settings.keeps_faults) return text + " The file's own faults were injected too.";
   return search.without_faults.empty() ? text : text + " The file's own faults were disabled.";
 }
 

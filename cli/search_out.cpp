@@ -7,8 +7,8 @@
 #include <system_error>
 #include <vector>
 
-#include "cli/progress.hpp"
-#include "cli/search_text.hpp"
+#include "cli/search_words.hpp"
+#include "cli/terminal.hpp"
 #include "explain/story/story.hpp"
 #include "io/counterexample/counterexample.hpp"
 #include "io/counterexample/shrink.hpp"
@@ -69,15 +69,6 @@ std::uint64_t most_work(const VariantSearch& of) {
   return std::max(kMostWork * of.result.schedules(), kLeastWork);
 }
 
-Shrunk shrunk_with_progress(const VariantSearch& of, const SearchLimit& limit, SearchOptions options,
-                            Console& console) {
-  options.stop = [&limit] { return limit.reached(); };
-  const ProgressLine line(console, [](std::chrono::milliseconds passed) {
-    return "reducing the counterexample to fewer jobs, " + std::to_string(passed.count() / 1000) + " s";
-  });
-  return shrink(*of.variant, options, of.broken.front().found, most_work(of));
-}
-
 const VariantSearch* first_failed_variant(const ScenarioSearch& search) {
   const auto found = std::find_if(search.variants.begin(), search.variants.end(),
                                   [](const VariantSearch& each) { return !each.broken.empty(); });
@@ -97,15 +88,16 @@ std::string refusal_to_write(const std::string& file, const std::string& scenari
   return why_unwritable(file, FileKind::counterexample);
 }
 
-bool write_counterexample(const std::string& file, const SearchLimit& limit, ScenarioSearch& search,
-                          Console& console) {
+bool write_counterexample(const std::string& file, ScenarioSearch& search, const Context& context) {
   const VariantSearch* of = first_failed_variant(search);
   if (of == nullptr) {
     search.not_written = printable(file) + " was not written: no counterexample was found.";
     return true;
   }
   const BrokenGoal& broken = of->broken.front();
-  const Shrunk shrunk = shrunk_with_progress(*of, limit, search.options, console);
+  SearchOptions options = search.options;
+  options.stop = [&context] { return context.should_stop(); };
+  const Shrunk shrunk = shrink(*of->variant, options, broken.found, most_work(*of));
   const std::string text = text_of(shrunk, broken, search);
   check_counterexample(text, broken);
   if (const std::string fault = write_whole_file(file, text, FileKind::counterexample); !fault.empty()) {

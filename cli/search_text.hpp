@@ -4,25 +4,10 @@
 #include <string>
 
 #include "cli/search.hpp"
+#include "cli/search_words.hpp"
 #include "cli/terminal.hpp"
 
 namespace ackboard {
-
-// "131 single faults", "1 pair", "40 sets of 3 faults".
-std::string schedules_text(std::uint64_t count, std::size_t faults);
-
-// "all 131 single faults and all 11,650 pairs", "131 single faults and 40 of 11,650 pairs". Empty if no fault
-// was tried.
-std::string tried_schedules_text(const SearchResult& result);
-
-// "passes all 131 single faults and all 11,650 pairs", "fails under a single fault".
-std::string verdict_words(const VariantSearch& search, const ScenarioSearch& whole);
-
-// "Duplicates (goal: none)".
-std::string goal_words(const BrokenGoal& broken);
-
-// "Duplicates: 1 (goal: none) after one fault:"; the faults are to follow.
-std::string missed_words(const BrokenGoal& broken, const Board& board, const ScenarioSearch& whole);
 
 // The verdict, then for each variant its counterexamples, fix and failing faults, then the limits.
 std::string search_text(const ScenarioSearch& search, const Style& style);

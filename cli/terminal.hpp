@@ -1,10 +1,9 @@
-// Where a command reads and writes, and how text is laid out there: its colour, its width, and where it is
-// broken. Text from outside is made fit to be shown by `printable`, which comes with it.
+// Lays text out for a terminal: color, width and line breaks. Pass text from outside through printable()
+// first.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <iosfwd>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,36 +17,6 @@ struct Style {
   bool colour = false;
   std::size_t columns = 100;  // text is laid out to fit
 };
-
-// How a command says how far it is.
-enum class ProgressShown : std::uint8_t {
-  never,
-  in_lines,  // a new one now and then, for the log of a pipeline
-  in_place,  // one line that is drawn again and again, on a terminal that a person may be watching
-};
-
-// Passed in, so that a test needs neither a process nor a terminal.
-struct Console {
-  std::istream& in;
-  std::ostream& out;    // results
-  std::ostream& error;  // all else
-  Style out_style = {};
-  Style error_style = {};
-  ProgressShown progress = ProgressShown::never;  // on `error`
-
-  // The same where a program reads standard output, and what people read goes beside it.
-  [[nodiscard]] Console with_text_beside() const {
-    return {in, error, error, error_style, error_style, progress};
-  }
-};
-
-// The console of this process. Colour only on a terminal, and not if NO_COLOR is set to something or TERM is
-// "dumb". The width is COLUMNS if that is set, else that of the terminal, else 100. No progress if
-// ACKBOARD_NO_PROGRESS is set to something.
-Console process_console();
-
-// How a command writes its results.
-enum class Format : std::uint8_t { text, json, markdown };
 
 // Colour as an ornament: the words say everything without it.
 enum class Ink { plain, bold, faint, green, red, yellow };
@@ -79,5 +48,13 @@ std::string paragraph(std::string_view first, std::string_view text, std::size_t
 
 // "1,234,567".
 std::string number_text(std::uint64_t number);
+
+// A fingerprint as people and files write it: always 16 digits, in lower case.
+std::string hexadecimal(std::uint64_t value);
+
+// Adds the entry unless it is empty or already there.
+void add_once(std::vector<std::string>& entries, const std::string& entry);
+
+std::string joined(const std::vector<std::string>& parts, std::string_view separator);
 
 }  // namespace ackboard

@@ -7,7 +7,6 @@
 
 #include "cli/input.hpp"
 #include "cli/json.hpp"
-#include "cli/problems.hpp"
 #include "cli/progress.hpp"
 #include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
@@ -81,7 +80,7 @@ class BoardTrials {
       return;
     }
     // Variants that differ in their faults alone are one board.
-    const Json document = Json::parse(document_text(variant.document));
+    const Json document = json_of(variant.document);
     if (!seen_.insert(document.at("board").dump() + document.at("links").dump()).second) return;
     const trial::TrialAnswer& answer = real_answer(own);
     if (answer.end != trial::TrialEnd::tried) {
@@ -205,7 +204,7 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
     const ScenarioFile read = read_scenario_file(file, {}, console);
     if (!read.scenario) {
       trials.finish(false);
-      report_problems(file, read.name, read.text, read.problems, Format::text, console);
+      report_problems(read, read.problems, Format::text, console);
       return ExitStatus::bad_input;
     }
     for (const Variant& variant : read.scenario->variants) {

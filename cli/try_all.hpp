@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/console.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/terminal.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/json.hpp"
 #include "cli/terminal.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
@@ -11,8 +12,6 @@
 
 namespace ackboard {
 namespace {
-
-trial::Json json_of(const Variant& variant) { return trial::Json::parse(document_text(variant.document)); }
 
 struct Difference {
   std::size_t compared = 0, differ = 0;
@@ -45,7 +44,7 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
   if (board.file) {
     const Variant& variant = board.file->scenario->variants.front();
     board.part = options.part.empty() ? trial::only_consumer(variant.board) : options.part;
-    under = {json_of(variant), board.part};
+    under = {json_of(variant.document), board.part};
   } else if (board.design) {
     under = {trial::scenario_of(*board.design, answer, options), "worker"};
   }

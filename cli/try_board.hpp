@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/input.hpp"
+#include "cli/scenario_file.hpp"
 #include "try/model/design.hpp"
 #include "try/trial.hpp"
 

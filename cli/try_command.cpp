@@ -8,12 +8,13 @@
 #include <optional>
 #include <ostream>
 #include <set>
+#include <stdexcept>
 
 #include "cli/command.hpp"
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
-#include "cli/problems.hpp"
 #include "cli/progress.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "cli/try_all.hpp"
 #include "cli/try_board.hpp"
 #include "cli/try_report.hpp"
@@ -43,27 +44,6 @@ std::string try_footer() {
          "\nWords in fault names such as \"kill after the charge of job 1\":\n" + fault_legend(kColumns) +
          "\nExample:\n"
          "  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py";
-}
-
-ExitStatus status_of(const trial::TrialAnswer& answer) {
-  switch (answer.end) {
-    case trial::TrialEnd::bad_input:
-    case trial::TrialEnd::guest_failed:
-      return ExitStatus::bad_input;
-    case trial::TrialEnd::harness_fault:
-      return ExitStatus::internal_fault;
-    case trial::TrialEnd::interrupted:
-      return ExitStatus::interrupted;
-    case trial::TrialEnd::tried:
-    case trial::TrialEnd::budget_ended:
-      break;
-  }
-  ExitStatus status =
-      answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
-  if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
-  if (answer.shares_transactions || !answer.unseen_effects.empty() || trial::decisive_run(answer) != nullptr)
-    status = worse(status, ExitStatus::inconclusive);
-  return status;
 }
 
 struct TryArguments {
@@ -130,8 +110,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
   options.command.erase(options.command.begin());
   ScenarioFile file = read_scenario_file(path, {}, console);
   if (!file.scenario) {
-    const ExitStatus status =
-        report_problems(path, file.name, file.text, file.problems, Format::text, console);
+    const ExitStatus status = report_problems(file, file.problems, Format::text, console);
     if (file.text.empty())
       console.error << "Specify how your consumer receives payments: " << source_choices()
                     << " or a scenario.\n";
@@ -148,7 +127,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
     problems.push_back(
         {root.find("try")->place, "try",
          "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
-  if (!problems.empty()) return report_problems(path, file.name, file.text, problems, Format::text, console);
+  if (!problems.empty()) return report_problems(file, problems, Format::text, console);
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
   board.file = std::move(file);
   return std::nullopt;
@@ -232,8 +211,27 @@ void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answe
   console.out << text;
 }
 
+std::string trial_report_text(const TrialReport& report, ReportKind kind) {
+  switch (kind) {
+    case ReportKind::json:
+      return json_of_trial(report);
+    case ReportKind::junit:
+      return junit_report(findings_of(report));
+    case ReportKind::markdown:
+      return markdown_of_trial(report);
+    case ReportKind::github:
+      return github_report(findings_of(report));
+    case ReportKind::csv:
+      return csv_of_trial(report);
+    case ReportKind::html:
+      break;
+  }
+  throw std::logic_error("a trial has no page");
+}
+
 ExitStatus try_all(const TryArguments& arguments, Console& console) {
-  const bool is_json = arguments.reports.size() == 1 && arguments.reports.front().format->name == "json";
+  const bool is_json =
+      arguments.reports.size() == 1 && arguments.reports.front().format->id == ReportKind::json;
   if (!arguments.reports.empty() && !is_json)
     return report_bad_input("--all supports only one report, in the format json", "", Format::text, console);
   const std::string record = is_json ? arguments.reports.front().file : "";
@@ -286,8 +284,9 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   write_answer(arguments, answer, board, why_no_board.empty() ? arguments.board_file : "",
                fill_standard_output(arguments.reports) ? beside : console);
   ExitStatus status = status_of(answer);
-  std::vector<std::string> unwritten = write_trial_reports(
-      {answer, board, options, status, place_of_guest(options, board)}, arguments.reports, console.out);
+  const TrialReport report{answer, board, options, status, place_of_guest(options, board)};
+  std::vector<std::string> unwritten = write_reports(
+      arguments.reports, [&report](ReportKind kind) { return trial_report_text(report, kind); }, console.out);
   if (!why_no_board.empty()) unwritten.push_back("--write-board wrote nothing: " + why_no_board);
   for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
   return unwritten.empty() ? status : worse(status, ExitStatus::bad_input);

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <ostream>
-#include <sstream>
 #include <utility>
 
 #include "cli/json.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "cli/shell_words.hpp"
 #include "cli/try_text.hpp"
-#include "io/files/whole_file.hpp"
 #include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/verdict.hpp"
@@ -40,27 +38,6 @@ std::string summary_of(const trial::TrialAnswer& answer) {
   if (!answer.trouble.empty()) return answer.trouble;
   const trial::TrialRow* const row = trial::decisive_run(answer);
   return trial::verdict_line(answer) + (row == nullptr ? "" : " " + run_explanation(answer, *row));
-}
-
-std::string json_of_trial(const TrialReport& report) {
-  const trial::TrialAnswer& answer = report.answer;
-  Json json = {{"schema_version", kSchemaVersion},
-               {"engine", kEngine},
-               {"status", static_cast<int>(report.status)},
-               {"answer", summary_of(answer)}};
-  json["faults"] = Json::array();
-  for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
-  json["pairs"] = Json::array();
-  for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
-  json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
-  json["advice"] = trial::advice_for(answer);
-  json["not_seen"] = answer.notes;
-  for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
-  json["handler"] = report.board.design ? report.board.design->steps : Json();
-  if (!report.options.fault.empty() && !answer.rows.empty()) json["story"] = story_json(told_row(answer));
-  std::ostringstream text;
-  write_json(text, json);
-  return text.str();
 }
 
 // The words that try one fault again.
@@ -95,8 +72,7 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
   check.name = trial::run_name(report.answer, row);
   check.message = printable(row.found);
   if (row.outcome == trial::Outcome::holds) return check;
-  check.outcome =
-      row.outcome == trial::Outcome::inconclusive ? Check::Outcome::faulty : Check::Outcome::failed;
+  check.conclusion = row.outcome == trial::Outcome::inconclusive ? Conclusion::incomplete : Conclusion::fail;
   check.cause = trial::cause_of(report.answer, row);
   if (check.name == row.name) check.replay = replay_of(report, row);
   return check;
@@ -106,7 +82,7 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
 std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
   std::vector<Check> checks;
   const auto add = [&checks](const char* name, const std::string& message) {
-    checks.push_back({.name = name, .outcome = Check::Outcome::faulty, .message = printable(message)});
+    checks.push_back({.name = name, .conclusion = Conclusion::incomplete, .message = printable(message)});
   };
   if (answer.shares_transactions)
     add("a transaction for each payment", "two handlers shared one transaction");
@@ -117,19 +93,6 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
     add("every fault is tested", why);
   }
   return checks;
-}
-
-// In the form of `ackboard run`'s reports: the consumer is a variant, and each fault is a check.
-Report report_of_run(const TrialReport& report) {
-  ReportedVariant consumer;
-  consumer.result.name = consumer.result.label = "your consumer";
-  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
-    consumer.checks.push_back(check_of(report, *row));
-  for (Check& check : unjudged_checks(report.answer)) consumer.checks.push_back(std::move(check));
-  const std::string path = printable(report.file);
-  ReportedFile file{.file = path, .name = path, .status = report.status, .scenario = "ackboard try"};
-  file.variants.push_back(std::move(consumer));
-  return {.status = report.status, .files = {std::move(file)}};
 }
 
 // A code block that the text cannot close.
@@ -144,6 +107,63 @@ std::string markdown_list(const std::string& title, const std::vector<std::strin
   std::string text = "\n**" + title + "**\n\n";
   for (const std::string& item : items) text += "- " + plain_markdown(item) + "\n";
   return text;
+}
+
+}  // namespace
+
+ExitStatus status_of(const trial::TrialAnswer& answer) {
+  switch (answer.end) {
+    case trial::TrialEnd::bad_input:
+    case trial::TrialEnd::guest_failed:
+      return ExitStatus::bad_input;
+    case trial::TrialEnd::harness_fault:
+      return ExitStatus::internal_fault;
+    case trial::TrialEnd::interrupted:
+      return ExitStatus::interrupted;
+    case trial::TrialEnd::tried:
+    case trial::TrialEnd::budget_ended:
+      break;
+  }
+  ExitStatus status =
+      answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
+  if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
+  if (answer.shares_transactions || !answer.unseen_effects.empty() || trial::decisive_run(answer) != nullptr)
+    status = worse(status, ExitStatus::inconclusive);
+  return status;
+}
+
+Findings findings_of(const TrialReport& report) {
+  Subject consumer{.name = "your consumer", .title = "your consumer"};
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    consumer.checks.push_back(check_of(report, *row));
+  for (Check& check : unjudged_checks(report.answer)) consumer.checks.push_back(std::move(check));
+  const std::string path = printable(report.file);
+  Findings findings{kTryCommand};
+  findings.add({.file = path,
+                .name = path,
+                .status = report.status,
+                .scenario = "ackboard try",
+                .subjects = {std::move(consumer)}});
+  return findings;
+}
+
+std::string json_of_trial(const TrialReport& report) {
+  const trial::TrialAnswer& answer = report.answer;
+  Json json = {{"schema_version", kSchemaVersion},
+               {"engine", kEngine},
+               {"status", static_cast<int>(report.status)},
+               {"answer", summary_of(answer)}};
+  json["faults"] = Json::array();
+  for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
+  json["pairs"] = Json::array();
+  for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
+  json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
+  json["advice"] = trial::advice_for(answer);
+  json["not_seen"] = answer.notes;
+  for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
+  json["handler"] = report.board.design ? report.board.design->steps : Json();
+  if (!report.options.fault.empty() && !answer.rows.empty()) json["story"] = story_json(told_row(answer));
+  return json_text(json);
 }
 
 std::string markdown_of_trial(const TrialReport& report) {
@@ -178,21 +198,6 @@ std::string csv_of_trial(const TrialReport& report) {
   for (const Check& check : unjudged_checks(report.answer))
     add_row(trial::Outcome::inconclusive, check.name, check.message, "");
   return text;
-}
-
-std::string text_of(const TrialReport& report, const ReportFormat& format) {
-  if (format.name == "json") return json_of_trial(report);
-  if (format.name == "markdown") return markdown_of_trial(report);
-  if (format.name == "csv") return csv_of_trial(report);
-  return format.text(report_of_run(report));
-}
-
-}  // namespace
-
-std::vector<std::string> write_trial_reports(const TrialReport& report,
-                                             const std::vector<ReportTarget>& targets, std::ostream& out) {
-  return write_reports(
-      targets, [&report](const ReportFormat& format) { return text_of(report, format); }, out);
 }
 
 }  // namespace ackboard

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/exit_status.hpp"
-#include "cli/report/formats.hpp"
+#include "cli/report/report.hpp"
 #include "cli/try_board.hpp"
 #include "try/trial.hpp"
 
@@ -20,8 +20,13 @@ struct TrialReport {
       file;  // that a fault is shown at: the scenario, or the program of the guest; "-": there is none
 };
 
-// Returns a sentence for each that could not be written.
-std::vector<std::string> write_trial_reports(const TrialReport& report,
-                                             const std::vector<ReportTarget>& targets, std::ostream& out);
+ExitStatus status_of(const trial::TrialAnswer& answer);
+
+// The consumer is the only subject, and each run is a check.
+Findings findings_of(const TrialReport& report);
+
+std::string json_of_trial(const TrialReport& report);
+std::string markdown_of_trial(const TrialReport& report);
+std::string csv_of_trial(const TrialReport& report);
 
 }  // namespace ackboard

@@ -8,7 +8,6 @@
 #include <set>
 #include <utility>
 
-#include "cli/progress.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/verdict.hpp"
 
@@ -310,13 +309,6 @@ std::string quoted_output(std::string_view output) {
     text += "  | " + printable(line) + "\n";
   }
   return text;
-}
-
-std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
-  const std::string what = all == 0     ? "baseline run without faults"
-                           : done < all ? "fault " + std::to_string(done + 1) + " of " + std::to_string(all)
-                                        : "many payments at once";
-  return bar_text(done, all) + " " + what + ", " + std::to_string(passed / std::chrono::seconds(1)) + " s";
 }
 
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer) {

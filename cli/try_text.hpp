@@ -31,9 +31,6 @@ std::string fault_legend(std::size_t columns);
 // What a process printed, with each line indented and without control characters.
 std::string quoted_output(std::string_view output);
 
-// "[#####...............] fault 10 of 36, 3 s", of what `TrialOptions::progress` was told last.
-std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
-
 // Of --fault: the run that was asked for.
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer);
 

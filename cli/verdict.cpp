@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/json.hpp"
 #include "cli/terminal.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -28,7 +27,7 @@ constexpr std::array kWordings{
     Wording{Verdict::faulty, "faulty", "hit an internal error", "hit an internal error"},
 };
 
-ExitStatus status_of(Verdict verdict) {
+ExitStatus status_of_verdict(Verdict verdict) {
   switch (verdict) {
     case Verdict::meets:
     case Verdict::misses_as_expected:
@@ -59,12 +58,12 @@ std::string_view name_of(Verdict verdict) {
       ->name;
 }
 
-bool is_fine(Verdict verdict) { return status_of(verdict) == ExitStatus::all_met; }
+bool is_fine(Verdict verdict) { return status_of_verdict(verdict) == ExitStatus::all_met; }
 
 ExitStatus status_of(const ScenarioResult& scenario) {
   ExitStatus status = scenario.is_complete() ? ExitStatus::all_met : ExitStatus::interrupted;
   for (const VariantResult& variant : scenario.variants) {
-    status = worse(status, status_of(verdict_of(variant)));
+    status = worse(status, status_of_verdict(verdict_of(variant)));
   }
   return status;
 }
@@ -141,13 +140,11 @@ std::string difference_text(const VariantResult& variant) {
          hexadecimal(variant.repeat->fingerprint) + " and " + hexadecimal(variant.repeat->unseed);
 }
 
-std::string fault_text(const VariantResult& variant) {
-  const std::string& fault = variant.report.outcome.fault;
-  return "hit an internal error (please report this bug): " +
-         (fault.empty() ? variant.repeat->outcome.fault : fault);
-}
-
 }  // namespace
+
+std::string internal_error_text(const std::string& fault) {
+  return "hit an internal error (please report this bug): " + fault;
+}
 
 std::string attention_text(const VariantResult& variant) {
   switch (verdict_of(variant)) {
@@ -160,7 +157,8 @@ std::string attention_text(const VariantResult& variant) {
     case Verdict::differs:
       return difference_text(variant);
     case Verdict::faulty:
-      return fault_text(variant);
+      return internal_error_text(variant.report.outcome.fault.empty() ? variant.repeat->outcome.fault
+                                                                      : variant.report.outcome.fault);
     case Verdict::meets:
     case Verdict::misses_as_expected:
       return {};
@@ -232,6 +230,29 @@ std::vector<std::string> variant_notes(const VariantResult& variant, const std::
                     " (a hash of all events).");
   }
   return notes;
+}
+
+std::string hosted_provider_line(const Board& board) {
+  for (const Part& part : board.parts) {
+    if (part.role != Role::consumer || part.kind->name != "payment_provider") continue;
+    return "Provider " + in_quotes(part.drafted) +
+           " hosts the handler, so a rollback undoes its charge, unlike a real charge.";
+  }
+  return {};
+}
+
+std::string hosted_provider_line(const Scenario& scenario) {
+  for (const Variant& variant : scenario.variants) {
+    if (std::string line = hosted_provider_line(variant.board); !line.empty()) return line;
+  }
+  return {};
+}
+
+std::string hosted_provider_line(const std::vector<std::string>& files) {
+  if (files.empty()) return {};
+  const std::string others = files.size() > 1 ? " and " + counted(files.size() - 1, "other file") : "";
+  return "In " + printable(files.front()) + others +
+         ", a provider hosts the handler, so a rollback undoes its charge, unlike a real charge.";
 }
 
 }  // namespace ackboard

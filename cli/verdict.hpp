@@ -27,6 +27,8 @@ std::string verdict_sentence(const ScenarioResult& scenario);
 // "Duplicates 200 (goal: none)".
 std::string judged_goal_text(const GoalResult& result);
 
+std::string internal_error_text(const std::string& fault);
+
 // Why a variant needs attention, without its name and a point; empty: it does not.
 std::string attention_text(const VariantResult& variant);
 
@@ -39,5 +41,12 @@ std::string implied_goal_text(const Goal& goal);
 // Sentences about a variant that its column cannot show: the spread over seeds, that the run did not finish,
 // that two runs agreed. `subject` is how they begin.
 std::vector<std::string> variant_notes(const VariantResult& variant, const std::string& subject);
+
+// One line that says that a rollback undoes a charge on this board. Empty unless a provider hosts a handler.
+std::string hosted_provider_line(const Board& board);
+std::string hosted_provider_line(const Scenario& scenario);  // of the first variant that has one
+
+// The same line once for these files. Empty if there are none.
+std::string hosted_provider_line(const std::vector<std::string>& files);
 
 }  // namespace ackboard

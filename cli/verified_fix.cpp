@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/progress.hpp"
-#include "cli/search_text.hpp"
+#include "cli/search_words.hpp"
 #include "io/document/document.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/value_text.hpp"
@@ -68,11 +67,11 @@ std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
   return listed(labels);
 }
 
-std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed) {
+std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
   SearchOptions options;
   options.seed = seed;
   options.most_faults = 0;
-  options.stop = interrupted;
+  options.stop = context.interrupt;
   return suggested_fix(variant, options);
 }
 

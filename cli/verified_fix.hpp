@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/context.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/search/search.hpp"
 
@@ -25,7 +26,7 @@ struct VerifiedFix {
 // A fix for the run of `variant` with its own faults and this seed. With the fix, those faults still occur,
 // at least one violated goal passes, and no other goal fails. Returns nothing if no known change achieves
 // that.
-std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed);
+std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
 // The same for every schedule of up to options.most_faults faults. The work is bounded by a number of events,
 // so the result is the same on every machine unless options.stop ends it.

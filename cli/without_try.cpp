@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/problems.hpp"
+#include "cli/input.hpp"
 
 namespace ackboard {
 namespace {

@@ -118,4 +118,9 @@ std::string margin_sentence(const ExplainedMargin& margin) {
              {margin_condition(margin), exact_text(margin.safe_up_to), margin_beyond(margin)});
 }
 
+std::string margin_name(const Margin& margin) {
+  return "margin for " + std::string(assumption_name(margin.assumption)) +
+         (margin.where.empty() ? "" : " of " + margin.where);
+}
+
 }  // namespace ackboard

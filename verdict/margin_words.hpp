@@ -20,6 +20,8 @@ ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const
 
 std::string_view assumption_name(Assumption assumption);  // as in a scenario: "retry_within"
 
+// "margin for outage of postgres".
+std::string margin_name(const Margin& margin);
 // "postgres is down for up to"; the margin's duration follows.
 std::string margin_condition(const Margin& margin);
 // "then bank has forgotten the idempotency key (duplicate)", or that no limit was found.

@@ -1,31 +1,28 @@
 // The engine for pages and for programs in JavaScript (ackboard.js): a scenario and options in, JSON out.
 //
-// Each call is a command of `ackboard` with --format json, its options in an object instead of on a command
-// line, and the scenario on its standard input. So what it answers, and what it says of wrong input, is the
-// command's, byte for byte.
+// Each call uses the same operations and renderers as a command of `ackboard` with --format json and the
+// scenario on its standard input. So its result and its errors are the command's, byte for byte.
 #include <emscripten.h>
-#include <sys/stat.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <exception>
-#include <functional>
+#include <memory>
 #include <new>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "cli/commands.hpp"
+#include "cli/answer.hpp"
+#include "cli/answer_input.hpp"
+#include "cli/explain_json.hpp"
 #include "cli/json.hpp"
-#include "cli/problems.hpp"
+#include "cli/level_output.hpp"
+#include "cli/problems_json.hpp"
+#include "cli/report/report_json.hpp"
+#include "cli/search_json.hpp"
+#include "io/text/encoding.hpp"
 #include "io/text/nearest.hpp"
-
-// There are no files here; emscripten would say of each name that it is there.
-extern "C" int stat(const char*, struct stat*) {
-  errno = ENOENT;
-  return -1;
-}
+#include "levels/level/retired.hpp"
 
 namespace ackboard {
 namespace {
@@ -96,29 +93,35 @@ class Options {
   std::vector<std::string_view> known_;
 };
 
-ExitStatus run(Options& options, Console& console) {
-  RunArguments arguments;
-  arguments.files = {"-"};
-  arguments.format = Format::json;
-  options.take(arguments.read);
-  options.take_count("seeds", 1, 1'000'000, arguments.seeds);
-  options.take("film", "true or false", arguments.film);
+Json error_json(const InputError& error) { return problems_json(error.file, error.problems); }
+
+Json run(const char* scenario, Options& options) {
+  ReadOptions read;
+  RunnerOptions runner;
+  bool film = false;
+  options.take(read);
+  options.take_count("seeds", 1, 1'000'000, runner.seeds);
+  options.take("film", "true or false", film);
   options.end();
-  return run_files(arguments, console);
+  const auto run = std::make_shared<FileRun>(FileRun{scenario_of_text("-", scenario, read), {}});
+  if (run->file.scenario) run->result = run_scenario(*run->file.scenario, runner, {});
+  Findings findings;
+  findings.add(run->file.scenario ? findings_of(run, read)
+                                  : findings_of_errors(run->file, ExitStatus::bad_input));
+  return run_report_json(findings, film);
 }
 
 // Pages that only run boards take an engine without the rest: it is two thirds as large.
 #ifndef ACKBOARD_RUNS_ONLY
 
-ExitStatus search(Options& options, Console& console) {
-  SearchArguments arguments;
-  arguments.files = {"-"};
-  arguments.format = Format::json;
-  arguments.threads = 1;
-  options.take(arguments.read);
-  std::uint64_t faults = arguments.most_faults;
+Json search(const char* scenario, Options& options) {
+  ReadOptions read;
+  SearchPolicy settings;
+  options.take(read);
+  settings.takes_all_variants = !read.variants.empty();
+  std::uint64_t faults = settings.most_faults;
   options.take_count("faults", 1, kMostFaults, faults);
-  arguments.most_faults = static_cast<std::uint32_t>(faults);
+  settings.most_faults = static_cast<std::uint32_t>(faults);
   std::vector<std::string> kinds;
   options.take("kinds", "a list of kinds of faults", kinds);
   if (!kinds.empty()) {
@@ -126,61 +129,78 @@ ExitStatus search(Options& options, Console& console) {
     for (const std::string& kind : kinds) names += (names.empty() ? "" : ",") + kind;
     Parsed<FaultKinds> parsed = parse_fault_kinds(names);
     if (!parsed) throw WrongOption{"kinds: " + parsed.sentence, ""};
-    arguments.kinds = std::move(*parsed.value);
-    arguments.kinds_together.clear();
+    settings.kinds = std::move(*parsed.value);
+    settings.kinds_together.clear();
   }
-  options.take("withFaults", "true or false", arguments.keeps_faults);
+  options.take("withFaults", "true or false", settings.keeps_faults);
   std::uint64_t schedules = 0;
   options.take_count("maxSchedules", 1, 1'000'000'000'000, schedules);
-  if (schedules > 0) arguments.most_schedules = schedules;
+  if (schedules > 0) settings.most_schedules = schedules;
   options.end();
-  return search_file(arguments, console);
+  const ScenarioFile file = scenario_of_text("-", scenario, read);
+  if (!file.scenario) return error_json(error_in(file, file.problems));
+  const ScenarioSearch search = search_scenario(*file.scenario, settings, {});
+  return search.problems.empty() ? search_json(file.file, search)
+                                 : error_json(error_in(file, search.problems));
 }
 
-ExitStatus explain(Options& options, Console& console) {
-  ExplainArguments arguments;
-  arguments.file = "-";
-  arguments.format = Format::json;
-  options.take(arguments.read);
+Json explain(const char* scenario, Options& options) {
+  ReadOptions read;
+  ExplainSettings settings;
+  options.take(read);
   std::uint64_t job = 0;
   options.take_count("job", 1, UINT32_MAX, job);
-  if (job > 0) arguments.job = static_cast<std::uint32_t>(job);
+  if (job > 0) settings.job = static_cast<std::uint32_t>(job);
   options.end();
-  return explain_file(arguments, console);
+  const ScenarioFile file = scenario_of_text("-", scenario, read);
+  const std::vector<Problem> problems =
+      file.scenario ? problems_of_explaining(*file.scenario, settings) : file.problems;
+  if (!problems.empty()) return error_json(error_in(file, problems));
+  std::vector<Json> variants;
+  const ExitStatus status = explain_scenario(
+      *file.scenario, settings, {},
+      [&](const Explanation& explanation) { variants.push_back(explanation_json(explanation)); });
+  return explained_json(file.file, *file.scenario, settings, variants, status);
 }
 
-ExitStatus levels(Options& options, Console& console) {
+Json levels(const char* /*scenario*/, Options& options) {
   options.end();
-  return list_levels(Format::json, console);
+  return level_list_json();
 }
 
-ExitStatus level(Options& options, Console& console) {
-  ShowArguments arguments{.level = "1", .parts = {}, .scenario = false, .format = Format::json};
-  options.take("level", "a name", arguments.level);
+Json level(const char* /*scenario*/, Options& options) {
+  std::string name = "1";
+  LevelParts parts;
+  options.take("level", "a name", name);
   std::uint64_t hint = 0;
   options.take_count("hint", 1, 3, hint);
-  arguments.parts.hint = static_cast<std::size_t>(hint);
-  options.take("solution", "true or false", arguments.parts.solution);
+  parts.hint = static_cast<std::size_t>(hint);
+  options.take("solution", "true or false", parts.solution);
   options.end();
-  return show_level(arguments, console);
+  const std::vector<Level> known = levels_known_as(name);
+  return known.empty() ? error_json(unknown_level_error(name)) : level_json(known.front(), parts);
 }
 
 // The board is the scenario, or a code.
-ExitStatus judge(Options& options, Console& console) {
-  LevelsCheckArguments arguments;
-  arguments.board = "-";
-  arguments.format = Format::json;
-  options.take("level", "a name", arguments.level);
-  options.take("code", "the code of a board", arguments.board);
+Json judge(const char* scenario, Options& options) {
+  std::string name, code = "-";
+  options.take("level", "a name", name);
+  options.take("code", "the code of a board", code);
   options.end();
-  return check_board(arguments, console);
+  if (const auto error = code == "-" ? error_of_level(name) : std::nullopt) return error_json(*error);
+  const ReadAnswerInput read =
+      code == "-" ? read_answer_text("-", "-", as_utf8(scenario), name) : read_answer_code(code, name);
+  if (!read.input) return error_json(read.error);
+  AnswerResult result = start_grading(read.input->level, read.input->answer, {});
+  finish_grading(result, {});
+  return answer_json(result);
 }
 
 #endif
 
 struct Call {
   std::string_view name;
-  ExitStatus (*answer)(Options&, Console&);
+  Json (*answer)(const char* scenario, Options&);
 };
 constexpr Call kCalls[] = {
     {"run", run},
@@ -189,20 +209,19 @@ constexpr Call kCalls[] = {
 #endif
 };
 
-void answer(std::string_view name, const char* options, Console& console) {
+Json answer(std::string_view name, const char* scenario, const char* options) {
   const auto* call =
       std::find_if(std::begin(kCalls), std::end(kCalls), [&](const Call& each) { return each.name == name; });
   try {
     if (call == std::end(kCalls)) throw WrongOption{"there is no call " + std::string(name), ""};
     Options read(options);
-    call->answer(read, console);
+    return call->answer(scenario, read);
   } catch (const WrongOption& wrong) {
-    report_bad_input(wrong.message, wrong.nearest, Format::json, console);
+    return error_json(argument_error(wrong.message, wrong.nearest));
   } catch (const std::bad_alloc&) {
-    write_json(console.out, problems_json({}, {too_little_memory()}));
+    return error_json({{too_little_memory()}});
   } catch (const std::exception& fault) {
-    write_json(console.out,
-               problems_json({}, {{{}, "", std::string("internal fault: ") + fault.what(), ""}}));
+    return error_json(argument_error(std::string("internal fault: ") + fault.what()));
   }
 }
 
@@ -213,12 +232,7 @@ void answer(std::string_view name, const char* options, Console& console) {
 extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_call(const char* name, const char* scenario,
                                                           const char* options) {
   static std::string text;
-  std::istringstream in(scenario);
-  std::ostringstream out;
-  std::ostringstream error;
-  ackboard::Console console{in, out, error};
-  ackboard::answer(name, options, console);
-  text = std::move(out).str();
+  text = ackboard::json_text(ackboard::answer(name, scenario, options));
   return text.c_str();
 }
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/commands.hpp"
-#include "cli/json.hpp"
+#include "cli/scenario_file.hpp"
+#include "cli/search.hpp"
 #include "verdict/repair/repair.hpp"
 
 namespace ackboard {
@@ -35,11 +35,18 @@ struct ScenarioFix {
   SearchOptions options;
   std::vector<VariantFix> variants{};
   bool was_asked_to_write = false;
-  std::string written{};  // the file that --out wrote
+  std::string repaired_text{};  // the file with the first repair of each variant; empty if there is none
+  std::string written{};        // the file that --out wrote
   ExitStatus status = ExitStatus::all_met;
 };
 
-std::string fix_text(const ScenarioFix& fix, const Style& style);
-Json fix_json(const ScenarioFix& fix);
+// The repairs of one variant, as its file has it. Each has passed the search with these settings.
+RepairReport repair_variant(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
+                            bool is_thorough, const Context& context);
+
+// Repairs the variants that should pass. If they all do, repairs those that are expected to fail. The result
+// points into `file`, which must have a scenario.
+ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings, bool is_thorough,
+                         const Context& context);
 
 }  // namespace ackboard

@@ -1,5 +1,5 @@
-// The result of ackboard fix, for programs. docs/fix.md describes the members.
-#include "cli/fix/fix.hpp"
+#include "cli/fix/fix_json.hpp"
+
 #include "cli/search_json.hpp"
 
 namespace ackboard {

@@ -1,7 +1,8 @@
 // The result of ackboard fix, for people.
+#include "cli/fix/fix_text.hpp"
+
 #include <algorithm>
 
-#include "cli/fix/fix.hpp"
 #include "cli/result_text.hpp"
 #include "cli/search_margins.hpp"
 #include "cli/search_text.hpp"

@@ -76,7 +76,7 @@ class BoardComparison {
                     "the infrastructure has no queue of this name with an active Lambda consumer" + others);
       }
     }
-    if (drift_.queues.empty() && drift_.status() != ExitStatus::goal_missed) {
+    if (drift_.queues.empty() && drift_.agreement() != Drift::Agreement::drifts) {
       drift_.differences.push_back({Mismatch::drift, "board", board_.place, "", "",
                                     "no broker has the name of a queue in the infrastructure" + others});
     }
@@ -225,19 +225,19 @@ std::optional<Drift> drift_of_board(const Import& imported, const Node& document
 
 }  // namespace
 
-ExitStatus Drift::status() const {
-  ExitStatus status = ExitStatus::all_met;
+Drift::Agreement Drift::agreement() const {
+  Agreement agreement = Agreement::agrees;
   for (const Difference& each : differences) {
-    if (each.kind == Mismatch::drift) return ExitStatus::goal_missed;
-    if (each.kind == Mismatch::unverified) status = ExitStatus::inconclusive;
+    if (each.kind == Mismatch::drift) return Agreement::drifts;
+    if (each.kind == Mismatch::unverified) agreement = Agreement::unverified;
   }
-  return status;
+  return agreement;
 }
 
 Drift find_drift(const Import& imported, const ScenarioFile& file, const std::vector<std::string>& ignored) {
   std::optional<Drift> drift =
       drift_of_board(imported, parse_scenario_document(file.text).root.value_or(Node{}), ignored);
-  if (file.scenario && (!drift || drift->status() != ExitStatus::goal_missed)) {
+  if (file.scenario && (!drift || drift->agreement() != Drift::Agreement::drifts)) {
     std::optional<Drift> closest;
     const std::vector<Variant>& variants = file.scenario->variants;
     const auto should_pass = [](const Variant& each) {
@@ -247,14 +247,13 @@ Drift find_drift(const Import& imported, const ScenarioFile& file, const std::ve
     for (const Variant& variant : variants) {
       if (any_should_pass && !should_pass(variant)) continue;
       std::optional<Drift> own = drift_of_board(imported, variant.document, ignored);
-      if (!own || (closest && worse(own->status(), closest->status()) == own->status())) continue;
+      if (!own || (closest && own->agreement() >= closest->agreement())) continue;
       closest = std::move(own);
       for (Difference& each : closest->differences) {
         if (file.scenario->states_variants) each.message += ", in variant " + in_quotes(variant.name);
       }
     }
-    if (closest && (!drift || worse(closest->status(), drift->status()) != drift->status()))
-      drift = std::move(closest);
+    if (closest && (!drift || closest->agreement() > drift->agreement())) drift = std::move(closest);
   }
   Drift result = std::move(drift).value_or(Drift{});
   result.file = file.name;

@@ -6,9 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/exit_status.hpp"
 #include "cli/import/imported_queue.hpp"
-#include "cli/input.hpp"
+#include "cli/scenario_file.hpp"
 
 namespace ackboard::infra {
 
@@ -34,7 +33,8 @@ struct Drift {
   std::vector<Difference> differences{};
   std::set<std::string> paths{};  // that --ignore can name
 
-  [[nodiscard]] ExitStatus status() const;
+  enum class Agreement : std::uint8_t { agrees, unverified, drifts };  // from best to worst
+  [[nodiscard]] Agreement agreement() const;
 };
 
 // The file's own board must agree, and so must a variant that should pass, since only those fail a CI job.

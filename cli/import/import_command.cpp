@@ -8,7 +8,6 @@
 #include "cli/command.hpp"
 #include "cli/import/import_report.hpp"
 #include "cli/input.hpp"
-#include "cli/problems.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
@@ -62,10 +61,9 @@ ExitStatus check_scenarios(const Import& imported, const ImportArguments& argume
   for (const std::string& path : given.files) {
     const ScenarioFile file = read_scenario_file(path, {}, console);
     // The arguments may be swapped, so no line of this file is shown either.
-    if (!file.scenario)
-      return report_problems(file.file, file.name, "", file.problems, arguments.format, console);
+    if (!file.scenario) return report_error({file.problems, file.file, file.name}, arguments.format, console);
     drifts.push_back(find_drift(imported, file, arguments.ignored));
-    status = worse(status, drifts.back().status());
+    status = worse(status, status_of(drifts.back()));
   }
   // After a drift, the ignored part may be the one that is gone.
   if (status != ExitStatus::goal_missed && !knows_ignored(drifts, arguments, console))
@@ -157,7 +155,7 @@ ExitStatus import_file(const ImportArguments& arguments, Console& console) {
                                      : check_scenarios(imported, arguments, console);
   } catch (const InputError& error) {
     // The line of the error is not shown, because it may hold a secret.
-    return report_problems(arguments.file, input.name, "", {error.problem}, arguments.format, console);
+    return report_error({{error.problem}, arguments.file, input.name}, arguments.format, console);
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "cli/result_text.hpp"
 #include "cli/shell_words.hpp"
+#include "io/document/patch.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -56,7 +57,7 @@ Json value_json(const ImportedPart& part, const Field& field) {
   constexpr std::array kOrigins{"default", "stated", "unresolved"};
   const Property& source = field.source;
   return {{"path", path_of_field(part, field.parameter)},
-          {"value", field.json.empty() ? Json() : Json::parse(field.json)},
+          {"value", field.json.empty() ? Json() : json_of(value_from_text(field.json))},
           {"origin", kOrigins.at(static_cast<std::size_t>(source.state))},
           {"property", source.path},
           {"line", source.place.line},
@@ -129,7 +130,7 @@ std::vector<std::string> unchecked_queues(const Import& imported, const std::vec
 }
 
 std::string one_drift_text(const Import& imported, const Drift& drift, const Style& style) {
-  const ExitStatus status = drift.status();
+  const ExitStatus status = status_of(drift);
   std::string sentence = drift.file;
   if (status == ExitStatus::goal_missed) {
     sentence += " has drifted from " + imported.file + ".";
@@ -217,7 +218,7 @@ Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitSt
                              {"message", each.message}});
     }
     scenarios.push_back({{"file", drift.file},
-                         {"status", static_cast<int>(drift.status())},
+                         {"status", static_cast<int>(status_of(drift))},
                          {"compared", drift.compared},
                          {"differences", std::move(differences)},
                          {"not_modeled", omissions_in(imported, drift)}});
@@ -225,6 +226,11 @@ Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitSt
   Json report = report_json(imported, status, std::move(scenarios));
   report["unchecked_queues"] = unchecked_queues(imported, drifts);
   return report;
+}
+
+ExitStatus status_of(const Drift& drift) {
+  if (drift.agreement() == Drift::Agreement::agrees) return ExitStatus::all_met;
+  return drift.agreement() == Drift::Agreement::drifts ? ExitStatus::goal_missed : ExitStatus::inconclusive;
 }
 
 }  // namespace ackboard::infra

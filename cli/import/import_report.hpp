@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/exit_status.hpp"
 #include "cli/import/drift.hpp"
 #include "cli/import/imported_queue.hpp"
 #include "cli/json.hpp"
@@ -15,6 +16,7 @@ namespace ackboard::infra {
 std::string import_text(const Import& imported, const std::vector<std::string>& written, const Style& style);
 Json import_json(const Import& imported, const std::vector<std::string>& written, ExitStatus status);
 
+ExitStatus status_of(const Drift& drift);
 std::string drift_text(const Import& imported, const std::vector<Drift>& drifts, const Style& style);
 Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitStatus status);
 

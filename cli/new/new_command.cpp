@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/problems.hpp"
+#include "cli/input.hpp"
 #include "cli/schema/scenario_schema.hpp"
 #include "cli/shell_words.hpp"
 #include "io/document/spot.hpp"

@@ -2,15 +2,14 @@
 #include <algorithm>
 #include <memory>
 #include <ostream>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/commands.hpp"
 #include "cli/parts/part_file.hpp"
-#include "cli/problems.hpp"
 #include "cli/report/gate_options.hpp"
+#include "cli/search_flags.hpp"
+#include "cli/sweep/sweep_command.hpp"
 #include "cli/sweep/sweep_shard.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
@@ -34,46 +33,41 @@ ExitStatus merge_sweep(const MergeArguments& arguments, Console& console) {
   if (arguments.out || arguments.baseline || arguments.fails_on_regression || arguments.quiet ||
       has_other_report)
     return refuse("the shards of a sweep take only --format, and --report with json, csv or html");
-  SweepArguments sweep{{}, arguments.format, arguments.reports, SearchArguments().threads};
+  SweepArguments sweep{.format = arguments.format, .reports = arguments.reports, .threads = all_processors()};
   for (const std::string& file : arguments.files) {
     const std::optional<std::string> text = read_whole_file(file);
-    const std::string problem = text ? read_sweep_shard(*text, sweep) : "cannot be read";
+    const std::string problem = text ? read_sweep_shard(*text, sweep.plan, sweep.known) : "cannot be read";
     if (!problem.empty()) return refuse(in_quotes(file) + " " + problem);
   }
-  const auto missing = std::count(sweep.known.begin(), sweep.known.end(), Json());
+  const auto missing = std::count(sweep.known.begin(), sweep.known.end(), std::nullopt);
   if (missing > 0)
     console.error << "The shards lack " << missing << " of " << sweep.known.size()
                   << " rows. The rest runs here.\n";
-  return run_sweep(sweep, console);
+  return sweep_and_report(sweep, console);
 }
 
 ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
   if (is_sweep_shard(read_whole_file(arguments.files.front()).value_or("")))
     return merge_sweep(arguments, console);
   PartFile parts;
-  std::set<std::uint32_t> there;
   for (const std::string& file : arguments.files) {
     const std::optional<std::string> text = read_whole_file(file);
     if (!text) return report_bad_input(in_quotes(file) + " cannot be read", "", arguments.format, console);
     read_part_file(*text, parts);
     if (!parts.fault.empty())
       return report_bad_input(in_quotes(file) + " " + parts.fault, "", arguments.format, console);
-    there.insert(Json::parse(text->substr(0, text->find('\n')))["part"].get<std::uint32_t>());
   }
-  const auto wanted = parts.head["parts"].get<std::uint32_t>();
-  if (there.size() < wanted) {
-    console.error << "Only " << there.size() << " of " << wanted << " shards "
-                  << (there.size() == 1 ? "was" : "were")
+  const std::size_t there = parts.there.size(), wanted = parts.wanted;
+  if (there < wanted) {
+    console.error << "Only " << there << " of " << wanted << " shards " << (there == 1 ? "was" : "were")
                   << " given. The rest is searched here, which takes longer.\n";
   }
-  SearchArguments search = arguments_of_part(parts.head);
-  search.format = arguments.format;
-  search.reports = arguments.reports;
-  search.baseline = arguments.baseline;
-  search.fails_on_regression = arguments.fails_on_regression;
-  search.quiet = arguments.quiet;
-  search.out = arguments.out;
-  search.merged = &parts.states;
+  const SearchRequest request = request_of_parts(parts);
+  SearchArguments search{arguments, request.settings, all_processors(), false, arguments.out};
+  search.files = {request.file};
+  search.text = request.text;
+  search.read = request.read;
+  search.settings.parts = &parts.states;
   return search_files(search, console);
 }
 

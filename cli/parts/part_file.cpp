@@ -4,10 +4,8 @@
 #include <xxhash.h>
 
 #include <charconv>
-#include <ostream>
 
 #include "cli/json.hpp"
-#include "cli/run_json.hpp"
 #include "sim/report.hpp"
 
 namespace ackboard {
@@ -30,13 +28,13 @@ FaultKinds kinds_of_json(const Json& names) {
   return kinds;
 }
 
-// All that decides what a search finds.
-Json arguments_json(const SearchArguments& command, const std::string& text) {
-  Json arguments = {{"file", command.files.front()},
-                    {"text", text},
-                    {"set", command.read.set},
-                    {"seed", command.read.seed ? Json(*command.read.seed) : Json()},
-                    {"variants", command.read.variants},
+Json arguments_json(const SearchRequest& request) {
+  const SearchPolicy& command = request.settings;
+  Json arguments = {{"file", request.file},
+                    {"text", request.text},
+                    {"set", request.read.set},
+                    {"seed", request.read.seed ? Json(*request.read.seed) : Json()},
+                    {"variants", request.read.variants},
                     {"faults", command.most_faults},
                     {"kinds", names_json(command.kinds)},
                     {"kinds_together", names_json(command.kinds_together)},
@@ -77,35 +75,26 @@ std::optional<KnownState> state_of(std::string_view line) {
 
 }  // namespace
 
-ExitStatus write_part(const SearchArguments& command, const std::string& text, const ScenarioSearch& search,
-                      Console& console) {
-  if (search.end == SearchEnd::interrupted || search.end == SearchEnd::memory) {
-    console.error << "ackboard: this shard did not finish, so nothing was written\n";
-    return search.end == SearchEnd::memory ? ExitStatus::internal_fault : ExitStatus::interrupted;
-  }
+std::string part_text(const SearchRequest& request, const ScenarioSearch& search) {
+  const SearchParts& parts = *request.settings.parts;
   Json variants = Json::array();
   std::string states;
-  std::size_t count = 0;
   for (std::size_t at = 0; at < search.variants.size(); ++at) {
-    const std::vector<KnownState>& learned = search.parts->learned[at];
+    const std::vector<KnownState>& learned = parts.learned[at];
     variants.push_back({{"name", search.variants[at].variant->name},
                         {"fingerprint", fingerprint_of(search.variants[at], search.options)},
                         {"states", learned.size()}});
-    count += learned.size();
     for (const KnownState& state : learned)
       states +=
           hexadecimal(state.hash.high) + hexadecimal(state.hash.low) + " " + hexadecimal(state.missed) + "\n";
   }
   const Json head = {{"ackboard_search_part", kEngine},
-                     {"part", command.part},
-                     {"parts", command.parts},
-                     {"search", arguments_json(command, text)},
+                     {"part", parts.part + 1},
+                     {"parts", parts.parts},
+                     {"search", arguments_json(request)},
                      {"variants", std::move(variants)}};
   const std::string all = head.dump(-1, ' ', true, Json::error_handler_t::replace) + "\n" + states;
-  console.out << all << kEnd << hash_of_text(all) << "\n";
-  console.error << "Shard " << command.part << " of " << command.parts << " is done, with "
-                << number_text(count) << " states. Run ackboard merge on all shards to get the result.\n";
-  return ExitStatus::all_met;
+  return all + std::string(kEnd) + hash_of_text(all) + "\n";
 }
 
 void read_part_file(std::string_view text, PartFile& parts) {
@@ -139,28 +128,27 @@ void read_part_file(std::string_view text, PartFile& parts) {
       if (!state) parts.fault = "has an invalid line";
     }
   }
+  parts.there.insert(head["part"].get<std::uint32_t>());
+  parts.wanted = head["parts"].get<std::uint32_t>();
   if (parts.head.is_null()) parts.head = std::move(head);
 }
 
-SearchArguments arguments_of_part(const Json& head) {
-  const Json& search = head["search"];
-  SearchArguments command;
-  command.files = {search["file"].get<std::string>()};
-  command.text = search["text"].get<std::string>();
-  command.read.set = search["set"].get<std::vector<std::pair<std::string, std::string>>>();
-  if (!search["seed"].is_null()) command.read.seed = search["seed"].get<std::uint64_t>();
-  command.read.variants = search["variants"].get<std::vector<std::string>>();
+SearchRequest request_of_parts(const PartFile& parts) {
+  const Json& search = parts.head["search"];
+  SearchRequest request{search["file"].get<std::string>(), search["text"].get<std::string>(), {}, {}};
+  SearchPolicy& command = request.settings;
+  request.read.set = search["set"].get<std::vector<std::pair<std::string, std::string>>>();
+  if (!search["seed"].is_null()) request.read.seed = search["seed"].get<std::uint64_t>();
+  request.read.variants = search["variants"].get<std::vector<std::string>>();
   command.most_faults = search["faults"].get<std::uint32_t>();
   command.kinds = kinds_of_json(search["kinds"]);
   command.kinds_together = kinds_of_json(search["kinds_together"]);
   if (!search["max_schedules"].is_null())
     command.most_schedules = search["max_schedules"].get<std::uint64_t>();
-  // Shards of earlier builds have no "overrides_outage".
-  const Duration restart_after{search["restart_after_ns"].get<std::int64_t>()};
-  if (search.contains("overrides_outage") || restart_after != kUsualRestart)
-    command.restart_after = restart_after;
+  if (search.contains("overrides_outage"))
+    command.restart_after = Duration{search["restart_after_ns"].get<std::int64_t>()};
   command.keeps_faults = search["with_faults"].get<bool>();
-  return command;
+  return request;
 }
 
 }  // namespace ackboard

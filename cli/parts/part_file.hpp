@@ -7,28 +7,36 @@
 // before.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 
-#include "cli/commands.hpp"
+#include "cli/json.hpp"
 #include "cli/search.hpp"
 
 namespace ackboard {
 
-// Writes what `search` learned to standard output; `text`: that of the scenario.
-ExitStatus write_part(const SearchArguments& command, const std::string& text, const ScenarioSearch& search,
-                      Console& console);
-
-struct PartFile {
-  Json head;           // {"part", "parts", "search", "variants"}
-  SearchParts states;  // in `given`
-  std::string fault;   // why it is none: the end of a sentence; empty: it is one
+// Everything that decides what a search finds.
+struct SearchRequest {
+  std::string file, text;
+  ReadOptions read;
+  SearchPolicy settings;
 };
 
+// The shard's file. Precondition: request.settings.parts is set, and the search has finished.
+std::string part_text(const SearchRequest& request, const ScenarioSearch& search);
+
+struct PartFile {
+  Json head;                      // of the first shard: {"part", "parts", "search", "variants"}
+  SearchParts states;             // in `given`
+  std::set<std::uint32_t> there;  // the numbers of the shards that were read
+  std::uint32_t wanted = 0;       // the number of all shards
+  std::string fault;              // why it is none: the end of a sentence; empty: it is one
+};
 // Adds its states to those of the parts before, if it is one of the same search.
 void read_part_file(std::string_view text, PartFile& parts);
 
-// The search that a part is of.
-SearchArguments arguments_of_part(const Json& head);
+// The search that the parts are of.
+SearchRequest request_of_parts(const PartFile& parts);
 
 }  // namespace ackboard

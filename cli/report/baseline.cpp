@@ -56,54 +56,54 @@ class Comparing {
  public:
   explicit Comparing(bool of_all_variants) : of_all_variants_(of_all_variants) {}
 
-  void add(const Json& before, ReportedFile& file) {
+  void add(const Json& before, FileFindings& file) {
     where_ = file.name;
     if (!file.problems.empty()) {
       if (!before.contains("errors")) regress("the file can no longer be run");
       return;
     }
     const Json old_variants = before.value("variants", Json::array());
-    for (ReportedVariant& variant : file.variants) {
-      where_ = file.name + ", variant " + in_quotes(variant.result.title());
-      const Json* old = find_by(old_variants, "name", variant.result.name);
+    for (Subject& variant : file.subjects) {
+      where_ = file.name + ", variant " + in_quotes(variant.title);
+      const Json* old = find_by(old_variants, "name", variant.name);
       if (old != nullptr) add_variant(*old, variant);
       if (old == nullptr) add_new(variant);
     }
     for (const Json& old : old_variants) {
-      if (of_all_variants_ && find_by(file.json["variants"], "name", old["name"]) == nullptr)
+      if (of_all_variants_ && std::none_of(file.subjects.begin(), file.subjects.end(),
+                                           [&old](const Subject& each) { return old["name"] == each.name; }))
         add_missing_variant(old, file);
     }
     where_ = file.name;
-    for (const std::string& how :
-         how_search_is_weaker(member_of(before, "search"), member_of(file.json, "search")))
+    if (file.search == nullptr) return;
+    for (const std::string& how : how_search_is_weaker(member_of(before, "search"), file.search->options))
       lose(how);
   }
 
-  void add_new_file(ReportedFile& file) {
+  void add_new_file(FileFindings& file) {
     where_ = file.name;
     if (!file.problems.empty()) regress("the file is new and cannot be run");
-    for (ReportedVariant& variant : file.variants) {
-      where_ = file.name + ", variant " + in_quotes(variant.result.title());
+    for (Subject& variant : file.subjects) {
+      where_ = file.name + ", variant " + in_quotes(variant.title);
       add_new(variant);
     }
   }
 
   // Of a file that was not run: whether it is gone from beside those that were.
-  void add_not_run(const std::string& file, const Report& report) {
+  void add_not_run(const std::string& file, const Findings& report) {
     namespace fs = std::filesystem;
     std::error_code failed;
     const fs::path folder = normal_path(file).parent_path();
     const bool was_beside =
         std::any_of(report.files.begin(), report.files.end(),
-                    [&](const ReportedFile& each) { return normal_path(each.file).parent_path() == folder; });
+                    [&](const FileFindings& each) { return normal_path(each.file).parent_path() == folder; });
     where_ = file;
     if (was_beside && !fs::exists(file, failed)) return lose("the file was removed");
     not_run.push_back(file);
   }
 
-  Json regressions = Json::array(), moved = Json::array(), not_run = Json::array();
-  std::vector<std::string> lost_checks;
-  Json margins = Json::array();  // those that shrank
+  std::vector<std::string> regressions, moved, not_run, lost_checks;
+  std::vector<std::string> margins;  // those that shrank
 
  private:
   void regress(const std::string& what) { regressions.push_back(where_ + ": " + what); }
@@ -119,20 +119,19 @@ class Comparing {
     lost_checks.push_back(where_ + ": " + what);
   }
 
-  void add_new(ReportedVariant& variant) {
+  void add_new(Subject& variant) {
     for (Check& check : variant.checks) {
-      if (check.outcome != Check::Outcome::passed && !check.is_unfinished)
-        regress(check, "the variant is not in the baseline");
+      if (!check.passes() && !check.is_unfinished()) regress(check, "the variant is not in the baseline");
     }
   }
 
-  void add_variant(const Json& old, ReportedVariant& variant) {
+  void add_variant(const Json& old, Subject& variant) {
     const std::string before = old.value("verdict", ""), now(verdict_name(variant));
     const bool was_fine = before == name_of(Verdict::meets) || before == name_of(Verdict::misses_as_expected);
     if (before == name_of(Verdict::meets) && now == name_of(Verdict::misses_as_expected))
       lose("the variant passed in the baseline and is now expected to fail");
     for (Check& check : variant.checks) {
-      if (check.outcome == Check::Outcome::passed || check.is_unfinished) continue;
+      if (check.passes() || check.is_unfinished()) continue;
       if (was_fine) {
         regress(check, before == name_of(Verdict::meets) ? "the variant passed in the baseline"
                                                          : "the variant failed as expected in the baseline");
@@ -140,43 +139,47 @@ class Comparing {
         add_missed(old, variant, check);
       } else if (before != now) {
         regress(check, "the verdict in the baseline was " + in_quotes(before));
-      } else if (variant.result.doubts.size() > member_of(old, "inconclusive_because").size()) {
+      } else if (variant.doubts.size() > member_of(old, "inconclusive_because").size()) {
         regress(check, "the baseline was inconclusive for fewer reasons");
       }
     }
-    add_search(member_of(old, "search"), variant, before == name_of(Verdict::misses));
+    if (variant.search != nullptr)
+      add_search(member_of(old, "search"), variant, before == name_of(Verdict::misses));
     const Differences differences = differences_in_demands(old, variant);
     for (const std::string& regression : differences.regressions) lose(regression);
     for (const std::string& change : differences.changes) moved.push_back(where_ + ": " + change);
-    add_moved(old, variant);
+    if (variant.run != nullptr) add_moved(old, variant.run->report);
   }
 
   // A known failure must not hide a new one.
-  void add_search(const Json& before, const ReportedVariant& variant, bool was_failing) {
-    for (const std::string& margin : shrunk_margins(before, variant.search))
+  void add_search(const Json& before, const Subject& variant, bool was_failing) {
+    for (const std::string& margin : shrunk_margins(before, variant.margins))
       margins.push_back(where_ + ": " + margin);
     const bool is_told = std::any_of(variant.checks.begin(), variant.checks.end(),
                                      [](const Check& check) { return !check.regression.empty(); });
     if (!was_failing || is_told) return;
-    const std::vector<std::string> unsafe = newly_unsafe_faults(before, variant.search);
+    const std::vector<std::string> unsafe = newly_unsafe_faults(before, variant.search->result);
     if (!unsafe.empty()) lose("faults that were safe in the baseline now violate a goal: " + listed(unsafe));
   }
 
   // Marking a known failure as expected is no regression, although a search then skips the variant.
-  void add_missing_variant(const Json& old, const ReportedFile& file) {
+  void add_missing_variant(const Json& old, const FileFindings& file) {
     const std::string name = old.value("name", ""), variant = "the variant " + in_quotes(name);
     where_ = file.name;
-    if (has_element(member_of(file.json, "without_goals"), name))
+    const auto has_it = [&name](const std::vector<std::string>& names) {
+      return std::find(names.begin(), names.end(), name) != names.end();
+    };
+    if (file.search != nullptr && has_it(file.search->without_goals))
       return lose(variant + " has no goals any more");
-    if (!has_element(member_of(file.json, "left_out"), name)) return lose(variant + " was removed");
+    if (file.search == nullptr || !has_it(file.search->left_out)) return lose(variant + " was removed");
     if (old.value("verdict", "") != name_of(Verdict::misses) && member_of(old, "expect") != "miss")
       lose(variant + " is now expected to fail, and is no longer searched");
   }
 
-  void add_missed(const Json& old, const ReportedVariant& variant, Check& check) {
+  void add_missed(const Json& old, const Subject& variant, Check& check) {
     const MeasureKind& measure = *check.measure;
     const Json* before = find_by(member_of(old, "goals"), "measure", measure.name);
-    const std::vector<GoalResult>& goals = variant.result.report.goals;
+    const std::vector<GoalResult>& goals = variant.goals;
     const GoalResult& result = *std::find_if(
         goals.begin(), goals.end(), [&](const GoalResult& each) { return each.goal.measure == &measure; });
     const Json old_value = before != nullptr ? before->value("value", Json()) : Json();
@@ -196,9 +199,9 @@ class Comparing {
     }
   }
 
-  void add_moved(const Json& old, const ReportedVariant& variant) {
+  void add_moved(const Json& old, const RunReport& run) {
     const Json old_measures = old.value("measures", Json::object());
-    for (const MeasureResult& result : variant.result.report.measures) {
+    for (const MeasureResult& result : run.measures) {
       const std::string name(result.measure->name);
       const Json now = amount_json(result.measure->unit, result.value);
       if (!old_measures.contains(name) || old_measures[name].value("value", Json()) == now) continue;
@@ -272,12 +275,12 @@ Baseline read_baseline(const std::string& file, std::string_view command) {
   return baseline;
 }
 
-Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants) {
+void compare_with(const Baseline& baseline, Findings& report, bool of_all_variants) {
   Comparing comparing(of_all_variants);
   std::map<std::filesystem::path, const Json*> old_files;
   for (const Json& before : baseline.report["files"])
     old_files.emplace(normal_path(before.value("file", "")), &before);
-  for (ReportedFile& file : report.files) {
+  for (FileFindings& file : report.files) {
     const auto before = old_files.find(normal_path(file.file));
     if (before != old_files.end()) {
       comparing.add(*before->second, file);
@@ -289,54 +292,21 @@ Json compared_with(const Baseline& baseline, Report& report, bool of_all_variant
     const std::string name = before.is_object() ? before.value("file", "") : "";
     const bool was_run = std::any_of(
         report.files.begin(), report.files.end(),
-        [&name](const ReportedFile& file) { return normal_path(file.file) == normal_path(name); });
+        [&name](const FileFindings& file) { return normal_path(file.file) == normal_path(name); });
     if (!was_run) comparing.add_not_run(name, report);
   }
-  report.lost_checks = std::move(comparing.lost_checks);
   // Margins come first, because the terminal and the Markdown report show only the first changes.
-  report.has_shrunk_margin = !comparing.margins.empty();
   comparing.moved.insert(comparing.moved.begin(), comparing.margins.begin(), comparing.margins.end());
-  return {{"file", baseline.file},
-          {"regressions", std::move(comparing.regressions)},
-          {"moved", std::move(comparing.moved)},
-          {"not_run", std::move(comparing.not_run)}};
+  report.baseline = {baseline.file,
+                     std::move(comparing.regressions),
+                     std::move(comparing.moved),
+                     std::move(comparing.not_run),
+                     std::move(comparing.lost_checks),
+                     !comparing.margins.empty()};
 }
 
-std::string regressions_text(const Report& report) {
-  const std::size_t count = report.baseline["regressions"].size();
-  if (count > 0) return counted(count, "regression");
-  return report.has_unfinished_search() ? "no regressions so far" : "no regressions";
-}
-
-std::string baseline_text(const Report& report, const Style& style) {
-  const Json& compared = report.baseline;
-  constexpr std::size_t kMostMoved = 20;
-  const std::string name = printable(compared["file"].get<std::string>());
-  const std::size_t worse = compared["regressions"].size(), moved = compared["moved"].size();
-  std::string text = "\n" + inked(style, worse == 0 ? Ink::green : Ink::red,
-                                  paragraph("",
-                                            "Compared with " + name + ": " + regressions_text(report) + ", " +
-                                                counted(moved, "value") + " changed.",
-                                            style.columns));
-  for (const Json& each : compared["regressions"])
-    text += paragraph("  regression: ", printable(each.get<std::string>()) + ".", style.columns);
-  for (std::size_t at = 0; at < std::min(moved, kMostMoved); ++at)
-    text +=
-        paragraph("  changed: ", printable(compared["moved"][at].get<std::string>()) + ".", style.columns);
-  if (moved > kMostMoved)
-    text += "  and " + std::to_string(moved - kMostMoved) + " more; --format json lists them.\n";
-  const std::size_t left = compared["not_run"].size();
-  if (left > 0)
-    text += paragraph(
-        "  ",
-        counted(left, "file") + " in the baseline " + (left == 1 ? "was" : "were") +
-            " not run: " + printable(listed(compared["not_run"].get<std::vector<std::string>>())) + ".",
-        style.columns);
-  return text;
-}
-
-ExitStatus status_since_baseline(const Report& report) {
-  if (!report.baseline["regressions"].empty()) return worse(report.status, ExitStatus::goal_missed);
+ExitStatus status_since_baseline(const Findings& report) {
+  if (!report.baseline.regressions.empty()) return worse(report.status, ExitStatus::goal_missed);
   const bool is_known = report.status == ExitStatus::goal_missed || report.status == ExitStatus::inconclusive;
   if (!is_known) return report.status;
   return report.has_unfinished_search() ? ExitStatus::budget_ended : ExitStatus::all_met;

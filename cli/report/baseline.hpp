@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "cli/json.hpp"
 #include "cli/report/report.hpp"
 
 namespace ackboard {
@@ -17,24 +18,16 @@ struct Baseline {
 // `command` is the one that must have written the report.
 Baseline read_baseline(const std::string& file, std::string_view command);
 
-// {"file", "regressions": ["..."], "moved": ["..."], "not_run": ["..."]}: sentences.
+// Fills in `report.baseline`.
 //
 // A regression is a goal that was met and is missed, or that was missed and is missed by more; a variant that
 // is no longer as it should be for another reason; a variant that is gone; and a check that demands less
 // (weakening.hpp). `of_all_variants`: false where only some were to be run.
-// Also records each regression in `report`: in the check that failed, or else in `lost_checks`.
-Json compared_with(const Baseline& baseline, Report& report, bool of_all_variants);
-
-// The functions below need `report.baseline`.
-
-// "2 regressions", "no regressions".
-std::string regressions_text(const Report& report);
-
-// For people, on the terminal.
-std::string baseline_text(const Report& report, const Style& style);
+// Also records each regression in the check that failed, or else in `lost_checks`.
+void compare_with(const Baseline& baseline, Findings& report, bool of_all_variants);
 
 // The status of a check that may be as bad as its baseline, but no worse. A baseline never excuses an error
 // or an unfinished search.
-ExitStatus status_since_baseline(const Report& report);
+ExitStatus status_since_baseline(const Findings& report);
 
 }  // namespace ackboard

@@ -6,7 +6,12 @@
 #include <utility>
 
 #include "cli/file_conflicts.hpp"
+#include "cli/findings_text.hpp"
+#include "cli/page/site.hpp"
 #include "cli/problems.hpp"
+#include "cli/report/ci_reports.hpp"
+#include "cli/report/html_report.hpp"
+#include "cli/report/report_json.hpp"
 #include "cli/result_text.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -19,16 +24,8 @@ std::string conflict_of_reports(const GateArguments& arguments) {
   std::string conflict = report_file_conflict(arguments.reports, {});
   if (!conflict.empty() || !arguments.baseline) return conflict;
   std::vector<ReportTarget> others = arguments.reports;
-  std::erase_if(others, [](const ReportTarget& target) { return target.format->name == "json"; });
+  std::erase_if(others, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
   return report_file_conflict(others, {*arguments.baseline});
-}
-
-ReportedFile file_with_errors(const ScenarioFile& file, ExitStatus status) {
-  return {.file = file.file,
-          .name = file.name,
-          .status = status,
-          .problems = file.problems,
-          .json = file_element(problems_json(file.file, file.problems), status)};
 }
 
 }  // namespace
@@ -39,7 +36,7 @@ Gate::Gate(std::string_view command, const GateArguments& arguments, Console& co
       shown_(fill_standard_output(arguments.reports) ? console.with_text_beside() : console),
       given_(arguments.text ? GivenFiles{arguments.files} : files_of(arguments.files)) {
   report_.command = command;
-  if (!kIsJsonOnly && arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
+  if (arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
 }
 
 bool Gate::wants_report() const {
@@ -60,7 +57,6 @@ ExitStatus Gate::refusal() {
   if (baseline_ && !baseline_->fault.empty()) return refuse(baseline_->fault);
   if (arguments_.fails_on_regression && !baseline_)
     return refuse("--fail-on regression needs a --baseline to compare with");
-  if (kIsJsonOnly) return ExitStatus::all_met;
   if (const std::string conflict = conflict_of_reports(arguments_); !conflict.empty())
     return refuse(conflict);
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
@@ -93,55 +89,31 @@ void Gate::check_each(const std::function<void(const ScenarioFile&)>& check) {
   }
 }
 
-void Gate::add(ReportedFile file) {
-  report_.status = worse(report_.status, file.status);
-  report_.files.push_back(std::move(file));
-}
-
 void Gate::add_error(const ScenarioFile& file, ExitStatus status) {
-  add(file_with_errors(file, status));
+  add(findings_of_errors(file, status));
   if (!arguments_.is_text()) return;
   shown_.out.flush();  // so that on a terminal both streams come in order
   shown_.error << problems_text(file.name, file.problems, file.text, shown_.error_style);
-}
-
-// The sentence after the verdict of several files.
-std::string Gate::summary() const {
-  const std::string files = counted(given_.files.size(), "file");
-  if (files_left() > 0) return "stopped after " + std::to_string(report_.files.size()) + " of " + files + ".";
-  std::vector<std::string> wrong;
-  std::size_t skipped = 0;
-  for (const ReportedFile& file : report_.files) {
-    if (file.status != ExitStatus::all_met) wrong.push_back(printable(file.name));
-    if (file.is_skipped) ++skipped;
-  }
-  if (skipped == given_.files.size()) return std::string(kNothingSearched) + ".";
-  const std::size_t right = given_.files.size() - wrong.size() - skipped;
-  std::string text = std::to_string(right) + " of " + files + (right == 1 ? " passes" : " pass");
-  if (skipped > 0)
-    text += ", and " + std::to_string(skipped) + (skipped == 1 ? " was" : " were") + " skipped";
-  return text + (wrong.empty() ? "." : ". Not passing: " + listed(wrong) + ".");
 }
 
 // What an interrupt left out must not look as if it had never been asked for.
 void Gate::add_interrupted_files() {
   while (files_left() > 0) {
     const std::string& path = given_.files[report_.files.size()];
-    add(file_with_errors({path, path, {}, {}, {{{}, "", "It was not run, because of an interrupt.", ""}}},
-                         ExitStatus::interrupted));
+    add(findings_of_errors({path, path, {}, {}, {{{}, "", "It was not run, because of an interrupt.", ""}}},
+                           ExitStatus::interrupted));
   }
 }
 
-void Gate::print_ending(const std::string& files_summary, ExitStatus without_baseline) {
+void Gate::print_ending(const std::string& summary, ExitStatus without_baseline) {
   const Style& style = shown_.out_style;
   const bool is_all_skipped = report_.is_all_skipped() && report_.status != ExitStatus::all_met;
   if (!is_single_file() && (!arguments_.quiet || is_all_skipped)) {
     shown_.out << "\n"
-               << paragraph("", std::string(verdict_word(report_.status)) + ": " + files_summary,
-                            style.columns);
+               << paragraph("", std::string(verdict_word(report_.status)) + ": " + summary, style.columns);
   }
   if (!baseline_) return;
-  if (!arguments_.quiet || !report_.baseline["regressions"].empty() || report_.has_shrunk_margin)
+  if (!arguments_.quiet || !report_.baseline.regressions.empty() || report_.baseline.has_shrunk_margin)
     shown_.out << baseline_text(report_, style);
   if (report_.status == without_baseline) return;
   if (report_.status == ExitStatus::all_met)
@@ -150,6 +122,26 @@ void Gate::print_ending(const std::string& files_summary, ExitStatus without_bas
     shown_.out << verdict_paragraph(report_.status, "a result is worse than in the baseline.", style);
   if (report_.status == ExitStatus::budget_ended)
     shown_.out << verdict_paragraph(report_.status, "a search did not finish.", style);
+}
+
+std::string Gate::report_text(ReportKind kind) const {
+  switch (kind) {
+    case ReportKind::json:
+      return json_text(report_json(report_, arguments_.film));
+    case ReportKind::junit:
+      return junit_report(report_);
+    case ReportKind::markdown:
+      return markdown_report(report_);
+    case ReportKind::github:
+      return github_report(report_);
+    case ReportKind::csv:
+      return csv_report(report_);
+    case ReportKind::html:
+      break;
+  }
+  PageOptions options;
+  embed_engine(find_browser_files({}), options);
+  return html_report(report_, options);
 }
 
 void Gate::write_all_reports() {
@@ -164,28 +156,30 @@ void Gate::write_all_reports() {
         << " was not replaced, because the check did not pass. To accept this result, write the report "
            "without --baseline.\n";
   }
-  for (const std::string& fault : write_reports(report_, targets, console_.out)) {
+  for (const std::string& fault : write_reports(
+           targets, [this](ReportKind kind) { return report_text(kind); }, console_.out)) {
     shown_.error << "ackboard: " << printable(fault) << "\n";
     report_.status = worse(report_.status, ExitStatus::internal_fault);
   }
 }
 
-ExitStatus Gate::finish(Json own_json) {
-  const std::string files_summary = arguments_.is_text() ? summary() : "";
+ExitStatus Gate::finish() {
+  const std::string summary = files_summary(report_, given_.files.size());
   add_interrupted_files();
   const ExitStatus without_baseline = report_.status;
-  if (!kIsJsonOnly && baseline_) {
-    report_.baseline = compared_with(*baseline_, report_, arguments_.read.variants.empty());
+  if (baseline_) {
+    compare_with(*baseline_, report_, arguments_.read.variants.empty());
     if (arguments_.fails_on_regression) report_.status = status_since_baseline(report_);
-    if (!own_json.is_null()) own_json["baseline"] = report_.baseline;
   }
   if (arguments_.is_text()) {
-    print_ending(files_summary, without_baseline);
+    print_ending(summary, without_baseline);
   } else {
-    write_json(shown_.out, own_json.is_null() ? report_json(report_) : own_json);
+    const bool is_single_search = report_.is_search() && is_single_file();
+    write_json(shown_.out,
+               is_single_search ? single_search_json(report_) : report_json(report_, arguments_.film));
   }
   shown_.out.flush();
-  if (!kIsJsonOnly) write_all_reports();
+  write_all_reports();
   return report_.status;
 }
 

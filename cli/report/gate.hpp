@@ -8,13 +8,28 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/commands.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "cli/report/baseline.hpp"
+#include "cli/report/formats.hpp"
 #include "cli/report/report.hpp"
 
 namespace ackboard {
+
+// The options that `run` and `search` share.
+struct GateArguments {
+  std::vector<std::string> files;   // of the command line: folders too
+  std::optional<std::string> text;  // of the only file, if it has been read already
+  ReadOptions read;
+  Format format = Format::text;
+  std::vector<ReportTarget> reports;
+  std::optional<std::string> baseline;  // an earlier JSON report of the same command
+  bool fails_on_regression = false;     // and on nothing that the baseline has too
+  bool quiet = false;
+  bool film = false;  // of `run`: add to the JSON what a page shows of each variant
+
+  [[nodiscard]] bool is_text() const { return format == Format::text; }
+};
 
 class Gate {
  public:
@@ -28,16 +43,16 @@ class Gate {
   // interrupt. A file that is too large for this machine does not stop the others.
   void check_each(const std::function<void(const ScenarioFile&)>& check);
 
-  void add(ReportedFile file);
+  void add(FileFindings file) { report_.add(std::move(file)); }
   void add_error(const ScenarioFile& file, ExitStatus status);
 
   // Prints the summary or the JSON, compares with the baseline, writes the reports, and returns the exit
-  // status. With --format json, `own_json` is printed in place of the report unless it is null.
-  ExitStatus finish(Json own_json = {});
+  // status.
+  ExitStatus finish();
 
   // Where text for people goes: standard error, if a report takes standard output.
   [[nodiscard]] Console& console() { return shown_; }
-  [[nodiscard]] Report& report() { return report_; }
+  [[nodiscard]] Findings& report() { return report_; }
   [[nodiscard]] std::size_t files_left() const { return given_.files.size() - report_.files.size(); }
   [[nodiscard]] bool is_single_file() const { return given_.files.size() == 1 && !given_.has_folder; }
   // Whether a file that passes gets only a line, because a folder may have many.
@@ -48,9 +63,9 @@ class Gate {
 
  private:
   void check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check);
-  [[nodiscard]] std::string summary() const;
+  [[nodiscard]] std::string report_text(ReportKind kind) const;
   void add_interrupted_files();
-  void print_ending(const std::string& files_summary, ExitStatus without_baseline);
+  void print_ending(const std::string& summary, ExitStatus without_baseline);
   void write_all_reports();
 
   const GateArguments& arguments_;
@@ -61,7 +76,7 @@ class Gate {
   // Lasts from the first valid file until all is written. Before that there is no result to lose, so an
   // interrupt ends the process, also while it waits for standard input.
   std::optional<InterruptWatch> watch_;
-  Report report_;
+  Findings report_;
 };
 
 }  // namespace ackboard

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/command.hpp"
-#include "cli/commands.hpp"
+#include "cli/report/gate.hpp"
 
 namespace ackboard {
 

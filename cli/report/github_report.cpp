@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/report/formats.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
@@ -41,24 +41,24 @@ std::string annotation_text(const FailedCheck& failed) {
     text += "file=" + escaped_for_workflow(failed.file->file, true) +
             ",line=" + std::to_string(std::max<std::uint32_t>(failed.check.place.line, 1)) + ",";
   }
-  const std::string title = failed.variant == nullptr ? failed.file->name : failed.variant->result.title();
+  const std::string title = failed.variant == nullptr ? failed.file->name : failed.variant->title;
   text += "title=" + escaped_for_workflow("ackboard: " + title, true) + "::";
   return text + escaped_for_workflow(details_of(failed.check), false) + "\n";
 }
 
 // One notice for each variant that passes a search.
-std::string margin_notices(const Report& report) {
+std::string margin_notices(const Findings& report) {
   std::string text;
   std::size_t count = 0;
-  for (const ReportedFile& file : report.files) {
-    for (const ReportedVariant& variant : file.variants) {
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
       std::string margins;
       for (const std::string& margin : margin_sentences(variant))
         margins += (margins.empty() ? "" : "\n") + printable(margin);
       if (margins.empty() || ++count > kMostAnnotations) continue;
       text += "::notice " +
               (file.file == "-" ? "" : "file=" + escaped_for_workflow(file.file, true) + ",line=1,") +
-              "title=" + escaped_for_workflow("ackboard: margins of " + variant.result.title(), true) +
+              "title=" + escaped_for_workflow("ackboard: margins of " + variant.title, true) +
               "::" + escaped_for_workflow(margins, false) + "\n";
     }
   }
@@ -67,15 +67,15 @@ std::string margin_notices(const Report& report) {
 
 }  // namespace
 
-std::string github_report(const Report& report) {
+std::string github_report(const Findings& report) {
   std::vector<FailedCheck> failed = failed_checks(report);
   // Goals that were missed come before what could not be judged.
   std::stable_sort(failed.begin(), failed.end(), [](const FailedCheck& left, const FailedCheck& right) {
-    return left.check.outcome < right.check.outcome;
+    return !left.check.is_unjudged() && right.check.is_unjudged();
   });
   std::vector<std::string> annotations;
   if (report.status != ExitStatus::all_met) {
-    for (const std::string& lost : report.lost_checks) {
+    for (const std::string& lost : report.baseline.lost_checks) {
       annotations.push_back(
           "::error title=ackboard%3A regression::" + escaped_for_workflow(printable(lost), false) + ".\n");
     }

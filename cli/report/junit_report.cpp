@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/report/formats.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
@@ -43,8 +43,8 @@ std::string attribute(std::string_view name, std::string_view value) {
 
 std::string case_text(const Check& check, std::string_view suite) {
   const std::string head = "    <testcase" + attribute("classname", suite) + attribute("name", check.name);
-  if (check.outcome == Check::Outcome::passed) return head + "/>\n";
-  const std::string element = check.outcome == Check::Outcome::failed ? "failure" : "error";
+  if (check.passes()) return head + "/>\n";
+  const std::string element = check.is_unjudged() ? "error" : "failure";
   return head + ">\n      <" + element + attribute("type", check.name) + attribute("message", check.message) +
          ">" + xml_text(details_of(check)) + "</" + element + ">\n    </testcase>\n";
 }
@@ -53,8 +53,8 @@ struct Totals {
   std::size_t tests = 0, failures = 0, errors = 0;
   void add(const Check& check) {
     ++tests;
-    failures += std::size_t{check.outcome == Check::Outcome::failed};
-    errors += std::size_t{check.outcome == Check::Outcome::faulty};
+    failures += std::size_t{!check.passes() && !check.is_unjudged()};
+    errors += std::size_t{check.is_unjudged()};
   }
   [[nodiscard]] std::string text() const {
     return attribute("tests", std::to_string(tests)) + attribute("failures", std::to_string(failures)) +
@@ -81,16 +81,16 @@ std::string suite_text(const std::string& file, const std::string& name, const s
 
 }  // namespace
 
-std::string junit_report(const Report& report) {
+std::string junit_report(const Findings& report) {
   Totals all;
   std::string suites;
-  for (const ReportedFile& file : report.files) {
-    for (const ReportedVariant& variant : file.variants) {
-      const std::string& title = variant.result.title();
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      const std::string& title = variant.title;
       // Of two cases with one name some readers show the first alone.
       const auto namesakes =
           std::count_if(report.files.begin(), report.files.end(),
-                        [&](const ReportedFile& each) { return each.scenario == file.scenario; });
+                        [&](const FileFindings& each) { return each.scenario == file.scenario; });
       const std::string scenario = namesakes > 1 ? file.file : file.scenario;
       const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
       suites += suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all,
@@ -98,11 +98,11 @@ std::string junit_report(const Report& report) {
     }
     if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
   }
-  if (report.status != ExitStatus::all_met && !report.lost_checks.empty()) {
+  if (report.status != ExitStatus::all_met && !report.baseline.lost_checks.empty()) {
     std::vector<Check> lost;
-    for (const std::string& text : report.lost_checks)
-      lost.push_back({.name = text, .outcome = Check::Outcome::failed, .message = "Regression in " + text});
-    suites += suite_text(report.baseline["file"].get<std::string>(), "Baseline", lost, all);
+    for (const std::string& text : report.baseline.lost_checks)
+      lost.push_back({.name = text, .conclusion = Conclusion::fail, .message = "Regression in " + text});
+    suites += suite_text(report.baseline.file, "Baseline", lost, all);
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" + attribute("name", "ackboard") +
          all.text() + ">\n" + suites + "</testsuites>\n";

@@ -3,8 +3,7 @@
 #include <string_view>
 
 #include "cli/comparison.hpp"
-#include "cli/report/baseline.hpp"
-#include "cli/report/formats.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "cli/report/summary.hpp"
 #include "cli/verdict.hpp"
 #include "io/text/quoted_text.hpp"
@@ -84,16 +83,16 @@ std::string cell_markdown(const ComparisonCell& cell, const VariantResult& varia
 }
 
 // Of a file with many variants, the table has the first few that failed.
-std::string table_of(const ReportedFile& file) {
+std::string table_of(const FileFindings& file) {
   ScenarioResult result;
-  const bool all_fit = file.variants.size() <= kMostTableColumns;
-  for (const ReportedVariant& variant : file.variants) {
-    if (result.variants.size() < kMostTableColumns && (all_fit || !is_fine(verdict_of(variant.result))))
-      result.variants.push_back(variant.result);
+  const bool all_fit = file.subjects.size() <= kMostTableColumns;
+  for (const Subject& variant : file.subjects) {
+    if (result.variants.size() < kMostTableColumns && (all_fit || !is_fine(variant.verdict)))
+      result.variants.push_back(*variant.run);
   }
   if (result.variants.empty()) return {};
   result.asked = result.variants.size();
-  result.show = file.show;
+  result.show = file.run->result.show;
   const Comparison comparison = comparison_of(result);
   std::vector<std::string> head{"", "goal"};
   for (const VariantResult& variant : result.variants)
@@ -117,10 +116,10 @@ std::string failure_markdown(const Failure& failure) {
   return has_command ? text + "\n" + code_block(failure.replay) : text;
 }
 
-std::string failures_section(const Report& report) {
+std::string failures_section(const Findings& report) {
   Allowance failures(kBytesOfFailures), tables(kBytesOfTables);
   std::string text;
-  for (const ReportedFile& file : report.files) {
+  for (const FileFindings& file : report.files) {
     const std::string heading = "\n### " + name_markdown(file.name) + "\n";
     std::string section;
     for (const Failure& failure : failures_in(file))
@@ -130,8 +129,8 @@ std::string failures_section(const Report& report) {
   return text + failures.omitted_text("failure");
 }
 
-template <typename Sentences>
-std::string list_markdown(const Sentences& sentences, const std::string& prefix, std::string_view noun) {
+std::string list_markdown(const std::vector<std::string>& sentences, const std::string& prefix,
+                          std::string_view noun) {
   Allowance allowance(kBytesOfList);
   std::string text;
   for (const std::string& sentence : sentences)
@@ -140,33 +139,34 @@ std::string list_markdown(const Sentences& sentences, const std::string& prefix,
 }
 
 // A regression in a check is marked where its failure is described, and is only counted here.
-std::string baseline_section(const Report& report) {
-  if (report.baseline.is_null()) return {};
-  const auto moved = report.baseline["moved"].get<std::vector<std::string>>();
-  const auto not_run = report.baseline["not_run"].size();
+std::string baseline_section(const Findings& report) {
+  if (report.baseline.file.empty()) return {};
+  const std::vector<std::string>& moved = report.baseline.moved;
+  const auto not_run = report.baseline.not_run.size();
   std::string text = "\n### Compared with the baseline: " + regressions_text(report) + "\n";
-  if (!report.lost_checks.empty()) text += "\n" + list_markdown(report.lost_checks, "❌ ", "regression");
-  if (report.baseline["regressions"].size() > report.lost_checks.size())
+  if (!report.baseline.lost_checks.empty())
+    text += "\n" + list_markdown(report.baseline.lost_checks, "❌ ", "regression");
+  if (report.baseline.regressions.size() > report.baseline.lost_checks.size())
     text += "\nA failure above that is new or worse is marked as a regression.\n";
   if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
   if (moved.empty()) return text;
-  if (report.has_shrunk_margin)
+  if (report.baseline.has_shrunk_margin)
     return text + "\n" + counted(moved.size(), "value") + " changed:\n\n" +
            list_markdown(moved, "In ", "value");
   return text +
          folded_markdown(counted(moved.size(), "value") + " changed", list_markdown(moved, "In ", "value"));
 }
 
-std::string tried_section(const Report& report) {
+std::string tried_section(const Findings& report) {
   constexpr std::size_t kMostOpenBytes = 1'500;
   Allowance allowance(kBytesOfTried);
   std::string text;
-  for (const ReportedFile& file : report.files) {
+  for (const FileFindings& file : report.files) {
     const std::string heading = "- File " + name_markdown(file.name) + "\n";
     std::string list;
-    for (const ReportedVariant& variant : file.variants) {
-      list += allowance.take((list.empty() ? heading : "") + "  - " +
-                             sentence_markdown(tried_text(file, variant)) + "\n");
+    for (const Subject& variant : file.subjects) {
+      list +=
+          allowance.take((list.empty() ? heading : "") + "  - " + sentence_markdown(variant.tried) + "\n");
     }
     text += list;
   }
@@ -177,17 +177,17 @@ std::string tried_section(const Report& report) {
                  : folded_markdown("What was tried in " + counted(report.files.size(), "file"), text);
 }
 
-std::string margins_section(const Report& report) {
+std::string margins_section(const Findings& report) {
   Allowance allowance(kBytesOfMargins);
   std::string text;
-  for (const ReportedFile& file : report.files) {
-    for (const ReportedVariant& variant : file.variants) {
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
       std::string list;
       for (const std::string& margin : margin_sentences(variant))
         list += "  - " + sentence_markdown(margin) + "\n";
       if (list.empty()) continue;
       text += allowance.take("- " + name_markdown(file.name) + ", variant " +
-                             name_markdown(in_quotes(variant.result.title())) + "\n" + list);
+                             name_markdown(in_quotes(variant.title)) + "\n" + list);
     }
   }
   text += allowance.omitted_text("variant");
@@ -195,7 +195,7 @@ std::string margins_section(const Report& report) {
 }
 
 // Only our own sentences keep their backticks, which mark commands.
-std::string limits_section(const Report& report) {
+std::string limits_section(const Findings& report) {
   Allowance allowance(kBytesOfList);
   std::string text;
   for (const std::string& limit : report_limits(report))
@@ -227,7 +227,7 @@ std::string plain_markdown(std::string_view text) {
   return shown;
 }
 
-std::string markdown_report(const Report& report) {
+std::string markdown_report(const Findings& report) {
   return "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
          " Ackboard " + plain_markdown(report_headline(report)) + "\n" + failures_section(report) +
          baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);

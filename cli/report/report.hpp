@@ -1,11 +1,11 @@
-// What `run` or `search` found out about its files, in the one form that all reports are written from.
+// What a command found, in the one form that CI reports are written from. It contains no JSON.
 //
-// Each variant comes down to checks: one for each of its goals, and one for whatever else keeps it from being
-// as it should be. Other programs know nothing of variants that are there to fail, so such a variant passes
-// where it misses what it should.
+// Each variant comes down to checks: one for each of its goals, and one for anything else that keeps it from
+// passing. CI systems know no expected failures, so such a variant passes where it fails as expected.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,21 +13,16 @@
 #include <vector>
 
 #include "cli/exit_status.hpp"
-#include "cli/input.hpp"
-#include "cli/json.hpp"
 #include "cli/run.hpp"
+#include "cli/scenario_file.hpp"
+#include "cli/search.hpp"
 #include "io/document/document.hpp"
 
 namespace ackboard {
 
 struct Check {
-  enum class Outcome : std::uint8_t {
-    passed,
-    failed,
-    faulty,  // it could not be judged: two runs differed, or the engine has a fault
-  };
   std::string name;  // "Duplicates: none"
-  Outcome outcome = Outcome::passed;
+  Conclusion conclusion = Conclusion::pass;
   std::string message{};                     // "Duplicates 200 (goal: none)"
   std::string cause{};                       // a sentence or two; empty: nothing tells it
   std::optional<std::uint64_t> seed{};       // that it ran with; the worst of several
@@ -39,10 +34,15 @@ struct Check {
   std::string regression{};                  // how it is worse than in the baseline; empty: it is not
   std::vector<std::string> faults{};         // the counterexample of a search, in words
   std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
-  bool is_unfinished = false;  // it says that a search was stopped, which no baseline can excuse
+
+  [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
+  // A search was stopped, which no baseline can excuse.
+  [[nodiscard]] bool is_unfinished() const { return conclusion == Conclusion::incomplete; }
+  // CI systems show such a check as an error, and not as a failure.
+  [[nodiscard]] bool is_unjudged() const { return is_unfinished() || conclusion == Conclusion::error; }
 };
 
-inline constexpr std::string_view kRunCommand = "run", kSearchCommand = "search";
+inline constexpr std::string_view kRunCommand = "run", kSearchCommand = "search", kTryCommand = "try";
 inline constexpr std::string_view kNothingSearched =
     "nothing was searched, because every variant is expected to fail";
 inline constexpr const char* kLimitOfRunBeforeSearch =
@@ -51,78 +51,81 @@ inline constexpr const char* kLimitOfRun =
     "`ackboard run` injected only the faults listed in the file. No search ran: `ackboard search FILE` "
     "injects faults at every point.";
 
-struct ReportedVariant {
-  VariantResult result;  // of a search: no measures, and a goal has a value only if it is violated
-  std::vector<Check> checks;
-  std::vector<Goal> implied_goals{};  // the default goals of its board, also those that the file replaces
-  // The other members are set only by a search.
+// A variant that was run or searched, or a real consumer.
+struct Subject {
+  std::string name, title;
+  std::vector<Check> checks{};
+  std::vector<ExplainedMargin> margins{};  // of a search that passes
+  // The other members describe a variant. The pointers lead into its FileFindings.
+  std::string tried{};  // the verdict, with the faults that were injected and the goals that were checked
+  Verdict verdict = Verdict::meets;
   bool is_unfinished = false;
-  Json search{};                 // the variant's element of search_json()
-  std::string search_outcome{};  // "passes all 131 single faults"
-  std::vector<Json> margins{};   // those of `search`, if the variant passes
+  std::vector<std::string> doubts{};
+  std::vector<GoalResult> goals{};  // after a search, only a violated goal has a value
+  const Variant* variant = nullptr;
+  const VariantResult* run = nullptr;
+  const VariantSearch* search = nullptr;
 };
 
 // The verdict in JSON and CSV: that of name_of(), or "incomplete".
-std::string_view verdict_name(const ReportedVariant& variant);
-std::vector<std::string> margin_sentences(const ReportedVariant& variant);
+std::string_view verdict_name(const Subject& variant);
 
-// What a page is made from.
-struct PagedRun {
+std::vector<std::string> margin_sentences(const Subject& variant);
+
+struct FileRun {
   ScenarioFile file;
   ScenarioResult result;
 };
 
-struct ReportedFile {
+struct FileFindings {
   std::string file;  // as it was given, "-" for standard input
   std::string name;  // for people
   ExitStatus status = ExitStatus::all_met;
-  std::vector<Problem> problems{};  // why it could not be run; then it has no scenario
+  std::vector<Problem> problems{};  // why it could not be run, or not to the end
   std::string scenario{};
-  std::vector<ReportedVariant> variants{};
-  std::vector<const MeasureKind*> show{};  // as in Scenario
-  std::optional<PagedRun> run{};           // where a page is asked for
-  Json json{};                             // as docs/report.schema.json describes an element of "files"
-  std::vector<std::string> limits{};       // what the command did not test in this file
-  bool is_skipped = false;                 // a search found only variants that are expected to fail
+  std::vector<Subject> subjects{};
+  std::vector<Problem> notes{};
+  std::vector<std::string> limits{};  // what the command did not test in this file
+  bool is_skipped = false;            // a search found only variants that are expected to fail
+  // After a search, `run` is that of its first counterexample, and is set only if a page shows it.
+  std::shared_ptr<const FileRun> run{};
+  std::shared_ptr<const ScenarioSearch> search{};
 };
 
-struct Report {
+// How the findings differ from an earlier report. Each entry is a sentence without its period.
+struct BaselineComparison {
+  std::string file{};  // empty if there is no baseline
+  std::vector<std::string> regressions{}, moved{}, not_run{};
+  // The regressions that no failed check shows, such as a goal or a variant that was removed.
+  std::vector<std::string> lost_checks{};
+  bool has_shrunk_margin = false;
+};
+
+struct Findings {
   std::string_view command = kRunCommand;
   ExitStatus status = ExitStatus::all_met;
-  std::vector<ReportedFile> files;
-  Json baseline{};  // how the files differ from a report of before; null: nobody asked
-  // Regressions that no failed check shows, such as a goal or a variant that was removed.
-  std::vector<std::string> lost_checks{};
-  bool has_shrunk_margin = false;  // since the baseline
+  std::vector<FileFindings> files{};
+  BaselineComparison baseline{};
 
+  void add(FileFindings file);
   [[nodiscard]] bool is_search() const { return command == kSearchCommand; }
   [[nodiscard]] bool is_all_skipped() const;
   [[nodiscard]] bool has_unfinished_search() const;
 };
 
-// Turns the JSON of one file into an element of "files", without what a report says once for all files.
-Json file_element(Json document, ExitStatus status);
-
-// The member "failures" of a variant: the checks that did not pass.
-Json failures_json(const std::vector<Check>& checks);
+// `read` goes into the commands that reproduce a failure. Each violated goal is run again to find its cause.
+FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOptions& read,
+                         const char* limit = kLimitOfRun);
+// Precondition: `file` has the scenario that was searched.
+FileFindings findings_of(const std::shared_ptr<const ScenarioSearch>& search, const ScenarioFile& file,
+                         const ReadOptions& read);
+FileFindings findings_of_errors(const ScenarioFile& file, ExitStatus status);
 
 // Where the file states this goal, or else where it states its goals.
 Place place_of_goal(const Variant& variant, std::string_view measure);
 
-std::vector<Goal> implied_goals_of(const Board& board);
-
-// What the words of a command that would show it again need.
-struct Replay {
-  std::string file;
-  std::vector<std::pair<std::string, std::string>> set;
-};
-
-// The checks of a variant that was run. Each missed goal is run once more to tell its cause.
-std::vector<Check> checks_of(const Variant& variant, const VariantResult& result, std::uint64_t seed,
-                             const Replay& replay);
-
 // One check for each reason why the file could not be run.
-std::vector<Check> checks_of_problems(const ReportedFile& file);
+std::vector<Check> checks_of_problems(const FileFindings& file);
 
 // The message as a sentence, with its comparison to the baseline.
 std::string sentence_of(const Check& check);
@@ -135,10 +138,13 @@ std::string details_of(const Check& check);
 
 // Those that did not pass, of all files, in their order.
 struct FailedCheck {
-  const ReportedFile* file;
-  const ReportedVariant* variant;  // nullptr: the file could not be run
+  const FileFindings* file;
+  const Subject* variant;  // nullptr: the file could not be run
   Check check;
 };
-std::vector<FailedCheck> failed_checks(const Report& report);
+std::vector<FailedCheck> failed_checks(const Findings& report);
+
+// "2 regressions", "no regressions".
+std::string regressions_text(const Findings& report);
 
 }  // namespace ackboard

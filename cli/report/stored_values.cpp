@@ -26,10 +26,7 @@ const Json* find_by(const Json& list, const char* member, const Json& value) {
 std::optional<std::int64_t> amount_of_json(Unit unit, const Json& value) {
   if (value.is_boolean()) return value.get<bool>() ? 1 : 0;
   if (!value.is_number()) return std::nullopt;
-  const double parts = unit == Unit::duration || unit == Unit::ratio ? 1e9
-                       : unit == Unit::money || unit == Unit::rate   ? 1e6
-                                                                     : 1;
-  return std::llround(value.get<double>() * parts);
+  return std::llround(value.get<double>() * parts_of_unit(unit));
 }
 
 }  // namespace ackboard

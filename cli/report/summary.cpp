@@ -5,51 +5,35 @@
 #include <set>
 #include <utility>
 
-#include "cli/result_text.hpp"
+#include "cli/terminal.hpp"
 #include "cli/verdict.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {
 
 constexpr std::size_t kLongestHeadlinePart = 160;
 
-std::string headline_word(ExitStatus status) {
-  switch (status) {
-    case ExitStatus::all_met:
-      return "PASS";
-    case ExitStatus::goal_missed:
-      return "FAIL";
-    case ExitStatus::inconclusive:
-    case ExitStatus::budget_ended:
-      return "INCONCLUSIVE";
-    case ExitStatus::interrupted:
-      return "INTERRUPTED";
-    default:
-      return "ERROR";
-  }
-}
-
-std::string headline_of_failure(const FailedCheck& failed, const Report& report) {
+std::string headline_of_failure(const FailedCheck& failed, const Findings& report) {
   const std::string file = cut_to_length(failed.file->name, kLongestHeadlinePart);
   if (failed.variant == nullptr)
     return file + (report.is_search() ? " could not be searched" : " could not be run");
-  const std::string variant = "variant " + in_quotes(failed.variant->result.title());
+  const std::string variant = "variant " + in_quotes(failed.variant->title);
   const std::string message = cut_to_length(failed.check.message, kLongestHeadlinePart);
   if (failed.check.measure == nullptr) return file + ", " + variant + ": " + message;
   return (report.is_search() ? "the search found " : "") + message + " in " + file +
-         (failed.variant->result.name == "default" ? "" : ", " + variant);
+         (failed.variant->name == "default" ? "" : ", " + variant);
 }
 
-std::string headline_of_pass(const Report& report, std::size_t known_failures) {
+std::string headline_of_pass(const Findings& report, std::size_t known_failures) {
   if (known_failures > 0) return "no regressions, " + counted(known_failures, "known failure");
   std::size_t passed = 0, expected = 0, faults = 0;
-  for (const ReportedFile& file : report.files) {
-    for (const ReportedVariant& variant : file.variants) {
-      ++(variant.result.expect_miss ? expected : passed);
-      for (const FaultResult& fault : variant.result.faults) faults += fault.hits;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      ++(variant.run != nullptr && variant.run->expect_miss ? expected : passed);
+      if (variant.run == nullptr) continue;
+      for (const FaultResult& fault : variant.run->faults) faults += fault.hits;
     }
   }
   std::string text = counted(passed, "variant") + (passed == 1 ? " passes" : " pass");
@@ -57,8 +41,8 @@ std::string headline_of_pass(const Report& report, std::size_t known_failures) {
   if (expected > 0)
     text += ", " + std::to_string(expected) + (expected == 1 ? " fails" : " fail") + " as expected";
   if (faults == 0 && !report.is_search()) text += "; no faults were injected";
-  if (report.lost_checks.empty()) return text;
-  return text + "; " + counted(report.lost_checks.size(), "regression") + " since the baseline";
+  if (report.baseline.lost_checks.empty()) return text;
+  return text + "; " + counted(report.baseline.lost_checks.size(), "regression") + " since the baseline";
 }
 
 // Remembers which variant of a file each cause and fix was first given for.
@@ -77,12 +61,12 @@ class ToldOnce {
   std::map<std::string, std::string> titles_;
 };
 
-Failure failure_of_variant(const ReportedVariant& variant, ToldOnce& told) {
-  const std::string title = in_quotes(variant.result.title());
+Failure failure_of_variant(const Subject& variant, ToldOnce& told) {
+  const std::string title = in_quotes(variant.title);
   Failure failure{"Variant " + title, {}, {}, {}};
   std::string fix;
   for (const Check& check : variant.checks) {
-    if (check.outcome == Check::Outcome::passed) continue;
+    if (check.passes()) continue;
     failure.what += (failure.what.empty() ? "" : " ") + sentence_of(check);
     if (!check.faults.empty()) add_once(failure.notes, "Counterexample: " + counterexample_of(check));
     told.add("Cause: ", check.cause, failure, title);
@@ -91,30 +75,6 @@ Failure failure_of_variant(const ReportedVariant& variant, ToldOnce& told) {
   }
   told.add("Fix: ", fix, failure, title);
   return failure;
-}
-
-std::string tried_faults(const VariantResult& result) {
-  std::string text;
-  for (std::size_t at = 0; at < result.faults.size() && at < result.conditions.faults.size(); ++at) {
-    text += (at == 0 ? "" : "; ") + result.conditions.faults[at] + " (injected " +
-            counted(result.faults[at].hits, "time") + ")";
-  }
-  return text.empty() ? "none" : text;
-}
-
-std::string tried_seeds(const ReportedFile& file, const VariantResult& result) {
-  const std::string first = file.json.value("seed", Json()).dump();
-  return result.seeds == 1 ? "Seed " + first + "." : counted(result.seeds, "seed") + ", from " + first + ".";
-}
-
-std::string tried_in_search(const ReportedVariant& variant) {
-  std::vector<std::string> goals;
-  for (const GoalResult& each : variant.result.report.goals) {
-    if (each.is_shown())
-      goals.push_back(std::string(each.goal.measure->label) + " (" + goal_phrase(each.goal) + ")");
-  }
-  return "Variant " + in_quotes(variant.result.title()) + " " + variant.search_outcome +
-         ". Goals: " + listed(goals) + ".";
 }
 
 }  // namespace
@@ -126,66 +86,51 @@ std::string cut_to_length(std::string_view text, std::size_t most) {
   return printable(text.substr(0, end)) + (end < text.size() ? "..." : "");
 }
 
-std::string report_headline(const Report& report) {
+std::string report_headline(const Findings& report) {
   const std::vector<FailedCheck> failed = failed_checks(report);
-  const std::string word = headline_word(report.status) + ": ";
-  if (report.is_all_skipped() && report.lost_checks.empty()) return word + std::string(kNothingSearched);
+  const std::string word = std::string(verdict_word(report.status)) + ": ";
+  if (report.is_all_skipped() && report.baseline.lost_checks.empty())
+    return word + std::string(kNothingSearched);
   if (report.status == ExitStatus::all_met) return word + headline_of_pass(report, failed.size());
   // A file that could not be run comes first, then a regression, then whatever decided the exit status.
   const auto rank = [&report](const FailedCheck& each) {
     if (each.variant == nullptr) return 0;
     if (!each.check.regression.empty()) return 1;
-    if (report.status == ExitStatus::budget_ended) return each.check.is_unfinished ? 2 : 3;
+    if (report.status == ExitStatus::budget_ended) return each.check.is_unfinished() ? 2 : 3;
     return each.file->status == report.status ? 2 : 3;
   };
   const auto first =
       std::min_element(failed.begin(), failed.end(),
                        [&rank](const auto& one, const auto& other) { return rank(one) < rank(other); });
-  const std::size_t count = failed.size() + report.lost_checks.size();
+  const std::size_t count = failed.size() + report.baseline.lost_checks.size();
   if (count == 0) return word + "the run did not finish";
-  const bool names_check = first != failed.end() && (rank(*first) < 2 || report.lost_checks.empty());
+  const bool names_check = first != failed.end() && (rank(*first) < 2 || report.baseline.lost_checks.empty());
   return word +
-         (names_check
-              ? headline_of_failure(*first, report)
-              : "regression in " + cut_to_length(report.lost_checks.front(), 2 * kLongestHeadlinePart)) +
+         (names_check ? headline_of_failure(*first, report)
+                      : "regression in " +
+                            cut_to_length(report.baseline.lost_checks.front(), 2 * kLongestHeadlinePart)) +
          (count > 1 ? " (and " + std::to_string(count - 1) + " more)" : "");
 }
 
-std::vector<Failure> failures_in(const ReportedFile& file) {
+std::vector<Failure> failures_in(const FileFindings& file) {
   std::vector<Failure> failures;
   for (const Check& check : checks_of_problems(file)) {
     const std::string subject = check.place.line > 0 ? "Line " + std::to_string(check.place.line) : "Error";
     failures.push_back({subject, sentence_of(check), {}, {}});
   }
   ToldOnce told;
-  for (const ReportedVariant& variant : file.variants) {
+  for (const Subject& variant : file.subjects) {
     Failure failure = failure_of_variant(variant, told);
     if (!failure.what.empty()) failures.push_back(std::move(failure));
   }
   return failures;
 }
 
-std::string tried_text(const ReportedFile& file, const ReportedVariant& variant) {
-  if (!variant.search.is_null()) return tried_in_search(variant);
-  const Verdict verdict = verdict_of(variant.result);
-  const std::string outcome = verdict == Verdict::meets                ? "passes"
-                              : verdict == Verdict::misses_as_expected ? "fails as expected"
-                              : verdict == Verdict::inconclusive       ? "is inconclusive"
-                                                                       : "fails";
-  std::string goals;
-  for (const GoalResult& goal : variant.result.report.goals) {
-    if (goal.is_shown()) goals += (goals.empty() ? "" : ", ") + judged_goal_text(goal);
-  }
-  return "Variant " + in_quotes(variant.result.title()) + " " + outcome +
-         (goals.empty() ? "" : ": " + goals) + ". Faults: " + tried_faults(variant.result) + ". " +
-         tried_seeds(file, variant.result);
-}
-
-std::vector<std::string> limits_of_files(const Report& report) {
+std::vector<std::string> limits_of_files(const Findings& report) {
   std::vector<std::string> limits;
   std::map<std::string, std::vector<std::string>> files;  // that have each limit
   std::size_t with_limits = 0;
-  for (const ReportedFile& file : report.files) {
+  for (const FileFindings& file : report.files) {
     if (!file.limits.empty()) ++with_limits;
     for (const std::string& limit : file.limits) {
       if (files[limit].empty()) limits.push_back(limit);
@@ -210,7 +155,7 @@ std::vector<std::string> limits_of_files(const Report& report) {
   return of_all;
 }
 
-std::vector<std::string> report_limits(const Report& report) {
+std::vector<std::string> report_limits(const Findings& report) {
   std::vector<std::string> limits = limits_of_files(report);
   if (!limits.empty()) {
     limits.emplace_back(
@@ -220,10 +165,11 @@ std::vector<std::string> report_limits(const Report& report) {
   }
   std::set<std::string> simplifications;
   std::vector<std::string> skipped;
-  for (const ReportedFile& file : report.files) {
+  for (const FileFindings& file : report.files) {
     if (file.is_skipped) skipped.push_back(file.name);
-    for (const ReportedVariant& variant : file.variants) {
-      if (!variant.result.simplification.empty()) simplifications.insert(variant.result.simplification);
+    for (const Subject& variant : file.subjects) {
+      if (variant.run != nullptr && !variant.run->simplification.empty())
+        simplifications.insert(variant.run->simplification);
     }
   }
   if (!skipped.empty())

@@ -15,7 +15,7 @@ namespace ackboard {
 std::string cut_to_length(std::string_view text, std::size_t most);
 
 // One line that names the most important failure: `FAIL: Duplicates 1 (goal: none) in a.json, variant "x"`.
-std::string report_headline(const Report& report);
+std::string report_headline(const Findings& report);
 
 // A variant that failed, or one error in a file that could not be run.
 struct Failure {
@@ -26,15 +26,12 @@ struct Failure {
 };
 
 // A cause or a fix that several goals or variants of the file share is spelled out only once.
-std::vector<Failure> failures_in(const ReportedFile& file);
-
-// The verdict of a variant, with the faults that were injected and the goals that were checked.
-std::string tried_text(const ReportedFile& file, const ReportedVariant& variant);
+std::vector<Failure> failures_in(const FileFindings& file);
 
 // Each limit of the files once. A limit that only some files have begins with their names.
-std::vector<std::string> limits_of_files(const Report& report);
+std::vector<std::string> limits_of_files(const Findings& report);
 
 // What the command assumed and did not test. Empty if no file could be run.
-std::vector<std::string> report_limits(const Report& report);
+std::vector<std::string> report_limits(const Findings& report);
 
 }  // namespace ackboard

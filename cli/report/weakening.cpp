@@ -11,6 +11,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -33,10 +34,11 @@ struct AcceptedValues {
 };
 
 // A default goal depends on the number of jobs, so it is taken from the present board.
-std::optional<Goal> goal_in_baseline(const Json& before, const MeasureKind& measure,
-                                     const ReportedVariant& variant) {
+std::optional<Goal> goal_in_baseline(const Json& before, const MeasureKind& measure, const Subject& variant) {
   if (before.contains("implied")) {
-    for (const Goal& goal : variant.implied_goals) {
+    std::vector<Goal> implied;
+    add_implied_goals(implied, variant.variant->board);
+    for (const Goal& goal : implied) {
       if (goal.measure == &measure) return goal;
     }
   }
@@ -49,11 +51,11 @@ std::string stated_goal_words(const std::string& text) {
   return text.empty() ? "the default" : in_quotes(text);
 }
 
-void compare_goal(const Json& before, const ReportedVariant& variant, Differences& differences) {
+void compare_goal(const Json& before, const Subject& variant, Differences& differences) {
   const std::string name = before.value("measure", ""), text = before.value("goal", "");
   const Goal* now = nullptr;
   AcceptedValues accepted;
-  for (const GoalResult& result : variant.result.report.goals) {
+  for (const GoalResult& result : variant.goals) {
     if (result.goal.measure->name != name) continue;
     if (result.goal.text == text) return;
     if (now == nullptr) now = &result.goal;
@@ -74,7 +76,10 @@ void compare_goal(const Json& before, const ReportedVariant& variant, Difference
 }
 
 // A changed fault counts as removed, because nothing says which of two faults is harder to survive.
-void compare_faults(const Json& before, std::vector<std::string> now, Differences& differences) {
+void compare_faults(const Json& before, const Board& board, Differences& differences) {
+  std::vector<std::string> now;
+  now.reserve(board.faults.size());
+  for (const Fault& fault : board.faults) now.push_back(fault_text(fault));
   const std::size_t count = now.size();
   for (const Json& fault : before) {
     // Reports of 0.1.0 have only the number of faults.
@@ -98,16 +103,17 @@ std::string assumed_words(Duration duration) {
   return duration == kEndless ? "unlimited" : exact_text(duration);
 }
 
-void compare_assumptions(const Json& before, const VariantResult& now, Differences& differences) {
+void compare_assumptions(const Json& before, const Variant& now, Differences& differences) {
+  const Assumptions with_default = with_defaults(now.assume, now.board);
   const Json& assumed = member_of(before, "assume");
   for (const AssumptionSpec& spec : assumption_specs()) {
     const std::string name(spec.param.name);
     if (!assumed.contains(name)) continue;
     const Duration old{amount_of_json(Unit::duration, assumed[name]).value_or(kEndless.count())};
-    const Duration present = (now.assumed.*spec.member).value_or(old);
+    const Duration present = (with_default.*spec.member).value_or(old);
     if (present == old) continue;
     // The default pause follows the longest lease, and shortening a lease lowers no demand.
-    const bool is_stated = (now.stated.*spec.member) || has_element(member_of(before, "assume_stated"), name);
+    const bool is_stated = (now.assume.*spec.member) || has_element(member_of(before, "assume_stated"), name);
     if (present < old && is_stated) {
       differences.regressions.push_back("the assumption " + name + " was lowered from " + assumed_words(old) +
                                         " to " + assumed_words(present));
@@ -118,33 +124,34 @@ void compare_assumptions(const Json& before, const VariantResult& now, Differenc
   }
 }
 
-std::vector<std::string> dropped_kinds(const Json& before, const Json& now) {
+std::vector<std::string> dropped_kinds(const Json& before, std::span<const FaultKind* const> now) {
   std::vector<std::string> dropped;
-  for (const Json& kind : before) {
-    if (kind.is_string() && !has_element(now, kind)) dropped.push_back(kind.get<std::string>());
+  for (const Json& name : before) {
+    const auto is_it = [&name](const FaultKind* kind) { return name == Json(kind->name); };
+    if (name.is_string() && std::none_of(now.begin(), now.end(), is_it))
+      dropped.push_back(name.get<std::string>());
   }
   return dropped;
 }
 
 }  // namespace
 
-Differences differences_in_demands(const Json& before, const ReportedVariant& variant) {
+Differences differences_in_demands(const Json& before, const Subject& variant) {
   Differences differences;
   for (const Json& goal : member_of(before, "goals")) compare_goal(goal, variant, differences);
-  compare_faults(member_of(before, "faults"), variant.result.conditions.faults, differences);
-  compare_assumptions(before, variant.result, differences);
+  compare_faults(member_of(before, "faults"), variant.variant->board, differences);
+  compare_assumptions(before, *variant.variant, differences);
   return differences;
 }
 
-std::vector<std::string> how_search_is_weaker(const Json& before, const Json& now) {
+std::vector<std::string> how_search_is_weaker(const Json& before, const SearchOptions& now) {
   std::vector<std::string> weaker;
-  const Json &old_faults = member_of(before, "faults"), &faults = member_of(now, "faults");
+  const Json &old_faults = member_of(before, "faults"), faults = now.most_faults;
   if (faults < old_faults)
     weaker.push_back("the search was weakened from --faults " + old_faults.dump() + " to " + faults.dump());
-  const std::vector<std::string> untried = dropped_kinds(member_of(before, "kinds"), member_of(now, "kinds"));
+  const std::vector<std::string> untried = dropped_kinds(member_of(before, "kinds"), now.kinds);
   if (!untried.empty()) weaker.push_back("the search no longer tries " + listed(untried));
-  std::vector<std::string> uncombined =
-      dropped_kinds(member_of(before, "kinds_together"), member_of(now, "kinds_together"));
+  std::vector<std::string> uncombined = dropped_kinds(member_of(before, "kinds_together"), now.kinds_of(2));
   for (const std::string& kind : untried) std::erase(uncombined, kind);
   if (!uncombined.empty() && old_faults > 1 && faults > 1)
     weaker.push_back("the search no longer combines " + listed(uncombined) + " with other faults");

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/json.hpp"
 #include "cli/report/report.hpp"
 
 namespace ackboard {
@@ -14,9 +15,9 @@ struct Differences {
 
 // Goals that were removed or weakened, faults that were removed, and assumptions that were lowered. `before`
 // is the variant's element in the baseline.
-Differences differences_in_demands(const Json& before, const ReportedVariant& variant);
+Differences differences_in_demands(const Json& before, const Subject& variant);
 
-// Fewer faults in one run, or fewer kinds. The arguments are the member "search" of a file in two reports.
-std::vector<std::string> how_search_is_weaker(const Json& before, const Json& now);
+// Fewer faults in one run, or fewer kinds. `before` is the member "search" of a file in the baseline.
+std::vector<std::string> how_search_is_weaker(const Json& before, const SearchOptions& now);
 
 }  // namespace ackboard

@@ -1,17 +1,16 @@
-// Runs a scenario for every combination of some parameter values. The result is JSON, which all output
-// formats and the shards share.
+// Runs a scenario for every combination of some parameter values.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "cli/context.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/json.hpp"
-#include "cli/report/formats.hpp"
+#include "cli/scenario_file.hpp"
 #include "cli/sweep/axis.hpp"
-#include "cli/terminal.hpp"
-#include "io/scenario/scenario.hpp"
+#include "cli/sweep/sweep_row.hpp"
 
 namespace ackboard {
 
@@ -24,17 +23,49 @@ struct SweepPlan {
   std::string minimize;  // a measure; empty: none
 };
 
-struct SweepArguments {
-  SweepPlan plan;
-  Format format = Format::text;
-  std::vector<ReportTarget> reports;
-  std::uint32_t threads = 1;
-  std::uint32_t shard = 0, shards = 0;  // from 1; 0: the whole sweep
-  std::vector<Json> known{};            // rows from shards, by their number; null where one is missing
+// By their number. A row that has not run is empty.
+using SweepRows = std::vector<std::optional<SweepRow>>;
+
+struct SweepResult {
+  std::string file, scenario;
+  std::vector<std::string> paths;  // of the axes
+  std::uint64_t seeds = 1;
+  const MeasureKind* minimize = nullptr;
+  std::vector<SweepRow> rows{};
+  std::vector<Problem> notes{};       // those that every row has
+  std::optional<std::size_t> best{};  // the first passing row with the least value on its worst seed
+  ExitStatus status = ExitStatus::all_met;
 };
 
-inline std::vector<std::string_view> sweep_report_formats() { return {"json", "csv", "html"}; }
+class Sweep {
+ public:
+  using Reader = ScenarioFile (*)(const std::string& file, std::string text, const ReadOptions& options);
 
-ExitStatus run_sweep(const SweepArguments& arguments, Console& console);
+  // Reads every combination. `plan` must outlive this object.
+  Sweep(const SweepPlan& plan, Reader read);
+
+  // Why the sweep cannot run. The other functions require that there is no error.
+  [[nodiscard]] const std::optional<InputError>& error() const { return error_; }
+
+  // Fills in the empty rows of this shard (from 1), unless it is interrupted. Progress counts runs.
+  void run(SweepRows& rows, std::uint32_t shard, std::uint32_t shards, const Context& context) const;
+
+  // Precondition: no row is empty.
+  [[nodiscard]] SweepResult result(SweepRows rows) const;
+
+ private:
+  std::optional<InputError> validate();
+  [[nodiscard]] std::vector<std::string> values_at(std::size_t point) const;
+  [[nodiscard]] ScenarioFile read_at(std::size_t point) const;
+  [[nodiscard]] std::optional<SweepRow> run_row(std::size_t number, RowRun run) const;
+
+  const SweepPlan& plan_;
+  Reader read_;
+  std::size_t points_ = 1,
+              variants_ = 1;  // a point is a combination of values; the last axis changes fastest
+  std::string name_;
+  std::vector<Problem> notes_;
+  std::optional<InputError> error_;
+};
 
 }  // namespace ackboard

@@ -1,12 +1,20 @@
 // ackboard sweep: runs a scenario for each combination of parameter values.
+#include "cli/sweep/sweep_command.hpp"
+
 #include <algorithm>
 #include <memory>
 
 #include "cli/command.hpp"
+#include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/problems.hpp"
+#include "cli/progress.hpp"
+#include "cli/report/ci_reports.hpp"
 #include "cli/report/gate_options.hpp"
-#include "cli/sweep/sweep.hpp"
+#include "cli/sweep/sweep_html.hpp"
+#include "cli/sweep/sweep_json.hpp"
+#include "cli/sweep/sweep_output.hpp"
+#include "cli/sweep/sweep_shard.hpp"
 
 namespace ackboard {
 namespace {
@@ -43,7 +51,7 @@ ExitStatus sweep_file(SweepArguments& arguments, Console& console) {
   Input input = read_input(arguments.plan.file, console);
   if (!input.text) return refuse(in_quotes(input.name) + " cannot be read: " + input.fault);
   arguments.plan.text = std::move(*input.text);
-  return run_sweep(arguments, console);
+  return sweep_and_report(arguments, console);
 }
 
 CommandAction declare_sweep(CLI::App& app) {
@@ -74,7 +82,57 @@ CommandAction declare_sweep(CLI::App& app) {
   return [arguments](Console& console) { return sweep_file(*arguments, console); };
 }
 
+ExitStatus write_sweep(const SweepResult& result, const SweepArguments& arguments, Console& console) {
+  if (arguments.format == Format::text) {
+    console.error << notes_text(result.file, result.notes, console.error_style);
+    const Console beside = fill_standard_output(arguments.reports) ? console.with_text_beside() : console;
+    beside.out << sweep_text(result, beside.out_style);
+  } else if (!fill_standard_output(arguments.reports)) {
+    write_json(console.out, sweep_json(result));
+  }
+  const auto text_in = [&result](ReportKind kind) {
+    if (kind == ReportKind::json) return json_text(sweep_json(result));
+    return kind == ReportKind::csv ? sweep_csv(result) : sweep_html(result);
+  };
+  const std::vector<std::string> errors = write_reports(arguments.reports, text_in, console.out);
+  for (const std::string& error : errors) console.error << "ackboard: " << printable(error) << '\n';
+  return errors.empty() ? result.status : worse(result.status, ExitStatus::bad_input);
+}
+
+// Returns false if a signal stopped the sweep.
+bool run_rows(const Sweep& sweep, SweepRows& rows, const SweepArguments& arguments, const Console& console) {
+  const InterruptWatch watch;
+  const WatchedWork work(
+      console, command_context(arguments.threads), [](const WorkDone& now, std::chrono::milliseconds passed) {
+        return bar_text(now.done, now.all) + " " + number_text(now.done) + " of " + number_text(now.all) +
+               " runs, " + std::to_string(passed.count() / 1000) + " s";
+      });
+  sweep.run(rows, std::max(arguments.shard, 1U), std::max(arguments.shards, 1U), work.context());
+  return !interrupted();
+}
+
 }  // namespace
+
+ExitStatus sweep_and_report(const SweepArguments& arguments, Console& console) {
+  const auto refuse = [&](const std::string& why) {
+    return report_bad_input(why, "", arguments.format, console);
+  };
+  if (const std::string conflict = report_file_conflict(arguments.reports, {arguments.plan.file});
+      !conflict.empty())
+    return refuse(conflict);
+  if (const auto errors = why_reports_are_unwritable(arguments.reports); !errors.empty())
+    return refuse(errors.front());
+  const Sweep sweep(arguments.plan, scenario_of_text);
+  if (sweep.error()) return report_error(*sweep.error(), arguments.format, console);
+  SweepRows rows = arguments.known;
+  if (!run_rows(sweep, rows, arguments, console)) {
+    console.error << "ackboard: the sweep was interrupted, so it has no result\n";
+    return ExitStatus::interrupted;
+  }
+  if (arguments.shards == 0) return write_sweep(sweep.result(std::move(rows)), arguments, console);
+  console.out << sweep_shard_text(arguments.plan, rows);
+  return ExitStatus::all_met;
+}
 
 extern const Command sweep_command;
 const Command sweep_command{"sweep", "Run a scenario over ranges of its parameters, and find the best",

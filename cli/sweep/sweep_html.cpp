@@ -1,11 +1,14 @@
 // A page without scripts or external files. Each measure has a plot: the first varied parameter is on the x
 // axis, and each combination of the others is a line.
+#include "cli/sweep/sweep_html.hpp"
+
 #include <algorithm>
 #include <array>
 #include <map>
 
 #include "cli/page/html.hpp"
 #include "cli/sweep/sweep_output.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -28,16 +31,15 @@ struct PlotLine {
   std::vector<std::size_t> rows;  // in the order of the x axis
 };
 
-std::vector<PlotLine> plot_lines(const Json& sweep) {
-  const Json& rows = sweep.at("rows");
-  const bool has_several = rows.size() > 1 && rows[0].at("variant") != rows[1].at("variant");
+std::vector<PlotLine> plot_lines(const SweepResult& sweep) {
+  const std::vector<SweepRow>& rows = sweep.rows;
+  const bool has_several = rows.size() > 1 && rows[0].variant != rows[1].variant;
   std::vector<PlotLine> lines;
   std::map<std::string, std::size_t> places;
   for (std::size_t at = 0; at < rows.size(); ++at) {
-    std::string name = has_several ? rows[at].at("variant").get<std::string>() : "";
-    for (std::size_t axis = 1; axis < sweep.at("paths").size(); ++axis) {
-      name += (name.empty() ? "" : ", ") + short_path(sweep.at("paths")[axis]) + " = " +
-              rows[at].at("values")[axis].get<std::string>();
+    std::string name = has_several ? rows[at].variant : "";
+    for (std::size_t axis = 1; axis < sweep.paths.size(); ++axis) {
+      name += (name.empty() ? "" : ", ") + short_path(sweep.paths[axis]) + " = " + rows[at].values[axis];
     }
     const auto [place, is_new] = places.try_emplace(name, lines.size());
     if (is_new) lines.push_back({name, {}});
@@ -47,11 +49,11 @@ std::vector<PlotLine> plot_lines(const Json& sweep) {
 }
 
 // A count of harm is plotted as its total, like in the table.
-std::optional<double> plotted_value(const Json& row, const std::string& name) {
-  const Json measure = row.at("measures").value(name, Json::object());
-  const Json value = measure.value("total", measure.value("worst", Json()));
-  if (value.is_boolean()) return value.get<bool>() ? 1 : 0;
-  return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
+std::optional<double> plotted_value(const SweepRow& row, const MeasureKind& measure) {
+  const SweepMeasure* cell = row.find(&measure);
+  if (cell == nullptr || !(cell->total || cell->worst)) return std::nullopt;
+  if (cell->total) return static_cast<double>(*cell->total);
+  return static_cast<double>(*cell->worst) / parts_of_unit(measure.unit);
 }
 
 // The least of 1, 2, 4, 6, 8 and 10 times a power of ten that is at least `value`.
@@ -72,20 +74,19 @@ std::string svg_text(double x, double y, const char* anchor, const std::string& 
 
 class SweepPlot {
  public:
-  SweepPlot(const Json& sweep, const std::vector<PlotLine>& lines, const SweepColumn& column)
-      : sweep_(sweep), rows_(sweep.at("rows")), lines_(lines), column_(column) {
+  SweepPlot(const SweepResult& sweep, const std::vector<PlotLine>& lines, const MeasureKind& column)
+      : sweep_(sweep), rows_(sweep.rows), lines_(lines), column_(column) {
     double largest = 0;
-    for (const Json& row : rows_) {
-      largest = std::max(largest, plotted_value(row, column.name).value_or(0));
-      if (row.at("measures").contains(column.name)) measure_ = &row.at("measures").at(column.name);
+    for (const SweepRow& row : rows_) {
+      largest = std::max(largest, plotted_value(row, column).value_or(0));
+      if (const SweepMeasure* cell = row.find(&column)) goal_ = cell->goal;
     }
     end_ = axis_end(largest);
   }
 
   [[nodiscard]] std::string html() const {
-    const Json& goal = measure_->at("goal");
-    const std::string title = column_.label + " (" + measure_->at("unit").get<std::string>() + ")" +
-                              (goal.is_null() ? "" : ", goal: " + goal.get<std::string>());
+    const std::string title = label_text(column_) + " (" + std::string(unit_name(column_)) + ")" +
+                              (goal_.empty() ? "" : ", goal: " + goal_);
     std::string html = "<figure><figcaption>" + html_text(title) +
                        R"(</figcaption><svg viewBox="0 0 530 264" role="img" aria-label=")" +
                        html_text(title) + "\">\n" + axes();
@@ -111,10 +112,9 @@ class SweepPlot {
     }
     const std::vector<std::size_t>& first = lines_[0].rows;
     for (std::size_t at = 0; at < first.size(); at += (first.size() + kMostAxisLabels - 1) / kMostAxisLabels)
-      svg += svg_text(x_of(at), kPlotTop + kPlotHeight + 20, "middle",
-                      rows_[first[at]].at("values")[0].get<std::string>());
+      svg += svg_text(x_of(at), kPlotTop + kPlotHeight + 20, "middle", rows_[first[at]].values[0]);
     return svg + svg_text(kPlotLeft + kPlotWidth / 2, kPlotTop + kPlotHeight + 42, "middle",
-                          short_path(sweep_.at("paths")[0]));
+                          short_path(sweep_.paths[0]));
   }
 
   // A row without a value interrupts the line.
@@ -122,14 +122,14 @@ class SweepPlot {
     std::string path, marks;
     bool is_joined = false;
     for (std::size_t at = 0; at < line.rows.size(); ++at) {
-      const Json& row = rows_[line.rows[at]];
-      const std::optional<double> value = plotted_value(row, column_.name);
+      const SweepRow& row = rows_[line.rows[at]];
+      const std::optional<double> value = plotted_value(row, column_);
       if (value) {
         const std::string x = short_number(x_of(at)), y = short_number(y_of(*value));
         path.append(is_joined ? "L" : "M").append(x).append(" ").append(y);
         marks.append("<circle cx=\"").append(x).append("\" cy=\"").append(y);
-        marks.append(sweep_.at("best") == line.rows[at] ? "\" r=\"8" : "\" r=\"4");
-        marks.append("\" fill=\"").append(row.at("verdict") == "pass" ? color : "#fff").append("\"/>");
+        marks.append(sweep_.best == line.rows[at] ? "\" r=\"8" : "\" r=\"4");
+        marks.append("\" fill=\"").append(row.conclusion == Conclusion::pass ? color : "#fff").append("\"/>");
       }
       is_joined = value.has_value();
     }
@@ -137,11 +137,11 @@ class SweepPlot {
            "</g>\n";
   }
 
-  const Json& sweep_;
-  const Json& rows_;
+  const SweepResult& sweep_;
+  const std::vector<SweepRow>& rows_;
   const std::vector<PlotLine>& lines_;
-  const SweepColumn& column_;
-  const Json* measure_ = nullptr;  // in any row that has it
+  const MeasureKind& column_;
+  std::string goal_;  // of the last row that has the measure
   double end_ = 1;
 };
 
@@ -158,11 +158,11 @@ std::string plot_legend(const std::vector<PlotLine>& lines) {
   return html;
 }
 
-std::string sweep_table_html(const Json& sweep) {
+std::string sweep_table_html(const SweepResult& sweep) {
   const std::vector<std::vector<std::string>> table = sweep_table(sweep);
   std::string html = "<div class=\"table\"><table>\n";
   for (std::size_t at = 0; at < table.size(); ++at) {
-    html += at > 0 && sweep.at("best") == at - 1 ? "<tr class=\"best\">" : "<tr>";
+    html += at > 0 && sweep.best == at - 1 ? "<tr class=\"best\">" : "<tr>";
     for (const std::string& cell : table[at]) html += (at == 0 ? "<th>" : "<td>") + html_text(cell);
     html += '\n';
   }
@@ -171,15 +171,15 @@ std::string sweep_table_html(const Json& sweep) {
 
 }  // namespace
 
-std::string sweep_html(const Json& sweep) {
+std::string sweep_html(const SweepResult& sweep) {
   const std::vector<PlotLine> lines = plot_lines(sweep);
   std::string html =
       "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"generator\" content=\"" +
       html_text(kEngine) +
       "\">\n<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n<title>Sweep of " +
-      html_text(sweep.at("scenario").get<std::string>()) + "</title>\n<style>" + kSweepStyle +
-      "</style>\n<h1>" + html_text(sweep_headline(sweep)) + "</h1>\n" + plot_legend(lines) + "<div>\n";
-  for (const SweepColumn& column : sweep_columns(sweep)) html += SweepPlot(sweep, lines, column).html();
+      html_text(sweep.scenario) + "</title>\n<style>" + kSweepStyle + "</style>\n<h1>" +
+      html_text(sweep_headline(sweep)) + "</h1>\n" + plot_legend(lines) + "<div>\n";
+  for (const MeasureKind* column : sweep_columns(sweep)) html += SweepPlot(sweep, lines, *column).html();
   html += "</div>\n" + sweep_table_html(sweep) + "<ul>\n";
   for (const std::string& remark : sweep_remarks(sweep)) html += "<li>" + html_text(remark) + "\n";
   return html + "</ul>\n";

@@ -71,26 +71,22 @@ double three_digits(double value, bool is_upper) {
   return std::min(static_cast<double>(below + (rounds_up ? 1 : 0)) / scale, 1.0);
 }
 
-Json sweep_measure_json(const MeasureSum& sum, const JudgedRun& judged, std::uint64_t jobs) {
-  const MeasureKind& measure = *sum.measure;
-  const std::vector<GoalResult>& goals = judged.report.goals;
-  std::optional<std::int64_t> worst = sum.always_exists ? sum.largest : std::nullopt;
-  Json json = {
-      {"label", label_text(measure)}, {"unit", unit_name(measure)}, {"goal", nullptr}, {"met", true}};
-  for (const GoalResult& result : goals) {
-    if (result.goal.measure != &measure || result.goal.is_any() || !json["met"]) continue;
-    json["goal"] = goal_phrase(result.goal);
-    json["met"] = result.met;
-    worst = result.value;
+SweepMeasure sweep_measure(const MeasureSum& sum, const JudgedRun& judged, std::uint64_t jobs) {
+  SweepMeasure result{sum.measure};
+  if (sum.always_exists) result.largest = result.worst = sum.largest;
+  for (const GoalResult& each : judged.report.goals) {
+    if (each.goal.measure != sum.measure || each.goal.is_any() || !result.is_met) continue;
+    result.goal = goal_phrase(each.goal);
+    result.is_met = each.met;
+    result.worst = each.value;
   }
-  json["largest"] = amount_json(measure.unit, sum.always_exists ? sum.largest : std::nullopt);
-  json["worst"] = amount_json(measure.unit, worst);
-  json["text"] = measure_text(measure, worst);
-  if (!is_count_of_harm(measure) || !sum.always_exists) return json;
-  json["total"] = sum.total;
-  if (judged.report.draws > 0 && sum.total <= jobs) json["per_job"] = rate_interval(sum.total, jobs);
-  return json;
+  if (!is_count_of_harm(*sum.measure) || !sum.always_exists) return result;
+  result.total = sum.total;
+  if (judged.report.draws > 0 && sum.total <= jobs) result.per_job = rate_interval(sum.total, jobs);
+  return result;
 }
+
+}  // namespace
 
 std::string_view conclusion_name(Conclusion conclusion) {
   if (conclusion == Conclusion::pass) return "pass";
@@ -98,23 +94,26 @@ std::string_view conclusion_name(Conclusion conclusion) {
   return conclusion == Conclusion::error ? "error" : "inconclusive";
 }
 
-}  // namespace
+const SweepMeasure* SweepRow::find(const MeasureKind* measure) const {
+  const auto found = std::find_if(measures.begin(), measures.end(),
+                                  [measure](const SweepMeasure& each) { return each.measure == measure; });
+  return found == measures.end() ? nullptr : &*found;
+}
 
 bool is_count_of_harm(const MeasureKind& measure) {
   return counts_harm(measure) && measure.unit == Unit::count;
 }
 
 // A square root is exact in IEEE 754, so the interval is the same on every machine.
-Json rate_interval(std::uint64_t hits, std::uint64_t trials) {
+RateInterval rate_interval(std::uint64_t hits, std::uint64_t trials) {
   constexpr double kZ = 1.959963984540054, kZSquared = kZ * kZ;
   const auto k = static_cast<double>(hits), n = static_cast<double>(trials);
   const double center = (k + kZSquared / 2) / (n + kZSquared);
   const double half = kZ * std::sqrt(k * (n - k) / n + kZSquared / 4) / (n + kZSquared);
-  return {{"low", hits == 0 ? 0.0 : three_digits(center - half, false)},
-          {"high", three_digits(center + half, true)}};
+  return {hits == 0 ? 0.0 : three_digits(center - half, false), three_digits(center + half, true)};
 }
 
-std::optional<Json> run_sweep_row(const Variant& variant, const RowRun& run) {
+std::optional<SweepRow> run_sweep_row(const Variant& variant, const RowRun& run) {
   std::vector<MeasureSum> sums;
   const auto add_measure = [&sums](const MeasureKind* measure) {
     if (std::none_of(sums.begin(), sums.end(),
@@ -125,8 +124,7 @@ std::optional<Json> run_sweep_row(const Variant& variant, const RowRun& run) {
   for (const MeasureKind* measure : run.also) add_measure(measure);
 
   SeedRunner runner(variant, run);
-  std::uint64_t failed = 0;
-  Json first_failed;
+  SweepRow row{.variant = variant.name, .seed = run.first_seed};
   const JudgedRun judged = judge_runs(variant, run.first_seed, run.seeds, [&](std::uint64_t seed) {
     RunReport report = runner.report_of_seed(seed);
     if (run.is_stopped()) {
@@ -134,7 +132,7 @@ std::optional<Json> run_sweep_row(const Variant& variant, const RowRun& run) {
       report.interrupted = true;
       return report;
     }
-    if (!report.met && failed++ == 0) first_failed = seed;
+    if (!report.met && row.failed_seeds++ == 0) row.first_failed_seed = seed;
     for (MeasureSum& sum : sums) {
       const auto goal =
           std::find_if(report.goals.begin(), report.goals.end(),
@@ -145,25 +143,19 @@ std::optional<Json> run_sweep_row(const Variant& variant, const RowRun& run) {
   });
   if (judged.report.interrupted) return std::nullopt;
 
-  const std::uint64_t jobs = std::uint64_t{variant.board.jobs} * run.seeds;
-  const bool is_random = judged.report.draws > 0;
-  Json row = {{"verdict", conclusion_name(conclusion_of(judged))},
-              {"jobs", jobs},
-              {"random", is_random},
-              {"failed_seeds", failed},
-              {"first_failed_seed", std::move(first_failed)},
-              {"per_seed", is_random ? rate_interval(failed, run.seeds) : Json()},
-              {"measures", Json::object()},
-              {"reasons", judged.report.met ? judged.doubts : std::vector<std::string>()}};
-  if (!judged.report.outcome.fault.empty()) row["reasons"] = Json::array({judged.report.outcome.fault});
+  row.conclusion = conclusion_of(judged);
+  row.jobs = std::uint64_t{variant.board.jobs} * run.seeds;
+  row.is_random = judged.report.draws > 0;
+  if (row.is_random) row.per_seed = rate_interval(row.failed_seeds, run.seeds);
+  if (judged.report.met) row.reasons = judged.doubts;
+  if (!judged.report.outcome.fault.empty()) row.reasons = {judged.report.outcome.fault};
   for (const MeasureSum& sum : sums) {
-    Json json = sweep_measure_json(sum, judged, jobs);
+    row.measures.push_back(sweep_measure(sum, judged, row.jobs));
     const bool is_stated = std::any_of(variant.goals.begin(), variant.goals.end(), [&sum](const Goal& goal) {
       return goal.measure == sum.measure && !goal.is_implied;
     });
-    json["implied"] =
+    row.measures.back().is_implied =
         !is_stated && std::find(run.also.begin(), run.also.end(), sum.measure) == run.also.end();
-    row["measures"][std::string(sum.measure->name)] = std::move(json);
   }
   return row;
 }

@@ -6,17 +6,20 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/json.hpp"
 #include "cli/sweep/sweep.hpp"
 
 namespace ackboard {
 
-// `rows` has all rows of the sweep, and null for those of other shards.
-std::string sweep_shard_text(const SweepPlan& plan, const std::vector<Json>& rows);
+// A row as a shard and the report have it. docs/sweep.md describes the members.
+Json sweep_row_json(const SweepRow& row);
+
+std::string sweep_shard_text(const SweepPlan& plan, const SweepRows& rows);
 
 bool is_sweep_shard(std::string_view text);
 
-// Adds the shard's rows to arguments.known. The first shard also sets the plan. Returns what is wrong with
+// Adds the shard's rows to `rows`. The first shard also sets the plan. Returns what is wrong with
 // the shard, as the end of a sentence, or nothing.
-std::string read_sweep_shard(std::string_view text, SweepArguments& arguments);
+std::string read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& rows);
 
 }  // namespace ackboard

@@ -9,7 +9,6 @@
 
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/problems.hpp"
 #include "cli/trace/trace_limit.hpp"
 #include "explain/playback/recording.hpp"
 #include "explain/story/moments.hpp"
@@ -111,8 +110,7 @@ std::string consequence_text(const ComparedRun& in, const ComparedRun& other, st
 
 ExitStatus compare_variants(const CompareArguments& arguments, Console& console) {
   const ScenarioFile file = read_scenario_file(arguments.file, arguments.read, console);
-  if (!file.scenario)
-    return report_problems(file.file, file.name, file.text, file.problems, Format::text, console);
+  if (!file.scenario) return report_problems(file, file.problems, Format::text, console);
   const std::vector<Variant>& variants = file.scenario->variants;
   const bool chosen = variants.size() == 2 || (arguments.read.variants.empty() && variants.size() > 2);
   if (!chosen)

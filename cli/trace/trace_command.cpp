@@ -6,7 +6,6 @@
 
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/problems.hpp"
 #include "cli/trace/trace_formats.hpp"
 #include "cli/trace/trace_limit.hpp"
 #include "explain/story/story.hpp"
@@ -35,8 +34,7 @@ ExitStatus write_trace(const TraceArguments& arguments, Console& console) {
     return report_bad_input(why, "", Format::text, console);
   };
   const ScenarioFile file = read_scenario_file(arguments.file, arguments.read, console);
-  if (!file.scenario)
-    return report_problems(file.file, file.name, file.text, file.problems, Format::text, console);
+  if (!file.scenario) return report_problems(file, file.problems, Format::text, console);
   const Variant& variant = file.scenario->variants.front();
   if (const std::string error = trace_limit_error(variant.board); !error.empty()) return refuse(error);
   if (arguments.job > variant.board.jobs)

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <charconv>
+#include <stdexcept>
 #include <system_error>
 #include <utility>
 
+#include "io/text/encoding.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "levels/level/retired.hpp"
@@ -77,6 +79,24 @@ std::string nearest_level(std::string_view wrong) {
   for (const LevelFile& file : level_files()) names.push_back(file.name);
   for (const RetiredLevelFile& file : retired_level_files()) names.push_back(file.name);
   return nearest_name(wrong, names);
+}
+
+ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options) {
+  ScenarioFile result{file, file == "-" ? "standard input" : file, std::move(text), {}, {}};
+  result.text = as_utf8(result.text);
+  ReadResult read = read_scenario_or_level(result.text, options);
+  result.problems = std::move(read.problems);
+  if (result.problems.empty()) result.scenario = std::move(read.scenario);
+  return result;
+}
+
+Level built_in_level(std::size_t at) {
+  const LevelFile& file = level_files()[at];
+  LevelResult read = read_level(file.text);
+  if (read.level) return std::move(*read.level);
+  const Problem& problem = read.problems.front();
+  throw std::logic_error("level " + std::string(file.name) + ", " + place_text(problem.place) + ", " +
+                         problem.path + ": " + problem.message);
 }
 
 }  // namespace ackboard

@@ -16,6 +16,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/scenario_file.hpp"
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
 #include "levels/level/lesson.hpp"
@@ -46,6 +47,8 @@ LevelResult read_level(std::string_view text);
 
 // Reads a file as a scenario. If it is a level, errors in its member "level" are reported too.
 ReadResult read_scenario_or_level(std::string_view text, ReadOptions options);
+// Calls read_scenario_or_level() on a text in any encoding. `file` is a path, or "-" for standard input.
+ScenarioFile scenario_of_text(const std::string& file, std::string text, const ReadOptions& options);
 
 // The levels that are built in, in the order of play. They are part of the program: nothing is read from a
 // file system. levels/data/levels.txt gives the order and the chapters.
@@ -72,5 +75,8 @@ std::optional<std::size_t> find_level(std::string_view name_or_place);
 
 // The name that is nearest to a wrong one; empty if none is near.
 std::string nearest_level(std::string_view wrong);
+
+// The built-in level at that index, which a test has read.
+Level built_in_level(std::size_t at);
 
 }  // namespace ackboard

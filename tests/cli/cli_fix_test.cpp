@@ -33,7 +33,7 @@ std::string working_advice(const std::string& board) {
   const ReadResult read = read_scenario(board, {});
   REQUIRE(read.scenario);
   CHECK(ackboard_says({"run", "-"}, board).status == 1);
-  const VerifiedFix fix = fix_for_run(read.scenario.value().variants.front(), 1).value_or(VerifiedFix{});
+  const VerifiedFix fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(VerifiedFix{});
   std::vector<std::string> words{"run", "-"};
   for (const FixSetting& setting : fix.settings)
     words.insert(words.end(), {"--set", setting.path + "=" + setting.value});
@@ -106,7 +106,7 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
     REQUIRE(read.scenario);
     for (const Variant& each : read.scenario.value().variants) {
       if (each.name != variant) continue;
-      const VerifiedFix fix = fix_for_run(each, 1).value_or(VerifiedFix{});
+      const VerifiedFix fix = fix_for_run(each, 1, {}).value_or(VerifiedFix{});
       CHECK(fix.evidence.ends_with("every goal passes."));
       return fix.settings.empty() ? "" : fix.settings.back().path + "=" + fix.settings.back().value;
     }

@@ -23,7 +23,7 @@ ScenarioResult run_mini_board(const RunnerOptions& options) {
   std::istringstream in;
   std::ostringstream out;
   Console console{.in = in, .out = out, .error = out};
-  return run_scenario(*read.scenario, options, console);
+  return run_with_progress(*read.scenario, options, console);
 }
 
 }  // namespace

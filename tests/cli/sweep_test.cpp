@@ -2,6 +2,7 @@
 #include <fstream>
 #include <string>
 
+#include "cli/json.hpp"
 #include "cli/sweep/axis.hpp"
 #include "cli/sweep/sweep_row.hpp"
 #include "tests/support/catch.hpp"
@@ -58,9 +59,11 @@ TEST_CASE("a wrong range says what it needs") {
 
 TEST_CASE("a rate has its Wilson interval, rounded outward") {
   // Newcombe, Statistics in Medicine 17 (1998), table II: 0.2553 to 0.3662, and 0 to 0.1611.
-  CHECK(rate_interval(81, 263) == Json{{"low", 0.255}, {"high", 0.367}});
-  CHECK(rate_interval(0, 20) == Json{{"low", 0.0}, {"high", 0.162}});
-  CHECK(rate_interval(20, 20).at("high") == 1.0);
+  CHECK(rate_interval(81, 263).low == 0.255);
+  CHECK(rate_interval(81, 263).high == 0.367);
+  CHECK(rate_interval(0, 20).low == 0.0);
+  CHECK(rate_interval(0, 20).high == 0.162);
+  CHECK(rate_interval(20, 20).high == 1.0);
 }
 
 TEST_CASE("each row of a sweep has the result that run gives for its values") {

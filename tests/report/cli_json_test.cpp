@@ -25,13 +25,13 @@ TEST_CASE("the JSON of a scenario has the documented shape") {
   VariantResult variant = bad_variant();
   variant.expect_miss = true;
   variant.report.fingerprint = 0xABC;
-  const nlohmann::ordered_json json = scenario_json("a.json", scenario_of({variant}));
+  const nlohmann::ordered_json json = scenario_head_json("a.json", "a-board", 7);
   CHECK(json["schema_version"] == kSchemaVersion);
   CHECK(json["file"] == "a.json");
   CHECK(json["scenario"] == "a-board");
   CHECK(json["seed"] == 7);
   CHECK(json["engine"].get<std::string>().starts_with("ackboard "));
-  const nlohmann::ordered_json& only = json["variants"][0];
+  const nlohmann::ordered_json only = variant_json(variant, variant);
   CHECK(only["name"] == "every-delivery");
   CHECK(only["label"] == "Every delivery runs the effect");
   CHECK(only["fingerprint"] == "0000000000000abc");
@@ -56,7 +56,7 @@ TEST_CASE("JSON stays valid whatever a name holds") {
   VariantResult variant = good_variant();
   variant.label = "\xFF\"\n";
   std::ostringstream out;
-  write_json(out, scenario_json("a.json", scenario_of({variant})));
+  write_json(out, variant_json(variant, variant));
   CHECK(nlohmann::json::accept(out.str()));
 }
 

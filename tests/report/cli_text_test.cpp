@@ -81,9 +81,9 @@ TEST_CASE("progress moves within a run, and never back") {
   CHECK(progress_text(1, 500, 2, 3) == "[###############.....] run 2 of 2, 3 s");
   std::ostringstream slow;
   {
-    ProgressBar bar(watched(slow), 1);
-    bar.run_advanced(1, 2);
-    bar.run_advanced(1, 4);
+    const WatchedWork work(watched(slow), {}, progress_of_runs(1));
+    work.context().progress({1, 2});
+    work.context().progress({1, 4});
     std::this_thread::sleep_for(std::chrono::milliseconds(1200));
   }
   CHECK(contains(slow.str(), "[##########..........] run 1 of 1"));
@@ -101,11 +101,11 @@ TEST_CASE("a line of progress gives up its last clauses, and then its bar, to fi
 TEST_CASE("progress is shown only after a second, and leaves nothing behind") {
   CHECK(progress_text(2, 0, 4, 3) == "[##########..........] run 3 of 4, 3 s");
   std::ostringstream quick;
-  { ProgressBar bar(watched(quick), 2); }
+  { const WatchedWork work(watched(quick), {}, progress_of_runs(2)); }
   CHECK(quick.str().empty());
   std::ostringstream slow;
   {
-    ProgressBar bar(watched(slow), 2);
+    const WatchedWork work(watched(slow), {}, progress_of_runs(2));
     std::this_thread::sleep_for(std::chrono::milliseconds(1200));
   }
   CHECK(contains(slow.str(), "run 1 of 2, 1 s"));

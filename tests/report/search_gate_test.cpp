@@ -5,11 +5,12 @@
 #include <fstream>
 #include <sstream>
 
+#include "cli/findings_text.hpp"
 #include "cli/report/baseline.hpp"
-#include "cli/report/formats.hpp"
-#include "cli/report/search_report.hpp"
-#include "cli/search_file.hpp"
-#include "cli/search_json.hpp"
+#include "cli/report/ci_reports.hpp"
+#include "cli/report/html_report.hpp"
+#include "cli/report/report_json.hpp"
+#include "levels/level/level.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/json_schema.hpp"
@@ -71,24 +72,23 @@ std::string schema_errors(const std::string& report) {
 }
 
 // The report of a passing search whose only margin is this outage of the bank.
-Report report_with_margin(int seconds) {
-  SearchArguments arguments;
-  arguments.most_faults = 1;
-  arguments.threads = 1;
-  arguments.kinds = *parse_fault_kinds("lose").value;
+Findings report_with_margin(int seconds) {
   const ScenarioFile file = scenario_of_text("a.json", payment("business_id"), {});
-  FileSearch search(file, arguments);
-  std::stringstream stream;
-  Console console{stream, stream, stream};
-  REQUIRE(search.run(std::nullopt, console) == ExitStatus::all_met);
-  Json json = search_json(file.file, search.result());
-  json["variants"][0]["margins"] = Json::array({{{"assumption", "outage"},
-                                                 {"where", "bank"},
-                                                 {"safe_up_to", seconds},
-                                                 {"breaks_at", seconds + 1},
-                                                 {"beyond", "A payment is lost."},
-                                                 {"text", "The bank may be down for a while."}}});
-  return {.command = kSearchCommand, .files = {reported_search(file, search, json, arguments)}};
+  const auto search = std::make_shared<ScenarioSearch>(search_scenario(
+      *file.scenario, {.most_faults = 1, .kinds = *parse_fault_kinds("lose,crash").value}, {}));
+  REQUIRE(status_of(*search) == ExitStatus::all_met);
+  std::vector<ExplainedMargin>& margins = search->variants.front().margins;
+  const auto limited = std::find_if(margins.begin(), margins.end(),
+                                    [](const Margin& each) { return !each.limit.faults.empty(); });
+  REQUIRE(limited != margins.end());
+  ExplainedMargin margin = *limited;
+  margin.assumption = Assumption::outage;
+  margin.where = "bank";
+  margin.safe_up_to = std::chrono::seconds(seconds);
+  margins = {margin};
+  Findings findings{kSearchCommand};
+  findings.add(findings_of(search, file, {}));
+  return findings;
 }
 
 // Runs a command of the package with the built program in place of the released one.
@@ -280,15 +280,17 @@ TEST_CASE("a search that adds jobs reports the goals of the file") {
 }
 
 TEST_CASE("every report of a pass has its margins, and a margin that shrank is a change") {
-  Report wide = report_with_margin(38), narrow = report_with_margin(18);
-  for (const ReportFormat& format : report_formats()) {
-    INFO(format.name);
-    CHECK(contains(format.text(wide), "The bank may be down for a while."));
+  Findings wide = report_with_margin(38), narrow = report_with_margin(18);
+  for (const std::string& report : {json_text(report_json(wide)), junit_report(wide), markdown_report(wide),
+                                    github_report(wide), csv_report(wide), html_report(wide, {})}) {
+    INFO(report);
+    CHECK(contains(report, "Safe while bank is down for up to 38 s"));
   }
   const Baseline before_wide{"wide", report_json(wide), {}}, before_narrow{"narrow", report_json(narrow), {}};
-  CHECK(compared_with(before_narrow, wide, true)["moved"].empty());
-  narrow.baseline = compared_with(before_wide, narrow, true);
-  CHECK(narrow.baseline["regressions"].empty());
+  compare_with(before_narrow, wide, true);
+  CHECK(wide.baseline.moved.empty());
+  compare_with(before_wide, narrow, true);
+  CHECK(narrow.baseline.regressions.empty());
   CHECK(says(baseline_text(narrow, {}), "the margin for outage of bank shrank from 38 s to 18 s"));
   CHECK(contains(markdown_report(narrow), "shrank from 38 s to 18 s"));
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "cli/terminal.hpp"
+#include "cli/console.hpp"
 
 namespace ackboard::testing {
 

@@ -1,6 +1,4 @@
 // What a search of the mini board must show: which order of steps survives which fault, and why not.
-#include "cli/search.hpp"
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -11,6 +9,7 @@
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/broken_goal.hpp"
 
 namespace ackboard::testing::search_test {
 namespace {
@@ -40,7 +39,7 @@ struct Searched {
     BrokenGoal broken;
     broken.goal = variant.goals.front();
     broken.found = result.breaks.at(0);
-    explain_break(variant, options, broken);
+    find_cause(variant.board, options, broken);
     return broken.causes.empty() ? "" : broken.causes.front();
   }
 
