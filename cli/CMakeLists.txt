@@ -1,13 +1,12 @@
 # Everything but main() is a library, so that the tests can call it. Without `try`, without_try.cpp says how to get it.
 if(ackboard_has_try)
-  ackboard_library(cli EXCEPT main.cpp without_try.cpp LINK ackboard_try)
+  ackboard_library(cli EXCEPT main.cpp without_try.cpp LINK ackboard_report_trial)
 else()
   ackboard_library(cli EXCEPT main.cpp try_*.cpp)
 endif()
-target_link_libraries(ackboard_cli PUBLIC ackboard_levels CLI11::CLI11 yaml::yaml)
+target_link_libraries(ackboard_cli PUBLIC ackboard_report_import CLI11::CLI11)
 target_compile_definitions(ackboard_cli PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
-ackboard_embed(ackboard_cli page_files "${PROJECT_SOURCE_DIR}/web/page/*")
-ackboard_embed(ackboard_cli starter_files new/starter.json)
+ackboard_embed(ackboard_cli starter_files starter.json)
 
 add_executable(ackboard main.cpp)
 ackboard_target(ackboard)

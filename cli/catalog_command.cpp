@@ -5,14 +5,14 @@
 #include <ostream>
 #include <string>
 
-#include "cli/catalog.hpp"
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/json.hpp"
-#include "cli/schema/scenario_schema.hpp"
-#include "cli/terminal.hpp"
+#include "io/json/json.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "report/reference/catalog.hpp"
+#include "report/reference/scenario_schema.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,13 +5,13 @@
 
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/json.hpp"
-#include "cli/problems.hpp"
-#include "cli/problems_json.hpp"
-#include "cli/result_text.hpp"
-#include "cli/terminal.hpp"
+#include "io/json/json.hpp"
 #include "io/scenario/open_values.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/json/problems_json.hpp"
+#include "report/text/problems_text.hpp"
+#include "report/text/result_text.hpp"
 
 namespace ackboard {
 namespace {

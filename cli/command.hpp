@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "cli/console.hpp"
-#include "cli/exit_status.hpp"
 #include "io/scenario/scenario.hpp"
+#include "verdict/exit_status.hpp"
 
 namespace ackboard {
 

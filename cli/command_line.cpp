@@ -17,9 +17,9 @@
 #include "cli/command.hpp"
 #include "cli/help_layout.hpp"
 #include "cli/input.hpp"
-#include "cli/json.hpp"
-#include "cli/problems_json.hpp"
+#include "io/json/json.hpp"
 #include "io/text/nearest.hpp"
+#include "report/json/problems_json.hpp"
 
 namespace ackboard {
 

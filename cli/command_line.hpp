@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/console.hpp"
-#include "cli/exit_status.hpp"
+#include "verdict/exit_status.hpp"
 
 namespace ackboard {
 

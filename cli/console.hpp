@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <iosfwd>
 
-#include "cli/terminal.hpp"
+#include "io/text/layout.hpp"
 
 namespace ackboard {
 

@@ -6,12 +6,12 @@
 #include <string>
 
 #include "cli/command.hpp"
-#include "cli/explain_json.hpp"
-#include "cli/explain_text.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
-#include "cli/result_text.hpp"
 #include "io/scenario/open_values.hpp"
+#include "report/json/explain_json.hpp"
+#include "report/text/explain_text.hpp"
+#include "report/text/result_text.hpp"
 
 namespace ackboard {
 namespace {

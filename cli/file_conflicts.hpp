@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/report/formats.hpp"
+#include "cli/report_files.hpp"
 
 namespace ackboard {
 

@@ -12,10 +12,10 @@
 #include <iostream>
 #include <utility>
 
-#include "cli/problems.hpp"
-#include "cli/problems_json.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
+#include "report/json/problems_json.hpp"
+#include "report/text/problems_text.hpp"
 
 namespace ackboard {
 namespace {

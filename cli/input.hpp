@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "cli/console.hpp"
-#include "cli/exit_status.hpp"
-#include "cli/scenario_file.hpp"
 #include "io/scenario/scenario.hpp"
+#include "io/scenario/scenario_file.hpp"
 #include "levels/level/level.hpp"
+#include "verdict/exit_status.hpp"
 
 namespace ackboard {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/answer_input.hpp"
 #include "cli/console.hpp"
+#include "levels/level/answer_input.hpp"
 #include "levels/level/level.hpp"
 
 namespace ackboard {

@@ -6,21 +6,21 @@
 #include <utility>
 #include <vector>
 
-#include "cli/answer.hpp"
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/json.hpp"
 #include "cli/level_input.hpp"
-#include "cli/level_output.hpp"
 #include "cli/progress.hpp"
-#include "cli/search_extent.hpp"
-#include "cli/terminal.hpp"
+#include "cli/search_progress.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/json/json.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/census.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"
+#include "report/level/answer.hpp"
+#include "report/level/level_output.hpp"
 
 namespace ackboard {
 namespace {

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "cli/command_line.hpp"
-#include "cli/report/log_guard.hpp"
+#include "cli/log_guard.hpp"
 
 int main(int count, char** words) {
   // A reader that has gone away shows as a failed write, so that what is written to files is still finished.

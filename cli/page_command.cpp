@@ -8,14 +8,14 @@
 
 #include "cli/command.hpp"
 #include "cli/input.hpp"
-#include "cli/page/findings.hpp"
-#include "cli/page/page.hpp"
-#include "cli/page/page_search.hpp"
-#include "cli/page/site.hpp"
 #include "cli/progress.hpp"
-#include "cli/run.hpp"
+#include "cli/site.hpp"
 #include "io/files/whole_file.hpp"
 #include "levels/level/level.hpp"
+#include "report/html/findings.hpp"
+#include "report/html/page.hpp"
+#include "report/html/page_search.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard {
 namespace {

@@ -14,9 +14,9 @@
 #include <thread>
 
 #include "cli/console.hpp"
-#include "cli/context.hpp"
-#include "cli/run.hpp"
 #include "sim/time.hpp"
+#include "verdict/context.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard {
 

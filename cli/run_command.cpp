@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/problems.hpp"
-#include "cli/report/gate.hpp"
-#include "cli/report/gate_options.hpp"
-#include "cli/result_text.hpp"
-#include "cli/run.hpp"
-#include "cli/run_text.hpp"
+#include "cli/gate.hpp"
+#include "cli/gate_options.hpp"
+#include "report/text/problems_text.hpp"
+#include "report/text/result_text.hpp"
+#include "report/text/run_text.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard {
 namespace {

@@ -1,4 +1,6 @@
 // ackboard search: every fault, every pair of faults, and what they break.
+#include "cli/search_command.hpp"
+
 #include <algorithm>
 #include <CLI/CLI.hpp>
 #include <memory>
@@ -9,14 +11,13 @@
 #include <vector>
 
 #include "cli/command.hpp"
+#include "cli/gate_options.hpp"
 #include "cli/input.hpp"
-#include "cli/parts/part_file.hpp"
-#include "cli/report/gate_options.hpp"
-#include "cli/search_extent.hpp"
-#include "cli/search_flags.hpp"
+#include "cli/search_progress.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/search/search.hpp"
+#include "verdict/search/search_shard.hpp"
 
 namespace ackboard {
 namespace {

@@ -9,16 +9,16 @@
 #include <vector>
 
 #include "cli/file_conflicts.hpp"
-#include "cli/findings_text.hpp"
-#include "cli/report/gate.hpp"
-#include "cli/report/summary.hpp"
-#include "cli/result_text.hpp"
-#include "cli/search_extent.hpp"
-#include "cli/search_flags.hpp"
-#include "cli/search_out.hpp"
-#include "cli/search_text.hpp"
+#include "cli/gate.hpp"
+#include "cli/search_command.hpp"
+#include "cli/search_progress.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/ci/summary.hpp"
+#include "report/text/findings_text.hpp"
+#include "report/text/result_text.hpp"
+#include "report/text/search_text.hpp"
+#include "verdict/search/search_out.hpp"
 
 namespace ackboard {
 namespace {

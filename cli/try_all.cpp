@@ -6,11 +6,11 @@
 #include <set>
 
 #include "cli/input.hpp"
-#include "cli/json.hpp"
 #include "cli/progress.hpp"
-#include "cli/try_text.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/json/json.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/trial/try_text.hpp"
 #include "try/core/url.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "cli/console.hpp"
-#include "cli/exit_status.hpp"
 #include "try/trial.hpp"
+#include "verdict/exit_status.hpp"
 
 namespace ackboard {
 

@@ -1,2 +1,8 @@
-ackboard_library(io LINK ackboard_sim nlohmann_json::nlohmann_json)
+ackboard_library(io EXCEPT import/*.cpp LINK ackboard_sim nlohmann_json::nlohmann_json)
 ackboard_embed(ackboard_io design_files "${PROJECT_SOURCE_DIR}/scenarios/designs/*.json")
+target_compile_definitions(ackboard_io PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
+
+# Only the command imports infrastructure files, so nothing else needs LibYAML.
+if(TARGET yaml::yaml)
+  ackboard_library(import SOURCES import/*.cpp LINK ackboard_io yaml::yaml)
+endif()

@@ -12,17 +12,17 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/answer.hpp"
-#include "cli/answer_input.hpp"
-#include "cli/explain_json.hpp"
-#include "cli/json.hpp"
-#include "cli/level_output.hpp"
-#include "cli/problems_json.hpp"
-#include "cli/report/report_json.hpp"
-#include "cli/search_json.hpp"
+#include "io/json/json.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/nearest.hpp"
+#include "levels/level/answer_input.hpp"
 #include "levels/level/retired.hpp"
+#include "report/json/explain_json.hpp"
+#include "report/json/problems_json.hpp"
+#include "report/json/report_json.hpp"
+#include "report/json/search_json.hpp"
+#include "report/level/answer.hpp"
+#include "report/level/level_output.hpp"
 
 namespace ackboard {
 namespace {

@@ -13,7 +13,7 @@ struct EmbeddedFile {
 
 // scenarios/designs: boards to copy, by name.
 std::span<const EmbeddedFile> design_files();
-// cli/new/starter.json alone: a scenario with comments, to begin with.
+// cli/starter.json alone: a scenario with comments, to begin with.
 std::span<const EmbeddedFile> starter_files();
 // levels/data/census.json alone.
 std::span<const EmbeddedFile> census_files();

@@ -1,5 +1,5 @@
 // Recognizes the notations and unit names that other tools use for amounts. docs/scenarios.md lists them, and
-// cli/schema/spelling_patterns.cpp describes the same forms for the JSON schema.
+// report/reference/spelling_patterns.cpp describes the same forms for the JSON schema.
 #pragma once
 
 #include <span>

@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/scenario_file.hpp"
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
+#include "io/scenario/scenario_file.hpp"
 #include "levels/level/lesson.hpp"
 
 namespace ackboard {

@@ -1,7 +1,7 @@
 // ackboard catalog: what a scenario can name.
 #include <nlohmann/json.hpp>
 
-#include "cli/catalog.hpp"
+#include "report/reference/catalog.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
 #include "sim/measure_kind.hpp"

@@ -2,10 +2,10 @@
 // so.
 #include <nlohmann/json.hpp>
 
-#include "cli/run.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard::testing::cli_conditions_test {
 namespace {

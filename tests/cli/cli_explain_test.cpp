@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "cli/json.hpp"
+#include "io/json/json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"

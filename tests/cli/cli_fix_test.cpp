@@ -2,11 +2,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/verified_fix.hpp"
 #include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/repair/verified_fix.hpp"
 
 namespace ackboard::testing::cli_fix_test {
 namespace {

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/level_output.hpp"
 #include "io/text/quoted_text.hpp"
 #include "levels/level/level.hpp"
+#include "report/level/level_output.hpp"
 #include "tests/levels/level_samples.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"

@@ -3,11 +3,11 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "cli/exit_status.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/exit_status.hpp"
 
 namespace ackboard::testing::cli_process_test {
 

@@ -4,13 +4,13 @@
 #include <sstream>
 
 #include "cli/progress.hpp"
-#include "cli/run.hpp"
-#include "cli/run_text.hpp"
-#include "cli/verdict.hpp"
 #include "io/scenario/scenario.hpp"
+#include "report/text/run_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/run/run_words.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard::testing::cli_run_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/search_extent.hpp"
+#include "cli/search_progress.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/temporary_folder.hpp"

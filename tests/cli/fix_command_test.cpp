@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/json.hpp"
 #include "io/document/document.hpp"
+#include "io/json/json.hpp"
 #include "io/scenario/scenario.hpp"
 #include "io/values/value_parts.hpp"
 #include "tests/support/catch.hpp"

@@ -2,9 +2,9 @@
 // grew with the square of the file. Here the time limit of the tests is the check.
 #include <string>
 
-#include "cli/problems.hpp"
 #include "io/document/error_limit.hpp"
 #include "io/document/patch.hpp"
+#include "report/text/problems_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scenario_samples.hpp"
 

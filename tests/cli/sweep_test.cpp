@@ -2,12 +2,12 @@
 #include <fstream>
 #include <string>
 
-#include "cli/json.hpp"
-#include "cli/sweep/axis.hpp"
-#include "cli/sweep/sweep_row.hpp"
+#include "io/json/json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "verdict/sweep/axis.hpp"
+#include "verdict/sweep/sweep_row.hpp"
 
 namespace ackboard::testing::cli_sweep_test {
 namespace {

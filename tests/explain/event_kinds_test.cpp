@@ -3,12 +3,12 @@
 #include <sstream>
 #include <string>
 
-#include "cli/trace/trace_formats.hpp"
 #include "explain/film/film_story.hpp"
 #include "explain/product_terms.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/highlights.hpp"
 #include "explain/story/story.hpp"
+#include "report/trace/trace_formats.hpp"
 #include "tests/explain/event_sample.hpp"
 
 namespace ackboard::event_kinds_test {

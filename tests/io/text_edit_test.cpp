@@ -1,11 +1,11 @@
 // Edits of a JSON text that keep its comments and layout, and the diffs that show them.
-#include "cli/fix/text_edit.hpp"
+#include "io/edit/text_edit.hpp"
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
-#include "cli/fix/line_diff.hpp"
+#include "io/edit/line_diff.hpp"
 #include "io/text/subsequence.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"

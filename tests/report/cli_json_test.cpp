@@ -2,9 +2,9 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "cli/json.hpp"
-#include "cli/run_json.hpp"
 #include "io/document/document.hpp"
+#include "io/json/json.hpp"
+#include "report/json/run_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_reports.hpp"
 

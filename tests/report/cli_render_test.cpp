@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <sstream>
 
-#include "cli/comparison.hpp"
-#include "cli/run_text.hpp"
-#include "cli/terminal.hpp"
-#include "cli/verdict.hpp"
+#include "io/text/layout.hpp"
+#include "report/text/comparison.hpp"
+#include "report/text/run_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_reports.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/run/run_words.hpp"
 
 namespace ackboard::testing::cli_render_test {
 namespace {

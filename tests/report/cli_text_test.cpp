@@ -5,9 +5,9 @@
 #include <sstream>
 #include <thread>
 
-#include "cli/problems.hpp"
 #include "cli/progress.hpp"
-#include "cli/terminal.hpp"
+#include "io/text/layout.hpp"
+#include "report/text/problems_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/texts.hpp"
 

@@ -4,9 +4,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/measure_terms.hpp"
 #include "explain/product_terms.hpp"
 #include "io/scenario/scenario.hpp"
+#include "report/text/measure_terms.hpp"
 #include "sim/queues/products.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"

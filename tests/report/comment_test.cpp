@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/json.hpp"
+#include "io/json/json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/temporary_folder.hpp"

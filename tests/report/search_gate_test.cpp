@@ -5,17 +5,17 @@
 #include <fstream>
 #include <sstream>
 
-#include "cli/findings_text.hpp"
-#include "cli/report/baseline.hpp"
-#include "cli/report/ci_reports.hpp"
-#include "cli/report/html_report.hpp"
-#include "cli/report/report_json.hpp"
 #include "levels/level/level.hpp"
+#include "report/ci/ci_reports.hpp"
+#include "report/html/html_report.hpp"
+#include "report/json/report_json.hpp"
+#include "report/text/findings_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/json_schema.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/baseline/baseline.hpp"
 
 namespace ackboard::testing::search_gate_test {
 namespace {

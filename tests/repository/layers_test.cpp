@@ -23,8 +23,9 @@ const std::map<std::string, std::set<std::string>>& layers() {
       {"try", {"sim", "io"}},
       {"api", {"sim", "io", "explain", "verdict", "ackboard"}},
       {"gui", {"sim", "io", "explain", "verdict", "levels"}},
-      {"cli", {"sim", "io", "explain", "verdict", "levels", "try"}},
-      {"web", {"sim", "io", "explain", "verdict", "levels", "cli", "gui"}},
+      {"report", {"sim", "io", "explain", "verdict", "levels", "try"}},
+      {"cli", {"sim", "io", "explain", "verdict", "levels", "try", "report"}},
+      {"web", {"sim", "io", "explain", "verdict", "levels", "report", "gui"}},
   };
   return may_include;
 }
@@ -51,7 +52,7 @@ TEST_CASE("the rule on layers rejects an include that points back") {
   CHECK(is_allowed("io", "#include <vector>"));
   CHECK_FALSE(is_allowed("io", "#include \"levels/level/lesson.hpp\""));
   CHECK_FALSE(is_allowed("io", "#include \"io/../levels/level/lesson.hpp\""));
-  CHECK_FALSE(is_allowed("gui", "#include \"cli/run.hpp\""));
+  CHECK_FALSE(is_allowed("gui", "#include \"verdict/run/scenario_run.hpp\""));
   CHECK_FALSE(is_allowed("try", "#include \"explain/story/story.hpp\""));
 }
 

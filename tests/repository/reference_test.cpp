@@ -1,5 +1,5 @@
 // docs/reference.md is what the declarations say.
-#include "cli/catalog.hpp"
+#include "report/reference/catalog.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 

@@ -14,7 +14,7 @@ namespace ackboard::testing::templates_search_test {
 namespace {
 
 std::vector<std::string> template_paths() {
-  std::vector<std::string> paths{source_path("cli/new/starter.json")};
+  std::vector<std::string> paths{source_path("cli/starter.json")};
   for (const EmbeddedFile& design : design_files())
     paths.push_back(source_path("scenarios/designs/" + std::string(design.name) + ".json"));
   return paths;

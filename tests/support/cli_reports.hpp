@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "cli/run.hpp"
+#include "verdict/run/scenario_run.hpp"
 
 namespace ackboard::testing {
 

@@ -1,5 +1,5 @@
 // docs/scenario.schema.json, with which editors complete and check scenario files.
-#include "cli/schema/scenario_schema.hpp"
+#include "report/reference/scenario_schema.hpp"
 
 #include <cstdlib>
 #include <filesystem>

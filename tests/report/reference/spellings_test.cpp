@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/schema/scenario_schema.hpp"
 #include "io/text/notation.hpp"
 #include "io/text/unit_table.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/reference/scenario_schema.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/json_schema.hpp"

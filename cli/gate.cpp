@@ -1,0 +1,186 @@
+#include "cli/gate.hpp"
+
+#include <algorithm>
+#include <new>
+#include <ostream>
+#include <utility>
+
+#include "cli/file_conflicts.hpp"
+#include "cli/site.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "report/ci/ci_reports.hpp"
+#include "report/html/html_report.hpp"
+#include "report/json/report_json.hpp"
+#include "report/text/findings_text.hpp"
+#include "report/text/problems_text.hpp"
+#include "report/text/result_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// A JSON report may replace the baseline, which has been read by then: that is how a baseline is updated.
+std::string conflict_of_reports(const GateArguments& arguments) {
+  std::string conflict = report_file_conflict(arguments.reports, {});
+  if (!conflict.empty() || !arguments.baseline) return conflict;
+  std::vector<ReportTarget> others = arguments.reports;
+  std::erase_if(others, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
+  return report_file_conflict(others, {*arguments.baseline});
+}
+
+}  // namespace
+
+Gate::Gate(std::string_view command, const GateArguments& arguments, Console& console)
+    : arguments_(arguments),
+      console_(console),
+      shown_(fill_standard_output(arguments.reports) ? console.with_text_beside() : console),
+      given_(arguments.text ? GivenFiles{arguments.files} : files_of(arguments.files)) {
+  report_.command = command;
+  if (arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
+}
+
+bool Gate::wants_report() const {
+  return arguments_.format == Format::json || !arguments_.reports.empty() || arguments_.baseline.has_value();
+}
+
+bool Gate::wants_page() const {
+  return std::any_of(arguments_.reports.begin(), arguments_.reports.end(),
+                     [](const ReportTarget& target) { return target.format->kind == FileKind::page; });
+}
+
+ExitStatus Gate::refusal() {
+  const auto refuse = [this](const std::string& why) {
+    return report_bad_input(why, "", arguments_.format, console_);
+  };
+  if (!given_.empty.empty())
+    return refuse("there are no scenario files in the folder " + in_quotes(given_.empty.front()));
+  if (baseline_ && !baseline_->fault.empty()) return refuse(baseline_->fault);
+  if (arguments_.fails_on_regression && !baseline_)
+    return refuse("--fail-on regression needs a --baseline to compare with");
+  if (const std::string conflict = conflict_of_reports(arguments_); !conflict.empty())
+    return refuse(conflict);
+  const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
+  if (unwritable.empty()) return ExitStatus::all_met;
+  refuse(unwritable.front());
+  return ExitStatus::internal_fault;
+}
+
+void Gate::check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check) {
+  const ScenarioFile file = arguments_.text ? scenario_of_text(path, *arguments_.text, arguments_.read)
+                                            : read_scenario_file(path, arguments_.read, shown_);
+  if (watch_ && interrupted()) {
+    report_.status = ExitStatus::interrupted;
+    return;
+  }
+  if (file.scenario && !watch_) watch_.emplace();
+  check(file);
+  shown_.out.flush();  // the next file may take long
+}
+
+void Gate::check_each(const std::function<void(const ScenarioFile&)>& check) {
+  for (const std::string& path : given_.files) {
+    try {
+      check_one(path, check);
+    } catch (const std::bad_alloc&) {
+      add_error({path, path == "-" ? "standard input" : path, {}, {}, {too_little_memory()}},
+                ExitStatus::internal_fault);
+    }
+    if (report_.status == ExitStatus::interrupted) return;
+  }
+}
+
+void Gate::add_error(const ScenarioFile& file, ExitStatus status) {
+  add(findings_of_errors(file, status));
+  if (!arguments_.is_text()) return;
+  shown_.out.flush();  // so that on a terminal both streams come in order
+  shown_.error << problems_text(file.name, file.problems, file.text, shown_.error_style);
+}
+
+// What an interrupt left out must not look as if it had never been asked for.
+void Gate::add_interrupted_files() {
+  while (files_left() > 0) {
+    const std::string& path = given_.files[report_.files.size()];
+    add(findings_of_errors({path, path, {}, {}, {{{}, "", "It was not run, because of an interrupt.", ""}}},
+                           ExitStatus::interrupted));
+  }
+}
+
+void Gate::print_ending(const std::string& summary, ExitStatus without_baseline) {
+  const Style& style = shown_.out_style;
+  const bool is_all_skipped = report_.is_all_skipped() && report_.status != ExitStatus::all_met;
+  if (!is_single_file() && (!arguments_.quiet || is_all_skipped)) {
+    shown_.out << "\n"
+               << paragraph("", std::string(verdict_word(report_.status)) + ": " + summary, style.columns);
+  }
+  if (!baseline_) return;
+  if (!arguments_.quiet || !report_.baseline.regressions.empty() || report_.baseline.has_shrunk_margin)
+    shown_.out << baseline_text(report_, style);
+  if (report_.status == without_baseline) return;
+  if (report_.status == ExitStatus::all_met)
+    shown_.out << verdict_paragraph(report_.status, "nothing is worse than in the baseline.", style);
+  if (report_.status == ExitStatus::goal_missed)
+    shown_.out << verdict_paragraph(report_.status, "a result is worse than in the baseline.", style);
+  if (report_.status == ExitStatus::budget_ended)
+    shown_.out << verdict_paragraph(report_.status, "a search did not finish.", style);
+}
+
+std::string Gate::report_text(ReportKind kind) const {
+  switch (kind) {
+    case ReportKind::json:
+      return json_text(report_json(report_, arguments_.film));
+    case ReportKind::junit:
+      return junit_report(report_);
+    case ReportKind::markdown:
+      return markdown_report(report_);
+    case ReportKind::github:
+      return github_report(report_);
+    case ReportKind::csv:
+      return csv_report(report_);
+    case ReportKind::html:
+      break;
+  }
+  PageOptions options;
+  embed_engine(find_browser_files({}), options);
+  return html_report(report_, options);
+}
+
+void Gate::write_all_reports() {
+  std::vector<ReportTarget> targets = arguments_.reports;
+  // If a failure became its own baseline, a retry of the same CI job would pass.
+  const auto replaces_baseline = [this](const ReportTarget& target) {
+    return !report_file_conflict({target}, {baseline_->file}).empty();
+  };
+  if (baseline_ && report_.status != ExitStatus::all_met && std::erase_if(targets, replaces_baseline) > 0) {
+    shown_.error
+        << "ackboard: the baseline " << printable(baseline_->file)
+        << " was not replaced, because the check did not pass. To accept this result, write the report "
+           "without --baseline.\n";
+  }
+  for (const std::string& fault : write_reports(
+           targets, [this](ReportKind kind) { return report_text(kind); }, console_.out)) {
+    shown_.error << "ackboard: " << printable(fault) << "\n";
+    report_.status = worse(report_.status, ExitStatus::internal_fault);
+  }
+}
+
+ExitStatus Gate::finish() {
+  const std::string summary = files_summary(report_, given_.files.size());
+  add_interrupted_files();
+  const ExitStatus without_baseline = report_.status;
+  if (baseline_) {
+    compare_with(*baseline_, report_, arguments_.read.variants.empty());
+    if (arguments_.fails_on_regression) report_.status = status_since_baseline(report_);
+  }
+  if (arguments_.is_text()) {
+    print_ending(summary, without_baseline);
+  } else {
+    const bool is_single_search = report_.is_search() && is_single_file();
+    write_json(shown_.out,
+               is_single_search ? single_search_json(report_) : report_json(report_, arguments_.film));
+  }
+  shown_.out.flush();
+  write_all_reports();
+  return report_.status;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,82 @@
+// What `run` and `search` share as CI checks: files and folders, the summary, the baseline and the reports.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/input.hpp"
+#include "cli/progress.hpp"
+#include "cli/report_files.hpp"
+#include "verdict/baseline/baseline.hpp"
+#include "verdict/findings/findings.hpp"
+
+namespace ackboard {
+
+// The options that `run` and `search` share.
+struct GateArguments {
+  std::vector<std::string> files;   // of the command line: folders too
+  std::optional<std::string> text;  // of the only file, if it has been read already
+  ReadOptions read;
+  Format format = Format::text;
+  std::vector<ReportTarget> reports;
+  std::optional<std::string> baseline;  // an earlier JSON report of the same command
+  bool fails_on_regression = false;     // and on nothing that the baseline has too
+  bool quiet = false;
+  bool film = false;  // of `run`: add to the JSON what a page shows of each variant
+
+  [[nodiscard]] bool is_text() const { return format == Format::text; }
+};
+
+class Gate {
+ public:
+  // `command` is kRunCommand or kSearchCommand. All three arguments must outlive the gate.
+  Gate(std::string_view command, const GateArguments& arguments, Console& console);
+
+  // Reports what is wrong with the command line. Returns all_met if nothing is.
+  ExitStatus refusal();
+
+  // Reads each file and passes it to `check`, which must call add() or add_error() once. Stops at an
+  // interrupt. A file that is too large for this machine does not stop the others.
+  void check_each(const std::function<void(const ScenarioFile&)>& check);
+
+  void add(FileFindings file) { report_.add(std::move(file)); }
+  void add_error(const ScenarioFile& file, ExitStatus status);
+
+  // Prints the summary or the JSON, compares with the baseline, writes the reports, and returns the exit
+  // status.
+  ExitStatus finish();
+
+  // Where text for people goes: standard error, if a report takes standard output.
+  [[nodiscard]] Console& console() { return shown_; }
+  [[nodiscard]] Findings& report() { return report_; }
+  [[nodiscard]] std::size_t files_left() const { return given_.files.size() - report_.files.size(); }
+  [[nodiscard]] bool is_single_file() const { return given_.files.size() == 1 && !given_.has_folder; }
+  // Whether a file that passes gets only a line, because a folder may have many.
+  [[nodiscard]] bool is_in_lines() const { return given_.has_folder && !arguments_.quiet; }
+  // If false, add() needs only the name and the status of a file.
+  [[nodiscard]] bool wants_report() const;
+  [[nodiscard]] bool wants_page() const;
+
+ private:
+  void check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check);
+  [[nodiscard]] std::string report_text(ReportKind kind) const;
+  void add_interrupted_files();
+  void print_ending(const std::string& summary, ExitStatus without_baseline);
+  void write_all_reports();
+
+  const GateArguments& arguments_;
+  Console& console_;
+  Console shown_;
+  GivenFiles given_;
+  std::optional<Baseline> baseline_;
+  // Lasts from the first valid file until all is written. Before that there is no result to lose, so an
+  // interrupt ends the process, also while it waits for standard input.
+  std::optional<InterruptWatch> watch_;
+  Findings report_;
+};
+
+}  // namespace ackboard

@@ -1,0 +1,57 @@
+#include "cli/report_files.hpp"
+
+#include <algorithm>
+#include <ostream>
+
+#include "cli/log_guard.hpp"
+
+namespace ackboard {
+
+const std::vector<ReportFormat>& report_formats() {
+  static const std::vector<ReportFormat> formats = {
+      {ReportKind::json, "json", "all results, as docs/report.schema.json describes them"},
+      {ReportKind::junit, "junit", "test results for Jenkins, GitLab and others"},
+      {ReportKind::markdown, "markdown", "a pull-request comment or job summary"},
+      {ReportKind::github, "github", "annotations at the lines of violated goals", FileKind::report, true},
+      {ReportKind::csv, "csv", "a row for each measure of each variant"},
+      {ReportKind::html, "html", "a page that illustrates the first failure", FileKind::page},
+  };
+  return formats;
+}
+
+std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
+                                       const std::function<std::string(ReportKind)>& text_in,
+                                       std::ostream& out) {
+  std::vector<std::string> faults;
+  for (const ReportTarget& target : targets) {
+    const std::string text = text_in(target.format->id);
+    if (target.file == "-") {
+      if (target.format->id == ReportKind::github) {
+        LogGuard::write_commands(out, text);
+      } else {
+        out << text;
+      }
+      continue;
+    }
+    std::string fault = write_whole_file(target.file, text, target.format->kind);
+    if (!fault.empty()) faults.push_back(std::move(fault));
+  }
+  return faults;
+}
+
+bool fill_standard_output(const std::vector<ReportTarget>& targets) {
+  return std::any_of(targets.begin(), targets.end(), [](const ReportTarget& target) {
+    return target.file == "-" && !target.format->joins_text;
+  });
+}
+
+std::vector<std::string> why_reports_are_unwritable(const std::vector<ReportTarget>& targets) {
+  std::vector<std::string> faults;
+  for (const ReportTarget& target : targets) {
+    std::string fault = target.file == "-" ? "" : why_unwritable(target.file, target.format->kind);
+    if (!fault.empty()) faults.push_back(std::move(fault));
+  }
+  return faults;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,92 @@
+#include "cli/site.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+#include "io/files/whole_file.hpp"
+
+namespace ackboard {
+namespace {
+
+namespace fs = std::filesystem;
+
+BrowserFiles files_in(const fs::path& folder) {
+  std::error_code failed;
+  BrowserFiles files;
+  for (const char* name : {"runner", "engine"}) {
+    const bool is_there = fs::is_regular_file(folder / (std::string(name) + ".wasm"), failed);
+    if (is_there && files.engine.empty()) files.engine = name;
+  }
+  files.has_player = fs::is_regular_file(folder / "play.html", failed);
+  if (!files.engine.empty() || files.has_player) files.folder = folder;
+  return files;
+}
+
+// The player's page belongs to it; all others are somebody's own.
+bool is_copied(const fs::path& file) { return file.extension() != ".html" || file.filename() == "play.html"; }
+
+}  // namespace
+
+BrowserFiles find_browser_files(const fs::path& given) {
+  if (!given.empty()) return files_in(given);
+  std::error_code failed;
+  const fs::path program = fs::read_symlink("/proc/self/exe", failed).parent_path();
+  if (program.empty()) return {};
+  const BrowserFiles installed = files_in(program / "../share/ackboard/web");
+  return installed.folder.empty() ? files_in(program / "../web/site") : installed;
+}
+
+void embed_engine(const BrowserFiles& files, PageOptions& options) {
+  if (files.engine.empty()) return;
+  const fs::path binary = files.folder / (files.engine + ".wasm");
+  const std::optional<std::string> packed = read_whole_file(binary.string() + ".gz");
+  options.engine_module = read_whole_file(files.folder / (files.engine + ".js")).value_or("");
+  options.engine_binary = packed ? *packed : read_whole_file(binary).value_or("");
+}
+
+std::optional<PageError> check_page_file(const fs::path& file, FileKind kind) {
+  if (std::string message = why_unwritable(file, FileKind::own); !message.empty())
+    return PageError{ExitStatus::internal_fault, std::move(message)};
+  if (std::string message = why_unwritable(file, kind); !message.empty())
+    return PageError{ExitStatus::bad_input, std::move(message)};
+  return std::nullopt;
+}
+
+std::optional<PageError> write_page_file(const fs::path& file, std::string_view bytes, FileKind kind) {
+  if (auto error = check_page_file(file, kind)) return error;
+  std::string message = write_whole_file(file, bytes, kind);
+  if (message.empty()) return std::nullopt;
+  return PageError{ExitStatus::internal_fault, std::move(message)};
+}
+
+std::optional<PageError> check_ownership(const fs::path& file, bool is_ours) {
+  if (is_ours || !is_there(file)) return std::nullopt;
+  return PageError{ExitStatus::bad_input,
+                   file.string() + " exists and is not from a page of Ackboard; choose another folder."};
+}
+
+std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs::path& to, bool is_ours) {
+  std::vector<fs::path> names;
+  std::error_code failed;
+  for (const fs::directory_entry& entry : fs::directory_iterator(files.folder, failed)) {
+    if (entry.is_regular_file(failed) && is_copied(entry.path())) names.push_back(entry.path().filename());
+  }
+  std::sort(names.begin(), names.end());
+  // All is looked at before the first is written.
+  std::vector<std::pair<fs::path, std::string>> changed;
+  for (const fs::path& name : names) {
+    std::optional<std::string> bytes = read_whole_file(files.folder / name);
+    if (!bytes) return PageError{ExitStatus::bad_input, (files.folder / name).string() + " cannot be read."};
+    if (read_whole_file(to / name) == bytes) continue;
+    if (auto error = check_ownership(to / name, is_ours)) return error;
+    changed.emplace_back(to / name, std::move(*bytes));
+  }
+  for (const auto& [target, bytes] : changed) {
+    if (auto error = write_page_file(target, bytes, FileKind::own)) return error;
+  }
+  return std::nullopt;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,211 @@
+#include "io/import/yaml_reader.hpp"
+
+#include <yaml.h>
+
+#include <algorithm>
+#include <map>
+#include <new>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "io/document/syntax.hpp"
+#include "io/import/infrastructure.hpp"
+#include "io/text/quoted_text.hpp"
+
+namespace ackboard::infra {
+namespace {
+
+// A few lines of aliases can stand for gigabytes. CloudFormation itself accepts templates of 1 MB.
+constexpr std::size_t kMostExpandedBytes = std::size_t{256} << 20;
+
+Place place_of_mark(const yaml_mark_t& mark) {
+  return {static_cast<std::uint32_t>(mark.line + 1), static_cast<std::uint32_t>(mark.column + 1)};
+}
+
+std::string yaml_string(const yaml_char_t* text) {
+  return text == nullptr ? "" : reinterpret_cast<const char*>(text);
+}
+
+struct YamlEvent {
+  yaml_event_type_t type = YAML_NO_EVENT;
+  Place place;
+  std::string anchor, tag, text;
+  bool is_plain = false;
+};
+
+class YamlEvents {
+ public:
+  explicit YamlEvents(std::string_view text) : text_(text) {
+    if (yaml_parser_initialize(&parser_) == 0) throw std::bad_alloc();
+    yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
+  }
+  ~YamlEvents() { yaml_parser_delete(&parser_); }
+  YamlEvents(const YamlEvents&) = delete;
+  YamlEvents& operator=(const YamlEvents&) = delete;
+
+  YamlEvent next() {
+    yaml_event_t raw;
+    if (yaml_parser_parse(&parser_, &raw) == 0) fail();
+    YamlEvent event;
+    event.type = raw.type;
+    event.place = place_of_mark(raw.start_mark);
+    const auto take_names = [&event](const auto& data) {
+      event.anchor = yaml_string(data.anchor);
+      event.tag = yaml_string(data.tag);
+    };
+    if (raw.type == YAML_ALIAS_EVENT) event.text = yaml_string(raw.data.alias.anchor);
+    if (raw.type == YAML_SEQUENCE_START_EVENT) take_names(raw.data.sequence_start);
+    if (raw.type == YAML_MAPPING_START_EVENT) take_names(raw.data.mapping_start);
+    if (raw.type == YAML_SCALAR_EVENT) {
+      take_names(raw.data.scalar);
+      event.text.assign(reinterpret_cast<const char*>(raw.data.scalar.value), raw.data.scalar.length);
+      event.is_plain = raw.data.scalar.style == YAML_PLAIN_SCALAR_STYLE && event.tag.empty();
+    }
+    yaml_event_delete(&raw);
+    return event;
+  }
+
+ private:
+  [[noreturn]] void fail() const {
+    if (parser_.error == YAML_MEMORY_ERROR) throw std::bad_alloc();
+    Place place = place_of_mark(parser_.problem_mark);
+    if (parser_.error == YAML_READER_ERROR) {
+      TextCursor cursor(text_);
+      cursor.pass(parser_.problem_offset);
+      place = cursor.place();
+    }
+    std::string message = std::string("This is not valid YAML: ") + parser_.problem;
+    if (parser_.context != nullptr)
+      message += std::string(" ") + parser_.context + " that starts at " +
+                 place_text(place_of_mark(parser_.context_mark));
+    reject(place, "", message + ".");
+  }
+
+  std::string_view text_;
+  yaml_parser_t parser_{};
+};
+
+Node yaml_scalar(const YamlEvent& event) {
+  static const std::set<std::string_view> nulls{"", "~", "null", "Null", "NULL"},
+      trues{"true", "True", "TRUE"}, falses{"false", "False", "FALSE"};
+  if (event.is_plain && nulls.contains(event.text)) return {};
+  if (!event.is_plain || !(trues.contains(event.text) || falses.contains(event.text)))
+    return string_node(event.text);
+  Node node = empty_node(Node::Kind::boolean);
+  node.boolean = trues.contains(event.text);
+  return node;
+}
+
+// Turns the short form of an intrinsic function into its long form.
+Node with_tag(Node value, const std::string& tag) {
+  if (tag.size() < 2 || tag.front() != '!') return value;
+  const std::string name = tag.substr(1);
+  Node call = empty_node(Node::Kind::object);
+  const Place place = call.place = value.place;
+  call.members.push_back(
+      {name == "Ref" || name == "Condition" ? name : "Fn::" + name, place, std::move(value)});
+  return call;
+}
+
+class YamlReader {
+ public:
+  explicit YamlReader(std::string_view text) : events_(text) {}
+
+  Node read() {
+    Node root;
+    for (YamlEvent event = events_.next(); event.type != YAML_STREAM_END_EVENT; event = events_.next()) {
+      if (event.type != YAML_DOCUMENT_START_EVENT) continue;
+      Node document = read_value(events_.next(), 0);
+      if (document.kind == Node::Kind::null) continue;
+      if (root.kind != Node::Kind::null)
+        reject(event.place, "", "A second YAML document starts here; expected one template in a file.");
+      root = std::move(document);
+    }
+    return root;
+  }
+
+ private:
+  struct Anchored {
+    Node value;
+    std::size_t bytes = 0, height = 0;
+  };
+
+  void account(Place place, std::size_t bytes, std::size_t depth) {
+    bytes_ += bytes;
+    deepest_ = std::max(deepest_, depth);
+    if (depth > kDeepestNesting)
+      reject(place, "", "The document is nested deeper than the limit of 64 levels.");
+    if (bytes_ > kMostExpandedBytes)
+      reject(place, "", "With its aliases expanded, the document takes more than the limit of 256 MiB.");
+  }
+
+  Node read_value(const YamlEvent& event, std::size_t depth) {
+    if (event.type == YAML_ALIAS_EVENT) {
+      const auto found = anchors_.find(event.text);
+      if (found == anchors_.end()) reject(event.place, "", "This alias has no complete anchor before it.");
+      account(event.place, found->second.bytes, depth + found->second.height);
+      return found->second.value;
+    }
+    const std::size_t bytes_before = bytes_, deepest_before = std::exchange(deepest_, depth);
+    account(event.place, sizeof(Member) + event.text.size(), depth);
+    Node value = event.type == YAML_SCALAR_EVENT           ? yaml_scalar(event)
+                 : event.type == YAML_SEQUENCE_START_EVENT ? read_sequence(depth)
+                                                           : read_mapping(depth);
+    value.place = event.place;
+    value = with_tag(std::move(value), event.tag);
+    if (!event.anchor.empty()) anchors_[event.anchor] = {value, bytes_ - bytes_before, deepest_ - depth};
+    deepest_ = std::max(deepest_, deepest_before);
+    return value;
+  }
+
+  Node read_sequence(std::size_t depth) {
+    Node list = empty_node(Node::Kind::array);
+    for (YamlEvent event = events_.next(); event.type != YAML_SEQUENCE_END_EVENT; event = events_.next())
+      list.items.push_back(read_value(event, depth + 1));
+    return list;
+  }
+
+  Node read_mapping(std::size_t depth) {
+    Node object = empty_node(Node::Kind::object);
+    std::map<std::string, Place> keys;
+    std::vector<Node> merged;
+    for (YamlEvent event = events_.next(); event.type != YAML_MAPPING_END_EVENT; event = events_.next()) {
+      const Node key = read_value(event, depth + 1);
+      if (key.kind == Node::Kind::array || key.kind == Node::Kind::object)
+        reject(event.place, "",
+               "Expected a string as the key. If this file is a template for another tool, render it first.");
+      Node value = read_value(events_.next(), depth + 1);
+      if (event.is_plain && event.text == "<<") {
+        merged.insert(merged.end(), value.items.begin(), value.items.end());
+        if (value.kind != Node::Kind::array) merged.push_back(std::move(value));
+        continue;
+      }
+      const std::string name = scalar_text(&key);
+      if (const auto [first, is_new] = keys.try_emplace(name, event.place); !is_new)
+        reject(event.place, "",
+               "The key " + in_quotes(name) + " appears twice in this mapping, first at " +
+                   place_text(first->second) + "; remove one.");
+      object.members.push_back({name, event.place, std::move(value)});
+    }
+    for (const Node& source : merged) {
+      if (source.kind != Node::Kind::object)
+        reject(source.place, "", "Expected a mapping to merge with \"<<\".");
+      for (const Member& member : source.members) {
+        if (keys.try_emplace(member.name, member.place).second) object.members.push_back(member);
+      }
+    }
+    return object;
+  }
+
+  YamlEvents events_;
+  std::map<std::string, Anchored> anchors_;
+  std::size_t bytes_ = 0;    // that the document would take so far if no alias shared its value
+  std::size_t deepest_ = 0;  // the greatest depth within the value that is being read
+};
+
+}  // namespace
+
+Node read_yaml(std::string_view text) { return YamlReader(text).read(); }
+
+}  // namespace ackboard::infra

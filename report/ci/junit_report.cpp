@@ -1,0 +1,111 @@
+// A suite is a scenario and its variant, a case is a goal. Numbers of failures are counted by hand: readers
+// take them as they are.
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "io/text/quoted_text.hpp"
+#include "report/ci/ci_reports.hpp"
+
+namespace ackboard {
+namespace {
+
+// XML 1.0 has no way to write most control characters, and two others.
+std::string xml_text(std::string_view text) {
+  std::string shown;
+  for (std::string_view rest = text; !rest.empty();) {
+    const Character character = first_character(rest);
+    const std::string_view bytes = rest.substr(0, character.bytes);
+    rest.remove_prefix(character.bytes);
+    const char32_t code = character.code;
+    if (code == '&') {
+      shown += "&amp;";
+    } else if (code == '<') {
+      shown += "&lt;";
+    } else if (code == '>') {
+      shown += "&gt;";
+    } else if (code == '"') {
+      shown += "&quot;";
+    } else if (code == '\n') {
+      shown += "&#10;";
+    } else if (is_control(code) || code == 0xFFFE || code == 0xFFFF) {
+      shown += ' ';
+    } else {
+      shown += valid_utf8(bytes);
+    }
+  }
+  return shown;
+}
+
+std::string attribute(std::string_view name, std::string_view value) {
+  return " " + std::string(name) + "=\"" + xml_text(value) + "\"";
+}
+
+std::string case_text(const Check& check, std::string_view suite) {
+  const std::string head = "    <testcase" + attribute("classname", suite) + attribute("name", check.name);
+  if (check.passes()) return head + "/>\n";
+  const std::string element = check.is_unjudged() ? "error" : "failure";
+  return head + ">\n      <" + element + attribute("type", check.name) + attribute("message", check.message) +
+         ">" + xml_text(details_of(check)) + "</" + element + ">\n    </testcase>\n";
+}
+
+struct Totals {
+  std::size_t tests = 0, failures = 0, errors = 0;
+  void add(const Check& check) {
+    ++tests;
+    failures += std::size_t{!check.passes() && !check.is_unjudged()};
+    errors += std::size_t{check.is_unjudged()};
+  }
+  [[nodiscard]] std::string text() const {
+    return attribute("tests", std::to_string(tests)) + attribute("failures", std::to_string(failures)) +
+           attribute("errors", std::to_string(errors));
+  }
+};
+
+std::string suite_text(const std::string& file, const std::string& name, const std::vector<Check>& checks,
+                       Totals& all, const std::vector<std::string>& margins = {}) {
+  Totals totals;
+  std::string cases;
+  for (const Check& check : checks) {
+    totals.add(check);
+    all.add(check);
+    cases += case_text(check, name);
+  }
+  std::string output;
+  for (const std::string& margin : margins) output += printable(margin) + "\n";
+  if (!checks.empty()) output += checks.front().limits;
+  if (!output.empty()) cases += "    <system-out>" + xml_text(output) + "</system-out>\n";
+  return "  <testsuite" + attribute("name", name) + totals.text() + attribute("file", file) + ">\n" + cases +
+         "  </testsuite>\n";
+}
+
+}  // namespace
+
+std::string junit_report(const Findings& report) {
+  Totals all;
+  std::string suites;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      const std::string& title = variant.title;
+      // Of two cases with one name some readers show the first alone.
+      const auto namesakes =
+          std::count_if(report.files.begin(), report.files.end(),
+                        [&](const FileFindings& each) { return each.scenario == file.scenario; });
+      const std::string scenario = namesakes > 1 ? file.file : file.scenario;
+      const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
+      suites += suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all,
+                           margin_sentences(variant));
+    }
+    if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
+  }
+  if (report.status != ExitStatus::all_met && !report.baseline.lost_checks.empty()) {
+    std::vector<Check> lost;
+    for (const std::string& text : report.baseline.lost_checks)
+      lost.push_back({.name = text, .conclusion = Conclusion::fail, .message = "Regression in " + text});
+    suites += suite_text(report.baseline.file, "Baseline", lost, all);
+  }
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" + attribute("name", "ackboard") +
+         all.text() + ">\n" + suites + "</testsuites>\n";
+}
+
+}  // namespace ackboard

@@ -1,0 +1,236 @@
+// The pull-request comment: the verdict, each failure with its cause and fix, the baseline, and the limits.
+#include <string>
+#include <string_view>
+
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "report/ci/ci_reports.hpp"
+#include "report/ci/summary.hpp"
+#include "report/text/comparison.hpp"
+#include "verdict/run/run_words.hpp"
+
+namespace ackboard {
+namespace {
+
+// GitHub rejects a comment of more than 65,536 characters. Each section has its own allowance in bytes, so
+// that a long one cannot crowd out the others. The heading is clipped, and escaping grows text ninefold at
+// most.
+constexpr std::size_t kBytesOfFailures = 26'000, kBytesOfTables = 8'000, kBytesOfTried = 10'000;
+constexpr std::size_t kBytesOfMargins = kBytesOfTables;  // a search has margins and no tables
+constexpr std::size_t kBytesOfList = 4'000;  // of removed checks, of changed values, and of limits
+constexpr std::size_t kBytesOfHeadings = 8'000;
+static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfList + kBytesOfHeadings <
+              65'536);
+
+constexpr std::size_t kLongestShownName = 160, kLongestShownSentence = 800, kLongestShownCommand = 1'000;
+constexpr std::size_t kMostTableColumns = 8;
+
+std::string name_markdown(std::string_view name) {
+  return plain_markdown(cut_to_length(name, kLongestShownName));
+}
+
+std::string sentence_markdown(std::string_view text) {
+  return plain_markdown(cut_to_length(text, kLongestShownSentence));
+}
+
+// Takes whole entries for as long as they fit, and counts the rest.
+class Allowance {
+ public:
+  explicit Allowance(std::size_t bytes) : bytes_(bytes) {}
+
+  // Returns the entry if it fits, and otherwise nothing.
+  std::string take(const std::string& entry) {
+    if (entry.size() > bytes_) {
+      ++omitted_;
+      return {};
+    }
+    bytes_ -= entry.size();
+    return entry;
+  }
+
+  [[nodiscard]] std::string omitted_text(std::string_view noun) const {
+    if (omitted_ == 0) return {};
+    return "\nNot shown: " + counted(omitted_, noun) + ". The JSON report has all results.\n";
+  }
+
+ private:
+  std::size_t bytes_;
+  std::size_t omitted_ = 0;
+};
+
+// A fence that the text cannot end.
+std::string code_block(const std::string& text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return fence + "\n" + text + "\n" + fence + "\n";
+}
+
+std::string folded_markdown(const std::string& summary, const std::string& text) {
+  return "\n<details><summary>" + summary + "</summary>\n\n" + text + "\n</details>\n";
+}
+
+std::string table_row(const std::vector<std::string>& cells) {
+  std::string text = "|";
+  for (const std::string& cell : cells) text += " " + cell + " |";
+  return text + "\n";
+}
+
+std::string cell_markdown(const ComparisonCell& cell, const VariantResult& variant) {
+  const std::string value = name_markdown(cell.value);
+  const std::string goal = cell.goal.empty() ? "" : " (goal: " + name_markdown(cell.goal) + ")";
+  if (cell.verdict != "fail") return value + (cell.verdict.empty() ? "" : " pass") + goal;
+  return (variant.expect_miss ? value + " expected" : "❌ **" + value + "** fail") + goal;
+}
+
+// Of a file with many variants, the table has the first few that failed.
+std::string table_of(const FileFindings& file) {
+  ScenarioResult result;
+  const bool all_fit = file.subjects.size() <= kMostTableColumns;
+  for (const Subject& variant : file.subjects) {
+    if (result.variants.size() < kMostTableColumns && (all_fit || !is_fine(variant.verdict)))
+      result.variants.push_back(*variant.run);
+  }
+  if (result.variants.empty()) return {};
+  result.asked = result.variants.size();
+  result.show = file.run->result.show;
+  const Comparison comparison = comparison_of(result);
+  std::vector<std::string> head{"", "goal"};
+  for (const VariantResult& variant : result.variants)
+    head.push_back(name_markdown(variant.title()) + (variant.expect_miss ? " (expected to fail)" : ""));
+  std::string text = "\n" + table_row(head) + table_row(std::vector<std::string>(head.size(), "---"));
+  for (const ComparisonRow& each : comparison.rows) {
+    std::vector<std::string> cells{name_markdown(each.label), name_markdown(each.goal)};
+    for (std::size_t at = 0; at < each.cells.size(); ++at)
+      cells.push_back(cell_markdown(each.cells[at], result.variants[at]));
+    text += table_row(cells);
+  }
+  return text;
+}
+
+std::string failure_markdown(const Failure& failure) {
+  std::string text =
+      "\n**" + name_markdown(failure.subject) + ":** " + sentence_markdown(failure.what) + "\n";
+  if (!failure.notes.empty()) text += "\n";
+  for (const std::string& note : failure.notes) text += "- " + sentence_markdown(note) + "\n";
+  const bool has_command = !failure.replay.empty() && failure.replay.size() <= kLongestShownCommand;
+  return has_command ? text + "\n" + code_block(failure.replay) : text;
+}
+
+std::string failures_section(const Findings& report) {
+  Allowance failures(kBytesOfFailures), tables(kBytesOfTables);
+  std::string text;
+  for (const FileFindings& file : report.files) {
+    const std::string heading = "\n### " + name_markdown(file.name) + "\n";
+    std::string section;
+    for (const Failure& failure : failures_in(file))
+      section += failures.take((section.empty() ? heading : "") + failure_markdown(failure));
+    if (!section.empty()) text += section + (report.is_search() ? "" : tables.take(table_of(file)));
+  }
+  return text + failures.omitted_text("failure");
+}
+
+std::string list_markdown(const std::vector<std::string>& sentences, const std::string& prefix,
+                          std::string_view noun) {
+  Allowance allowance(kBytesOfList);
+  std::string text;
+  for (const std::string& sentence : sentences)
+    text += allowance.take("- " + prefix + sentence_markdown(sentence) + "\n");
+  return text + allowance.omitted_text(noun);
+}
+
+// A regression in a check is marked where its failure is described, and is only counted here.
+std::string baseline_section(const Findings& report) {
+  if (report.baseline.file.empty()) return {};
+  const std::vector<std::string>& moved = report.baseline.moved;
+  const auto not_run = report.baseline.not_run.size();
+  std::string text = "\n### Compared with the baseline: " + regressions_text(report) + "\n";
+  if (!report.baseline.lost_checks.empty())
+    text += "\n" + list_markdown(report.baseline.lost_checks, "❌ ", "regression");
+  if (report.baseline.regressions.size() > report.baseline.lost_checks.size())
+    text += "\nA failure above that is new or worse is marked as a regression.\n";
+  if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
+  if (moved.empty()) return text;
+  if (report.baseline.has_shrunk_margin)
+    return text + "\n" + counted(moved.size(), "value") + " changed:\n\n" +
+           list_markdown(moved, "In ", "value");
+  return text +
+         folded_markdown(counted(moved.size(), "value") + " changed", list_markdown(moved, "In ", "value"));
+}
+
+std::string tried_section(const Findings& report) {
+  constexpr std::size_t kMostOpenBytes = 1'500;
+  Allowance allowance(kBytesOfTried);
+  std::string text;
+  for (const FileFindings& file : report.files) {
+    const std::string heading = "- File " + name_markdown(file.name) + "\n";
+    std::string list;
+    for (const Subject& variant : file.subjects) {
+      list +=
+          allowance.take((list.empty() ? heading : "") + "  - " + sentence_markdown(variant.tried) + "\n");
+    }
+    text += list;
+  }
+  text += allowance.omitted_text("variant");
+  if (text.empty()) return {};
+  const bool is_open = report.status == ExitStatus::all_met && text.size() <= kMostOpenBytes;
+  return is_open ? "\n### What was tried\n\n" + text
+                 : folded_markdown("What was tried in " + counted(report.files.size(), "file"), text);
+}
+
+std::string margins_section(const Findings& report) {
+  Allowance allowance(kBytesOfMargins);
+  std::string text;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      std::string list;
+      for (const std::string& margin : margin_sentences(variant))
+        list += "  - " + sentence_markdown(margin) + "\n";
+      if (list.empty()) continue;
+      text += allowance.take("- " + name_markdown(file.name) + ", variant " +
+                             name_markdown(in_quotes(variant.title)) + "\n" + list);
+    }
+  }
+  text += allowance.omitted_text("variant");
+  return text.empty() ? text : "\n### Margins\n\n" + text;
+}
+
+// Only our own sentences keep their backticks, which mark commands.
+std::string limits_section(const Findings& report) {
+  Allowance allowance(kBytesOfList);
+  std::string text;
+  for (const std::string& limit : report_limits(report))
+    text += allowance.take(
+        "- " + (limit == kLimitOfRun || limit == kLimitOfRunBeforeSearch ? limit : sentence_markdown(limit)) +
+        "\n");
+  return text.empty() ? text : "\n### Limits and assumptions\n\n" + text;
+}
+
+}  // namespace
+
+// An empty comment breaks up a mention ("@"), an issue number ("#") and an address that would become a link.
+std::string plain_markdown(std::string_view text) {
+  std::string shown;
+  for (const char letter : printable(text)) {
+    if (letter == '&') {
+      shown += "&amp;";
+    } else if (letter == '<') {
+      shown += "&lt;";
+    } else if (letter == '@' || letter == '#') {
+      shown += std::string(1, letter) + "<!-- -->";
+    } else {
+      if ((letter == '/' && shown.ends_with(':')) || (letter == '.' && shown.ends_with("www")))
+        shown += "<!-- -->";
+      if (std::string_view("\\`*_[]|~$").find(letter) != std::string_view::npos) shown += '\\';
+      shown += letter;
+    }
+  }
+  return shown;
+}
+
+std::string markdown_report(const Findings& report) {
+  return "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
+         " Ackboard " + plain_markdown(report_headline(report)) + "\n" + failures_section(report) +
+         baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);
+}
+
+}  // namespace ackboard

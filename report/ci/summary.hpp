@@ -1,0 +1,37 @@
+// The sentences that the Markdown and HTML reports share: the verdict, each failure, and what was tested.
+// All of them are plain text, which each format must escape.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "verdict/findings/findings.hpp"
+
+namespace ackboard {
+
+// Printable text of at most `most` characters, followed by "..." if it was longer.
+std::string cut_to_length(std::string_view text, std::size_t most);
+
+// One line that names the most important failure: `FAIL: Duplicates 1 (goal: none) in a.json, variant "x"`.
+std::string report_headline(const Findings& report);
+
+// A variant that failed, or one error in a file that could not be run.
+struct Failure {
+  std::string subject;             // `Variant "No key"`, "Line 3"
+  std::string what;                // every check that failed
+  std::vector<std::string> notes;  // "Counterexample: ...", "Cause: ...", then "Fix: ..."
+  std::string replay;              // a command; may be empty
+};
+
+// A cause or a fix that several goals or variants of the file share is spelled out only once.
+std::vector<Failure> failures_in(const FileFindings& file);
+
+// Each limit of the files once. A limit that only some files have begins with their names.
+std::vector<std::string> limits_of_files(const Findings& report);
+
+// What the command assumed and did not test. Empty if no file could be run.
+std::vector<std::string> report_limits(const Findings& report);
+
+}  // namespace ackboard

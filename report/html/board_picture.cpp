@@ -1,0 +1,516 @@
+#include "report/html/board_picture.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "report/html/board_rows.hpp"
+#include "report/html/html.hpp"
+#include "report/html/sprites.hpp"
+#include "sim/queues/queue_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+// From the back to the front.
+enum Layer : int { kUnder, kStill, kSlips, kMoving, kPanel };
+
+constexpr double kPanelHeight = 64, kToken = 10.5;
+constexpr std::uint8_t kMostSlips = 3;
+
+std::string text_at(double x, double y, const std::string& classes, std::string_view text) {
+  return "<text x=\"" + short_number(x) + "\" y=\"" + short_number(y) + "\" class=\"" + classes + "\">" +
+         html_text(text) + "</text>";
+}
+
+// "0.601 s".
+std::string moment_text(Time at) {
+  return at.time_since_epoch() >= 100s ? rounded_text(at.time_since_epoch()) : clock_text(at);
+}
+
+std::string clipped(std::string_view text, std::size_t most) {
+  std::string shown;
+  std::size_t characters = 0;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::size_t bytes = std::max<std::size_t>(character_length(rest), 1);
+    if (++characters > most) return shown + "…";
+    shown += rest.substr(0, bytes);
+    rest.remove_prefix(bytes);
+  }
+  return shown;
+}
+
+std::string plural(std::size_t count, std::string_view noun) {
+  return rounded_text(Quantity::count, static_cast<std::int64_t>(count)) + " " + std::string(noun) +
+         (count == 1 ? "" : "s");
+}
+
+using Used = std::map<RowKey, std::uint8_t>;
+
+class PictureWriter {
+ public:
+  PictureWriter(std::size_t film, const BoardFilm& of, const Variant& variant, const StoryClock& clock,
+                const Used& used)
+      : film_(film),
+        of_(of),
+        variant_(variant),
+        board_(variant.board),
+        clock_(clock),
+        used_(used),
+        rows_(board_, used),
+        sprites_("b" + std::to_string(film) + "-", clock.length()) {}
+
+  BoardPicture write() {
+    add_stays();
+    for (const Trip& trip : of_.trips) add_trip(trip);
+    for (const Outage& outage : of_.outages) add_outage(outage);
+    add_counts();
+    add_panel();
+    const double height = panel_top() + kPanelHeight;
+    std::string svg = "<svg viewBox=\"0 0 328 " + short_number(height) + "\" role=\"img\" aria-label=\"" +
+                      html_text(description()) + "\">";
+    for (const Band& band : rows_.bands()) svg += band_markup(band);
+    svg += "<rect class=\"lane\" x=\"" + short_number(x_of(of_.followed) - 13) +
+           "\" y=\"33\" width=\"26\" height=\"" + short_number(panel_top() - 33) + "\"/>";
+    svg += sprites_.elements() + "</svg>";
+    return {std::move(svg), sprites_.rules()};
+  }
+
+ private:
+  // ---- places ----
+
+  [[nodiscard]] double x_of(JobId job) const {
+    const double pitch = of_.jobs > 1 ? std::min(52.0, (kColumnsTo - kColumnsFrom) / (of_.jobs - 1)) : 0;
+    return kColumnsFrom + pitch * static_cast<double>(index(job) - index(of_.first));
+  }
+  [[nodiscard]] double panel_top() const { return rows_.bottom() + 14; }
+  [[nodiscard]] std::uint8_t main_effect() const {
+    const std::vector<Effect>& effects = board_.effects_of(of_.followed);
+    for (std::size_t at = 0; at < effects.size(); ++at) {
+      if (effects[at].is_charge()) return static_cast<std::uint8_t>(at);
+    }
+    return 0;
+  }
+  [[nodiscard]] double u(const FilmMoment& moment) const { return clock_.at(film_, moment); }
+  [[nodiscard]] std::string star(JobId job) const { return job == of_.followed ? " star" : ""; }
+
+  // ---- signs ----
+
+  // Its number, smaller where it is a long one: the columns stand close.
+  [[nodiscard]] std::string number(JobId job) const {
+    const std::string digits = std::to_string(job_number(job));
+    return text_at(x_of(job), 4,
+                   digits.size() < 3   ? ""
+                   : digits.size() < 4 ? "long"
+                   : digits.size() < 5 ? "longer"
+                                       : "longest",
+                   digits);
+  }
+  [[nodiscard]] std::string token(JobId job) const {
+    return "<use href=\"#tk\" x=\"" + short_number(x_of(job)) + "\"/>" + number(job);
+  }
+  [[nodiscard]] std::string sign(const char* name, JobId job) const {
+    return "<use href=\"#" + std::string(name) + "\" x=\"" + short_number(x_of(job)) + "\"/>";
+  }
+
+  // ---- what stands ----
+
+  void add_stays() {
+    std::map<std::pair<JobId, std::uint8_t>, std::uint8_t> slips;
+    for (std::size_t at = 0; at < of_.stays.size(); ++at) {
+      const Stay& stay = of_.stays[at];
+      const RowKey key = BoardRows::key_of(board_, stay);
+      const double y = rows_.y_of(key, stay.part), from = u(stay.from), to = u(stay.to);
+      switch (stay.stand) {
+        case Stand::queued:
+        case Stand::handed_out:
+          add_token(stay, y - pile(at), from, to, stay.stand == Stand::queued ? "token" : "token copy");
+          break;
+        case Stand::forgotten:
+          sprites_.add(kStill, "dot", sign("dt", stay.job), {from, to, y, y});
+          break;
+        case Stand::gone:
+          sprites_.add(kStill, "cross", sign("xx", stay.job), {from, to, y, y});
+          break;
+        case Stand::set_aside:
+          add_token(stay, y, from, to, "token aside");
+          break;
+        case Stand::told_failed:
+          sprites_.add(kStill, "cross", sign("xx", stay.job), {from, to, y, y});
+          break;
+        case Stand::waiting:
+          add_token(stay, y - pile(at), from, to, "token");
+          break;
+        case Stand::working:
+          add_token(stay, y - pile(at), from, to, "token");
+          add_work(stay, y + 13, from, to);
+          break;
+        case Stand::noted:
+          sprites_.add(kStill, stay.is_pencil ? "id pencil" : "id", number(stay.job), {from, to, y, y});
+          break;
+        case Stand::known:
+          sprites_.add(kStill, "ring", sign("rg", stay.job),
+                       {from, std::min(from + 2.2, clock_.length()), y, y});
+          break;
+        case Stand::done: {
+          std::uint8_t& ink = slips[{stay.job, stay.which}];
+          add_slip(stay, y, ink, from, to);
+          if (!stay.is_pencil) ++ink;
+          break;
+        }
+      }
+    }
+  }
+
+  // Several of one job in one place lie a little beside each other.
+  [[nodiscard]] double pile(std::size_t at) const {
+    const Stay& stay = of_.stays[at];
+    const RowKey key = BoardRows::key_of(board_, stay);
+    double below = 0;
+    for (std::size_t other = 0; other < at; ++other) {
+      const Stay& each = of_.stays[other];
+      if (each.job != stay.job || (each.message == stay.message && each.delivery == stay.delivery)) continue;
+      if (each.stand == Stand::forgotten || each.stand == Stand::gone) continue;
+      if (is_before(stay.from, each.to) && BoardRows::key_of(board_, each) == key) below += 4;
+    }
+    return std::min(below, 8.0);
+  }
+
+  void add_token(const Stay& stay, double y, double from, double to, const std::string& classes) {
+    sprites_.add(kStill, classes + star(stay.job), token(stay.job), {from, to, y, y});
+  }
+
+  void add_work(const Stay& stay, double y, double from, double to) {
+    // A repeat that is recognized takes no time.
+    if (stay.to.at == stay.from.at) return;
+    const std::string left = short_number(x_of(stay.job) - kToken);
+    sprites_.add(kStill, "bar", "<rect x=\"" + left + "\" width=\"21\" height=\"2.5\" rx=\"1\"/>",
+                 {from, to, y, y, true});
+  }
+
+  void add_slip(const Stay& stay, double y, std::uint8_t below, double from, double to) {
+    if (below >= kMostSlips) return;
+    const bool is_charge = board_.effects_of(stay.job)[stay.which].is_charge();
+    const std::string x = short_number(x_of(stay.job));
+    const std::string markup = "<use href=\"#sl\" x=\"" + x + "\"/><text x=\"" + x + "\" y=\"14.5\">" +
+                               (is_charge ? "$" : "✓") + "</text>";
+    std::string classes = "slip" + star(stay.job);
+    if (stay.is_pencil) classes += " pencil";
+    if (stay.is_again) classes += " twice";
+    const double at = y + 21.0 * below, rolled = std::min(from + 0.35, to);
+    sprites_.add(kSlips, classes, markup, {from, rolled, at - 6, at});
+    sprites_.add(kSlips, classes, markup, {rolled, to, at, at});
+  }
+
+  // ---- what is on its way ----
+
+  void add_trip(const Trip& trip) {
+    const bool is_answer = trip.kind == Crossing::confirm || trip.kind == Crossing::acknowledgment ||
+                           trip.kind == Crossing::answer;
+    // Of what is usual, little is to be seen but the messages.
+    if (trip.kind == Crossing::confirm && !trip.is_lost) return;
+    const bool is_asking = trip.kind == Crossing::request || trip.kind == Crossing::answer;
+    if (is_asking && trip.job != of_.followed) return;
+    const Link& link = board_.links[index(trip.link)];
+    const Band& one = rows_.band_of(link.from);
+    const Band& other = rows_.band_of(link.to);
+    const Band& upper = one.top < other.top ? one : other;
+    const Band& lower = one.top < other.top ? other : one;
+    const double above = upper.bottom - 10, below = lower.top + 12;
+    const double from = u(trip.from), to = std::min(u(trip.to), clock_.length());
+    const double gap = lower.top - lower.gap / 2;
+    // A worker can stand below the database that it shares with another.
+    const bool goes_up = is_answer != (link.talk == Talk::asking && one.top > other.top);
+    const double start = goes_up ? below : above, end = trip.is_lost ? gap : goes_up ? above : below;
+    const bool is_message = trip.kind == Crossing::publish || trip.kind == Crossing::delivery;
+    const std::string x = short_number(x_of(trip.job));
+    const std::string tail = goes_up ? "<path class=\"trail\" d=\"M" + x + " 10v12\"/>"
+                                     : "<path class=\"trail\" d=\"M" + x + " -12v-12\"/>";
+    const char* look = is_message ? "token" : is_answer ? "ack" : "ask";
+    sprites_.add(kMoving, "fly " + std::string(look) + star(trip.job),
+                 tail + (is_message ? token(trip.job) : sign(is_answer ? "ak" : "qu", trip.job)),
+                 {from, to, start, end});
+    if (trip.is_lost) add_loss(trip, to, gap);
+  }
+
+  void add_loss(const Trip& trip, double from, double y) {
+    sprites_.add(kUnder, "lost", sign("ls", trip.job), {from, clock_.length(), y, y});
+    if (trip.job != of_.followed) return;
+    const double x = x_of(trip.job);
+    const bool is_right = x > 190;
+    sprites_.add(kUnder, is_right ? "alarm end" : "alarm",
+                 text_at(is_right ? x - 15 : x + 15, 4, "",
+                         std::string(name_of(trip.kind)) + (trip.is_ignored ? " ignored" : " lost")),
+                 {from, std::min(from + 2.6, clock_.length()), y, y});
+  }
+
+  void add_outage(const Outage& outage) {
+    const double from = u(outage.from), to = outage.to == kFilmEnd ? clock_.length() : u(outage.to);
+    if (outage.link == kNoLink) {
+      const Band& band = rows_.band_of(outage.part);
+      sprites_.add(kUnder, "down",
+                   "<rect x=\".5\" y=\".5\" width=\"327\" height=\"" +
+                       short_number(band.bottom - band.top - 1) + "\" rx=\"9\"/>" +
+                       text_at(316, 22, "end", outage.is_frozen ? "frozen" : "crashed"),
+                   {from, std::max(to, std::min(from + 1.5, clock_.length())), band.top, band.top});
+      return;
+    }
+    const Link& link = board_.links[index(outage.link)];
+    const Band& one = rows_.band_of(link.from);
+    const Band& other = rows_.band_of(link.to);
+    const Band& lower = one.top < other.top ? other : one;
+    sprites_.add(kUnder, "cut", wires(lower.gap), {from, to, lower.top - lower.gap, lower.top - lower.gap});
+  }
+
+  // ---- what does not move ----
+
+  static std::string wires(double height) {
+    const std::string down = "v" + short_number(height);
+    return "<path d=\"M62.5 0" + down + "M318.5 0" + down + "\"/>";
+  }
+
+  [[nodiscard]] std::string band_markup(const Band& band) const {
+    const Part& part = board_.parts[index(band.part)];
+    std::string svg;
+    if (!band.protocol.empty()) {
+      svg += text_at(12, band.top - band.gap / 2 + 4, "small", band.protocol);
+      const std::string top = short_number(band.top - band.gap);
+      if (band.is_wired)
+        svg += "<g class=\"wire\" transform=\"translate(0 " + top + ")\">" + wires(band.gap) + "</g>";
+    }
+    svg += "<rect class=\"box\" x=\".5\" y=\"" + short_number(band.top + 0.5) + "\" width=\"327\" height=\"" +
+           short_number(band.bottom - band.top - 1) + "\" rx=\"9\"/>";
+    svg += title_markup(band, part);
+    for (const auto& [key, y] : rows_.rows()) {
+      if (key.part == part.drafted) svg += row_markup(key, y);
+    }
+    return svg;
+  }
+
+  [[nodiscard]] std::string title_markup(const Band& band, const Part& part) const {
+    PartTitle title = title_of(board_, band.part);
+    const auto replicas = std::count_if(board_.parts.begin(), board_.parts.end(), [&](const Part& each) {
+      return PartId{each.first_replica} == band.part;
+    });
+    if (replicas > 1) title.size = std::to_string(replicas) + " × " + title.size;
+    if (part.role == Role::publisher) title.size = plural(part.jobs, job_noun(board_));
+    if (part.role == Role::broker && part.queue_kind->is_sender) title.size = {};  // it is not our machine
+    const std::string name = clipped(title.name, 22);
+    const bool fits = name.size() * 8 + title.kind.size() * 6 + title.size.size() * 6 < 290;
+    std::string svg = "<text x=\"12\" y=\"" + short_number(band.top + 22) + "\"><tspan class=\"name\">" +
+                      html_text(name) + "</tspan>";
+    if (!title.kind.empty() && fits)
+      svg += "<tspan class=\"small\" dx=\"7\">" + html_text(title.kind) + "</tspan>";
+    return svg + "</text>" + text_at(316, band.top + 22, "small end", title.size);
+  }
+
+  [[nodiscard]] bool has_claims(const std::string& store) const {
+    return std::any_of(board_.parts.begin(), board_.parts.end(), [&](const Part& part) {
+      return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& step) {
+        return step.role == StepRole::custom &&
+               board_.parts[index(board_.key_spaces[step.key_space].keeper)].drafted == store;
+      });
+    });
+  }
+
+  [[nodiscard]] std::string row_label(const RowKey& key) const {
+    switch (key.shelf) {
+      case Shelf::told_failed:
+        return "failed";
+      case Shelf::queue: {
+        const std::string& name = board_.queues[key.which].name;
+        return name.empty() ? "queue" : clipped(name, 8);
+      }
+      case Shelf::set_aside:
+        return "set aside";
+      case Shelf::work: {
+        const bool is_one = used_.count({key.part, Shelf::work, 1}) == 0;
+        return is_one ? "work" : "work " + std::to_string(key.which + 1);
+      }
+      case Shelf::record:
+        return has_claims(key.part) ? "claim" : "record";
+      case Shelf::effect: {
+        const Effect& effect = board_.effects_of(of_.followed)[key.which];
+        return effect.is_charge() ? "charges" : clipped(effect.name, 8);
+      }
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string row_markup(const RowKey& key, double y) const {
+    const bool is_effect = key.shelf == Shelf::effect;
+    if (is_effect && key.which >= board_.effects_of(of_.followed).size()) return {};
+    std::string svg = text_at(12, y + (is_effect ? 15 : 4), "small", row_label(key));
+    const bool is_noted = std::any_of(of_.stays.begin(), of_.stays.end(), [&](const Stay& stay) {
+      return BoardRows::key_of(board_, stay) == key;
+    });
+    if (key.shelf == Shelf::record && !is_noted)
+      svg += text_at(kColumnsFrom - 10, y + 4, "small", "nothing is kept");
+    return svg;
+  }
+
+  // ---- sums ----
+
+  // "5 charges for 4 payments", below the slips of each effect.
+  void add_counts() {
+    for (const auto& [key, y] : rows_.rows()) {
+      if (key.shelf != Shelf::effect) continue;
+      std::size_t effects = 0, jobs = 0;
+      double since = 0;
+      std::string words = "none yet", classes = "small";
+      const double below = y + 23.0 * used_.at(key) + 12;
+      const auto add = [&](double until) {
+        sprites_.add(kStill, classes, text_at(12, 0, "", words), {since, until, below, below});
+        since = until;
+      };
+      for (const Stay& stay : of_.stays) {
+        if (stay.stand != Stand::done || stay.is_pencil || !(BoardRows::key_of(board_, stay) == key))
+          continue;
+        if (u(stay.from) > since) add(u(stay.from));
+        ++effects;
+        if (!stay.is_again) ++jobs;
+        words = std::to_string(effects) + " for " + plural(jobs, job_noun(board_));
+        classes = effects > jobs ? "count bad" : "count";
+      }
+      add(clock_.length());
+    }
+  }
+
+  // As wide as there is room for.
+  static std::string sum_class(const std::string& title) {
+    return title.size() < 17 ? "sum" : title.size() < 23 ? "sum tight" : "sum tightest";
+  }
+
+  struct State {
+    double from = 0;
+    std::string title, text, sum;
+    bool is_bad = false;
+  };
+
+  // What became of the job that is followed, step by step.
+  [[nodiscard]] std::vector<State> states() const {
+    const std::string number = std::to_string(job_number(of_.followed));
+    const std::vector<Effect>& effects = board_.effects_of(of_.followed);
+    const bool charges = job_noun(board_) == "payment";
+    const std::string who = charges ? "Card " + number : "Job " + number;
+    const std::string done = charges           ? "charged"
+                             : effects.empty() ? "done"
+                                               : std::string(effects[main_effect()].done);
+    std::vector<State> states{{0, who + " not " + done + " yet", "", "0×"}};
+    std::size_t times = 0;
+    std::string at;
+    for (const Stay& stay : of_.stays) {
+      if (stay.job != of_.followed || stay.stand != Stand::done || stay.is_pencil ||
+          stay.which != main_effect())
+        continue;
+      at += (times == 0 ? "at " : " and again at ") + moment_text(stay.from.at);
+      ++times;
+      if (times > 2) at = "the last time at " + moment_text(stay.from.at);
+      states.push_back({u(stay.from), who + " " + done + " " + how_often(times), at,
+                        std::to_string(times) + "×", times > 1});
+    }
+    for (const FilmStep& step : of_.story) {
+      if (!step.is_bad || step.what == What::applied_again) continue;
+      const std::string missing = missing_effects();
+      const bool is_lost =
+          !missing.empty() && step.what != What::dead_lettered && step.what != What::told_failed;
+      State state{u(step.at), is_lost ? missing : step.title, "at " + moment_text(step.at.at), "", true};
+      if (step.what == What::overwrote) state.title = "Newer version lost";
+      for (const State& each : states) {
+        if (each.from <= state.from) state.sum = each.sum;
+      }
+      states.push_back(state);
+    }
+    std::stable_sort(states.begin(), states.end(),
+                     [](const State& one, const State& other) { return one.from < other.from; });
+    return states;
+  }
+
+  // "Job 1: no parcel", "Payment 7 is lost": of what it is to have and never gets; else empty.
+  [[nodiscard]] std::string missing_effects() const {
+    const std::string noun = job_noun(board_) == "payment" ? "Payment " : "Job ";
+    const std::string who = noun + std::to_string(job_number(of_.followed));
+    const std::vector<Effect>& effects = board_.effects_of(of_.followed);
+    std::vector<std::string> missing;
+    for (std::size_t at = 0; at < effects.size(); ++at) {
+      const bool is_there = std::any_of(of_.stays.begin(), of_.stays.end(), [&](const Stay& stay) {
+        return stay.job == of_.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == at;
+      });
+      if (!is_there) missing.push_back(effects[at].name);
+    }
+    if (missing.empty()) return {};
+    return missing.size() == effects.size() ? who + " is lost" : who + ": no " + listed(missing);
+  }
+
+  void add_panel() {
+    const double y = panel_top();
+    const std::vector<State> all = states();
+    const std::string number = std::to_string(job_number(of_.followed));
+    for (std::size_t at = 0; at < all.size(); ++at) {
+      const State& state = all[at];
+      const double until = at + 1 < all.size() ? all[at + 1].from : clock_.length();
+      std::string markup =
+          "<rect class=\"box\" x=\".5\" y=\".5\" width=\"327\" height=\"63\" rx=\"9\"/>" +
+          std::string(job_noun(board_) == "payment" ? "<use href=\"#cd\"/>" : "<use href=\"#jb\"/>") +
+          text_at(71, 47, "no", number) +
+          text_at(92, state.text.empty() ? 37 : 29, sum_class(state.title), clipped(state.title, 28)) +
+          text_at(316, 41, "times end", state.sum);
+      if (!state.text.empty()) markup += text_at(92, 47, "small", state.text);
+      sprites_.add(kPanel, state.is_bad ? "card bad" : "card", markup, {state.from, until, y, y});
+    }
+  }
+
+  // For those who cannot see it.
+  [[nodiscard]] std::string description() const {
+    std::vector<std::string> parts;
+    for (const Band& band : rows_.bands()) parts.push_back(title_of(board_, band.part).name);
+    const State last = states().back();
+    return variant_.label + ": " + listed(parts) + ". " + last.title +
+           (last.text.empty() ? "" : ", " + last.text) + ".";
+  }
+
+  std::size_t film_;
+  const BoardFilm& of_;
+  const Variant& variant_;
+  const Board& board_;
+  const StoryClock& clock_;
+  const Used& used_;
+  BoardRows rows_;
+  Sprites sprites_;
+};
+
+// All pictures have the same rows, each as high as the one that needs most.
+Used rows_used(const std::vector<BoardFilm>& films, const std::vector<const Variant*>& variants) {
+  Used used;
+  for (std::size_t film = 0; film < films.size(); ++film) {
+    const Board& board = variants[film]->board;
+    std::map<std::pair<RowKey, JobId>, std::uint8_t> slips;
+    for (const Part& part : board.parts) {
+      if (part.role == Role::consumer && part.drafted == part.name) used[{part.drafted, Shelf::work, 0}] = 1;
+    }
+    for (const Stay& stay : films[film].stays) {
+      const RowKey key = BoardRows::key_of(board, stay);
+      std::uint8_t& most = used[key];
+      most = std::max<std::uint8_t>(most, 1);
+      if (stay.stand != Stand::done || stay.is_pencil) continue;
+      const std::uint8_t here = ++slips[{key, stay.job}];
+      most = std::max(most, std::min(here, kMostSlips));
+    }
+  }
+  return used;
+}
+
+}  // namespace
+
+std::vector<BoardPicture> pictures_of(const std::vector<BoardFilm>& films,
+                                      const std::vector<const Variant*>& variants, const StoryClock& clock) {
+  const Used used = rows_used(films, variants);
+  std::vector<BoardPicture> pictures;
+  for (std::size_t film = 0; film < films.size(); ++film)
+    pictures.push_back(PictureWriter(film, films[film], *variants[film], clock, used).write());
+  return pictures;
+}
+
+}  // namespace ackboard

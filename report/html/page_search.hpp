@@ -1,0 +1,17 @@
+// The section of a page that says what a search of single faults found.
+#pragma once
+
+#include <string>
+
+#include "io/scenario/scenario.hpp"
+#include "verdict/run/scenario_run.hpp"
+
+namespace ackboard {
+
+// Searches each variant that passes its run, and returns one block of HTML for each. The work is bounded by
+// counts and not by a clock, so the page is the same on every machine. For a variant that is too large, the
+// block gives the command instead; `file` and `read` are its arguments.
+std::string search_section_html(const Scenario& scenario, const ScenarioResult& result,
+                                const std::string& file, const ReadOptions& read);
+
+}  // namespace ackboard

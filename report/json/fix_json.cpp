@@ -1,0 +1,82 @@
+#include "report/json/fix_json.hpp"
+
+#include "report/json/search_json.hpp"
+
+namespace ackboard {
+namespace {
+
+Json measure_names_json(const MeasureList& measures) {
+  Json names = Json::array();
+  for (const MeasureKind* measure : measures) names.push_back(measure != nullptr ? measure->name : "settled");
+  return names;
+}
+
+Json changes_json(const Repair& repair) {
+  Json changes = Json::array();
+  for (const Remedy& change : repair.changes)
+    changes.push_back({{"part", change.part}, {"reason", change.reason}});
+  return changes;
+}
+
+Json closest_json(const std::optional<Repair>& closest) {
+  if (!closest) return nullptr;
+  return {{"changes", changes_json(*closest)}, {"violated", measure_names_json(closest->screening.violated)}};
+}
+
+Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
+  const Repair& repair = *shown.repair;
+  const JudgedSearch& search = repair.screening.search;
+  Json costs = Json::object();
+  for (const CostChange& cost : shown.costs) {
+    costs[std::string(cost.measure->name)] = {{"before", amount_json(cost.measure->unit, cost.before)},
+                                              {"after", amount_json(cost.measure->unit, cost.after)}};
+  }
+  return {{"edits", repair.size},
+          {"changes", changes_json(repair)},
+          {"diff", shown.diff},
+          {"schedules", search.result.schedules() + search.result.timings.safe},
+          {"margins", margins_json(search.margins, repair.design.searched.board, options)},
+          {"cost", std::move(costs)}};
+}
+
+Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
+  static constexpr const char* kOutcomes[] = {"passes",       "repaired", "impossible", "not_found",
+                                              "inconclusive", "stopped",  "error"};
+  const RepairReport& report = fix.report;
+  Json repairs = Json::array(), choices = Json::object();
+  for (const ShownRepair& repair : fix.repairs) repairs.push_back(repair_json(repair, options));
+  for (std::size_t at = 0; at < fix.choices.size(); ++at) {
+    choices[report.choices[at].is_at_most_once ? "at_most_once" : "at_least_once"] =
+        repair_json(fix.choices[at], options);
+  }
+  return {{"name", fix.variant->name},
+          {"outcome", kOutcomes[static_cast<std::size_t>(report.outcome)]},
+          {"violated", measure_names_json(report.violated)},
+          {"repairs", std::move(repairs)},
+          {"still_violated_by_own_faults", measure_names_json(report.violated_by_own_faults)},
+          {"obstacles", report.obstacles},
+          {"choices", std::move(choices)},
+          {"closest", closest_json(report.closest)},
+          {"doubts", report.doubts},
+          {"designs_tried", report.designs_tried},
+          {"unconfirmed", report.unconfirmed}};
+}
+
+}  // namespace
+
+Json fix_json(const ScenarioFix& fix) {
+  Json variants = Json::array();
+  for (const VariantFix& each : fix.variants) variants.push_back(variant_fix_json(each, fix.options));
+  return {{"schema_version", kSchemaVersion},
+          {"engine", kEngine},
+          {"command", "fix"},
+          {"file", fix.file},
+          {"scenario", fix.name},
+          {"seed", fix.options.seed},
+          {"faults", fix.options.most_faults},
+          {"status", static_cast<int>(fix.status)},
+          {"variants", std::move(variants)},
+          {"written", fix.written.empty() ? Json() : Json(fix.written)}};
+}
+
+}  // namespace ackboard

@@ -1,0 +1,161 @@
+#include "report/level/answer.hpp"
+
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "levels/level/board_code.hpp"
+#include "report/json/run_json.hpp"
+#include "report/level/level_output.hpp"
+#include "report/text/comparison.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+
+namespace {
+
+std::string table_text(const AnswerResult& result, const Style& style) {
+  ScenarioResult scenario{result.level->name, {}, result.level->seed, 1, {}};
+  VariantResult variant;
+  variant.name = "Your board";
+  variant.report = result.judgement.report;
+  scenario.variants.push_back(std::move(variant));
+  return comparison_text(comparison_of(scenario), style);
+}
+
+std::string changes_text(const AnswerResult& result, const Style& style) {
+  const std::vector<std::string> words = change_words(*result.level, result.answer.changes);
+  if (words.empty()) return paragraph("", "You changed nothing.", style.columns);
+  std::string text = "Your changes:\n";
+  for (const std::string& each : words) text += paragraph("  ", printable(each), style.columns);
+  return text;
+}
+
+std::string goals_words(const AnswerResult& result) {
+  if (!result.judgement.report.met) return "Your board fails a goal";
+  if (result.judgement.stars[Star::goals]) return "Your board meets all goals";
+  std::string words = dodged_words(*result.answer.variant, result.judgement.dodged);
+  words.pop_back();  // its point
+  return words;
+}
+
+std::uint64_t single_faults_tried(const SearchResult& result) {
+  return result.depths.size() > 1 ? result.depths[1].schedules : 0;
+}
+
+std::string faults_words(const AnswerResult& result) {
+  const VariantSearch* faults = result.faults();
+  if (faults == nullptr) return "Not tested, because this star needs the first one";
+  if (!faults->broken.empty()) return "One additional fault violates a goal";
+  if (!holds(faults->result)) return "The fault search did not finish";
+  return "Your board meets them under all " + number_text(single_faults_tried(faults->result)) +
+         " single faults";
+}
+
+std::string par_words(const AnswerResult& result) {
+  const Judgement& judgement = result.judgement;
+  const Par& par = result.level->lesson.par;
+  std::string text =
+      par.steps ? counted(judgement.steps, "step") + " (goal: at most " + std::to_string(*par.steps) + ')'
+                : "";
+  for (const Goal& goal : par.goals) {
+    text += (text.empty() ? "" : "; ") + std::string(goal.measure->label) + ": " +
+            measure_text(goal, judged(goal, judgement.report).value) + " (goal: " + goal_phrase(goal) + ')';
+  }
+  if (result.level->lesson.is_first_format)
+    return judgement.stars[Star::goals] ? text : text + ". This star needs the first one";
+  return judgement.stars[Star::faults] ? text : text + ". This star needs the first two";
+}
+
+std::string star_text(const AnswerResult& result, Star star, const std::string& words, const Style& style) {
+  const bool won = result.judgement.stars[star];
+  return inked(style, won ? Ink::green : Ink::yellow,
+               paragraph(std::string(won ? "  * " : "  - ") + padded(std::string(name_of(star)), 8),
+                         words + '.', style.columns));
+}
+
+std::string broken_text(const BrokenGoal& broken, const AnswerResult& result, const Style& style) {
+  const Board& board = result.answer.variant->board;
+  std::string text = "\n" + paragraph("", missed_words(broken, board, result.search), style.columns);
+  for (const std::string& fault : broken.faults) text += paragraph("  - ", fault, style.columns);
+  for (const std::string& cause : broken.causes) text += paragraph("  ", printable(cause), style.columns);
+  return text;
+}
+
+}  // namespace
+
+std::string answer_text(const AnswerResult& result, const Style& style) {
+  const Level& level = *result.level;
+  const std::size_t stars = result.judgement.stars.count();
+  std::string text =
+      inked(style, Ink::bold,
+            paragraph("",
+                      std::string(verdict_word(status_of(result))) + ": " + counted(stars, "star") + " of " +
+                          std::to_string(kStars) + " on " + (level.is_retired ? "the retired level " : "") +
+                          level.lesson.title + " (" + level.name + ").",
+                      style.columns));
+  text += star_text(result, Star::goals, goals_words(result), style);
+  text += star_text(result, Star::faults, faults_words(result), style);
+  text += star_text(result, Star::par, par_words(result), style);
+  for (const BrokenGoal& missed : result.missed) text += broken_text(missed, result, style);
+  if (const VariantSearch* faults = result.faults()) {
+    for (const BrokenGoal& broken : faults->broken) text += broken_text(broken, result, style);
+  }
+  text += "\n" + changes_text(result, style) + "\n" + table_text(result, style);
+  if (stars < kStars) text += "\nFor a hint: ackboard levels show " + level.name + " --hint 1\n";
+  return text;
+}
+
+namespace {
+
+Json goals_with_units(const RunReport& report) {
+  Json goals = Json::array();
+  for (const GoalResult& result : report.goals) {
+    goals.push_back(goal_json(result));
+    goals.back()["unit"] = unit_name(*result.goal.measure);
+  }
+  return goals;
+}
+
+Json broken_json(const BrokenGoal& broken) {
+  return {{"measure", broken.goal ? Json(broken.goal->measure->name) : Json()},
+          {"faults", broken.faults},
+          {"causes", broken.causes}};
+}
+
+Json faults_json(const VariantSearch& search) {
+  Json breaks = Json::array();
+  for (const BrokenGoal& broken : search.broken) breaks.push_back(broken_json(broken));
+  return {{"schedules", single_faults_tried(search.result)},
+          {"exhausted", search.result.exhausted},
+          {"breaks", std::move(breaks)}};
+}
+
+}  // namespace
+
+Json answer_json(const AnswerResult& result) {
+  const Judgement& judgement = result.judgement;
+  Json stars = Json::object();
+  for (const Star star : {Star::goals, Star::faults, Star::par})
+    stars[std::string(name_of(star))] = judgement.stars[star];
+  Json missed = Json::array();
+  for (const BrokenGoal& each : result.missed) missed.push_back(broken_json(each));
+  RunReport par;
+  for (const Goal& goal : result.level->lesson.par.goals) par.goals.push_back(judged(goal, judgement.report));
+  const VariantSearch* faults = result.faults();
+  return {{"schema_version", kSchemaVersion},
+          {"engine", kEngine},
+          {"level", result.level->original_name},
+          {"retired", result.level->is_retired},
+          {"code", board_code(*result.level, result.answer.changes)},
+          {"changes", change_words(*result.level, result.answer.changes)},
+          {"met", judgement.report.met},
+          {"dodged", judgement.dodged},
+          {"stars", std::move(stars)},
+          {"goals", goals_with_units(judgement.report)},
+          {"par_goals", goals_with_units(par)},
+          {"missed", std::move(missed)},
+          {"faults", faults != nullptr ? faults_json(*faults) : Json()},
+          {"monthly_cost", amount_json(Unit::money, judgement.monthly_cost_micro_usd)},
+          {"steps", judgement.steps}};
+}
+
+}  // namespace ackboard

@@ -1,0 +1,57 @@
+// The member "try"; try/model/section.cpp reads it, docs/try.md says more.
+#include "report/reference/scenario_schema.hpp"
+#include "report/reference/value_schema.hpp"
+#include "try/kinds.hpp"
+
+namespace ackboard {
+
+Json try_schema() {
+  Json members = {{"part", words_schema("The component of the board that your consumer implements.")}};
+  for (const trial::OptionSpec& option : trial::text_options()) {
+    const Json object_or_text = {{"description", option.schema_description}, {"type", {"object", "string"}}};
+    members[option.name] =
+        option.value_name == "JSON" ? object_or_text : words_schema(option.schema_description);
+    if (option.form == trial::OptionSpec::Form::flag)
+      members[option.name] = {{"description", option.schema_description}, {"type", "boolean"}};
+    if (option.form == trial::OptionSpec::Form::pairs)
+      members[option.name] = {{"description", option.schema_description},
+                              {"type", "object"},
+                              {"additionalProperties", {{"type", "string"}}}};
+  }
+  const auto words = [](const char* description) {
+    return Json{{"description", description}, {"type", "array"}, {"items", {{"type", "string"}}}};
+  };
+  members["command"] = words("The command that starts your consumer, one word in each item.");
+  members["allow_hosts"] =
+      words("The remote hosts that a broker, a database or a proxied service may be on.");
+  members["faults"] = {{"description", "The number of faults in one run. With 2, pairs are tested too."},
+                       {"type", "integer"},
+                       {"minimum", 1},
+                       {"maximum", 2}};
+  members["wait"] =
+      words_schema("How long to delay a provider response and to wait for retries, such as \"10 s\".");
+  members["budget"] = words_schema("The time after which the trial stops, such as \"10 min\".");
+  members["jobs"] = {{"description", "The number of payments in each run."},
+                     {"type", "integer"},
+                     {"minimum", 1},
+                     {"maximum", 100},
+                     {"default", 3}};
+  members["replicas"] = {{"description",
+                          "The number of endpoint processes that run at once. The default is 2 with a "
+                          "database or a proxy, otherwise 1."},
+                         {"type", "integer"},
+                         {"minimum", 1},
+                         {"maximum", 2}};
+  members["environment"] = {{"description",
+                             "Extra environment variables for your consumer. Ackboard substitutes "
+                             "placeholders such as {provider}, {port} and {queue_port}."},
+                            {"type", "object"},
+                            {"additionalProperties", {{"type", "string"}}}};
+  return {{"description",
+           "Options for `ackboard try`, which tests your real consumer and compares it with this board."},
+          {"type", "object"},
+          {"properties", members},
+          {"additionalProperties", false}};
+}
+
+}  // namespace ackboard

@@ -1,0 +1,30 @@
+// The results of a scenario for people.
+#pragma once
+
+#include <string>
+
+#include "io/text/layout.hpp"
+#include "verdict/run/scenario_run.hpp"
+
+namespace ackboard {
+
+// The verdict, the cause and fix of each failure, the table, and the limits of the result.
+std::string scenario_text(const ScenarioResult& scenario, const Style& style);
+
+// Of --quiet: nothing if all is as it should be, else the verdict and the sentences.
+std::string scenario_text_if_wrong(const ScenarioResult& scenario, const Style& style);
+
+// Of a folder: "PASS: scenarios/mini-board.json: 1 variant passes, ...", and below one that fails what is
+// wrong.
+std::string scenario_line(const std::string& name, const ScenarioResult& scenario, const Style& style);
+
+// The command that opens a failing variant in the player, at the event that breaks its first goal. One line;
+// empty if no variant misses its goals that should meet them, or if no command would open the file once more:
+// standard input, a pipe, a name that a terminal does not show as it is.
+//
+// `player_url`: the address of a player in a browser, which gets a link in its place. Its site has the files
+// by the same names.
+std::string player_hint(const std::string& file, const ScenarioResult& result,
+                        const std::string& player_url = {});
+
+}  // namespace ackboard

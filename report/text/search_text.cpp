@@ -1,0 +1,244 @@
+#include "report/text/search_text.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "explain/product_terms.hpp"
+#include "io/scenario/open_values.hpp"
+#include "io/text/shell_words.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "report/text/measure_terms.hpp"
+#include "report/text/result_text.hpp"
+#include "report/text/search_margins.hpp"
+#include "report/text/search_table.hpp"
+#include "sim/search/search.hpp"
+#include "verdict/run/run_words.hpp"
+#include "verdict/search/search_limits.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+namespace {
+
+std::string end_words(const VariantSearch& search, const ScenarioSearch& whole) {
+  if (search.result.endless) return "one run never finishes, so it has endless injection points";
+  if (search.result.reached_limit)
+    return "it reached --max-schedules " + std::to_string(*whole.settings.most_schedules);
+  if (whole.end == SearchEnd::interrupted) return "it was interrupted";
+  if (search.result.out_of_memory) return "it ran out of memory";
+  return "it used up its --budget of " + exact_text(whole.settings.budget.value_or(Duration()));
+}
+
+std::string timings_text(const SearchResult& result) {
+  return number_text(result.timings.safe + result.timings.broken) + " races and other timings";
+}
+
+// "70 of 141 single faults violate a goal."
+std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& whole) {
+  const SearchResult& result = search.result;
+  if (!result.fault.empty()) return "internal error (please report this bug): " + result.fault + ".";
+  if (has_open_values(*search.variant)) return "no fault was tried, because values are still open.";
+  if (!search.broken.empty()) {
+    const std::size_t fewest = fewest_faults(search);
+    if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
+    const SearchDepth& depth = result.depths.at(fewest);
+    if (depth.broken == 0) {
+      return "a single fault violates a goal in " + number_text(result.timings.broken) + " of " +
+             timings_text(result) + ".";
+    }
+    return number_text(depth.broken) + " of " + schedules_text(depth.schedules, fewest) +
+           (depth.broken == 1 ? " violates" : " violate") + " a goal." +
+           (fewest == 1   ? ""
+            : fewest == 2 ? " No single fault does."
+                          : " No smaller set does.");
+  }
+  const std::string tried = tried_schedules_text(result);
+  if (result.depths.empty()) return "not even the run without faults finished.";
+  if (tried.empty() && result.timings.safe > 0) return "no violation in " + timings_text(result) + ".";
+  if (tried.empty()) return "only the run without faults was tried.";
+  const std::string timings = result.timings.safe == 0 ? "" : ", nor in " + timings_text(result);
+  return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + timings + ".";
+}
+
+// "It is also violated by 29 other single faults and 7,000 pairs."
+std::string others_words(const BrokenGoal& broken) {
+  std::vector<std::string> parts;
+  for (std::size_t faults = 1; faults < broken.found.also_broken.size(); ++faults) {
+    const std::uint64_t count = broken.found.also_broken[faults];
+    if (count == 0) continue;
+    const bool is_size_of_found = faults == broken.found.fault_count();
+    parts.push_back(number_text(count) + (is_size_of_found ? " other " : " ") + noun_words(count, faults));
+  }
+  return parts.empty() ? "" : "It is also violated by " + listed(parts) + ".";
+}
+
+// Where a goal is missed without any fault, and the file has faults that it may count on; else empty.
+std::string missing_faults_words(const VariantSearch& search, const ScenarioSearch& whole) {
+  const auto& left_out = whole.without_faults;
+  const bool has_faults = std::find(left_out.begin(), left_out.end(), search.variant->name) != left_out.end();
+  if (!has_faults || search.broken.empty() || fewest_faults(search) > 0) return {};
+  return "The goals may depend on the file's own faults, which were disabled. --with-faults keeps them.";
+}
+
+// What --out saved, why it saved nothing, or that it could.
+std::string written_words(const ScenarioSearch& search) {
+  if (!search.written) {
+    const bool any = std::any_of(search.variants.begin(), search.variants.end(),
+                                 [](const VariantSearch& each) { return !each.broken.empty(); });
+    return any && search.not_written.empty() ? "Save the first counterexample as a scenario with --out FILE."
+                                             : search.not_written;
+  }
+  const WrittenFile& written = *search.written;
+  const BrokenGoal& broken = written.of->broken.front();
+  std::string text = "Saved " + printable(written.file) + ", in which " +
+                     in_quotes(written.of->variant->name) + " fails on " + printable(goal_words(broken));
+  if (written.jobs < written.jobs_before) {
+    text += ", with " + counted(written.jobs, "job") + " instead of " + number_text(written.jobs_before);
+  }
+  if (!written.faults.empty()) text += ": " + printable(listed(written.faults));
+  text += ".";
+  if (written.end == ShrinkEnd::finished) return text;
+  return text + " Fewer jobs may be enough: the reduction stopped " +
+         (written.end == ShrinkEnd::limit ? "after " + number_text(written.most_schedules) + " schedules."
+                                          : "at the end of the budget, or was interrupted.");
+}
+
+std::string violated_goal_text(const BrokenGoal& broken, const VariantSearch& search, const Style& style) {
+  const Duration until = search.variant->board.until;
+  std::string text = until == kEndless ? "the run never finishes."
+                                       : "the run had not finished by " + exact_text(until) + ".";
+  if (broken.goal) {
+    text = broken.is_counted ? violation_text(*broken.goal, broken.value) + "."
+                             : goal_words(broken) + "; the search stopped before the final value was known.";
+    text += " " + implied_goal_text(*broken.goal);
+  }
+  // With a single goal, the verdict and the table give these counts.
+  if (search.broken.size() > 1) text += " " + others_words(broken);
+  return paragraph("Goal violated: ", text, style.columns);
+}
+
+// Goals that share a counterexample are listed above it, so that it is explained once.
+std::string counterexamples_text(const VariantSearch& search, const ScenarioSearch& whole,
+                                 const Style& style) {
+  std::string text;
+  for (const BrokenGoal& first : search.broken) {
+    const auto is_alike = [&first](const BrokenGoal& each) { return each.faults == first.faults; };
+    if (&*std::find_if(search.broken.begin(), search.broken.end(), is_alike) != &first) continue;
+    text += "\n";
+    std::vector<std::string> causes;
+    for (const BrokenGoal& broken : search.broken) {
+      if (!is_alike(broken)) continue;
+      text += violated_goal_text(broken, search, style);
+      for (const std::string& cause : broken.causes) add_once(causes, cause);
+    }
+    if (first.faults.empty())
+      text += paragraph("Counterexample: ", "the run without " + no_more_faults(whole), style.columns);
+    for (std::size_t at = 0; at < first.faults.size(); ++at)
+      text += paragraph(at == 0 ? "Counterexample: " : "           and: ", printable(first.faults[at]),
+                        style.columns);
+    for (const std::string& cause : causes) text += paragraph("  ", printable(cause), style.columns);
+  }
+  return text;
+}
+
+std::string variant_details(const VariantSearch& search, const ScenarioSearch& whole,
+                            std::vector<std::string>& definitions, const Style& style) {
+  std::string text;
+  if (!search.result.exhausted)
+    text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
+  if (search.variant == search.with_more_jobs.get()) {
+    text += paragraph("",
+                      "The file's own jobs pass, but they " + what_jobs_never_do(search.variant->board) +
+                          ". This result is for " + counted(search.variant->board.jobs, "job") + " at once.",
+                      style.columns);
+  }
+  if (search.skipped_pairs)
+    text += paragraph(
+        "", "Pairs of faults were skipped, because they would take long and cannot change the verdict.",
+        style.columns);
+  if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
+    text += paragraph("", hint, style.columns);
+  text += titled_list("This is not a pass, because:", search.doubts, style);
+  text += counterexamples_text(search, whole, style);
+  text += margins_text(search.margins, style);
+  if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
+  if (!search.broken.empty()) {
+    const std::string& name = search.variant->name;
+    text += "\n" + paragraph("",
+                             printable("For repairs that pass the whole search, run ackboard fix FILE" +
+                                       (name == "default" ? "" : variant_words(name)) + "."),
+                             style.columns);
+  }
+  for (const BrokenGoal& broken : search.broken) {
+    if (!broken.goal) continue;
+    for (const std::string& definition : measure_definitions({broken.goal->measure}))
+      add_once(definitions, definition);
+  }
+  // If the run without faults already fails, so does nearly every row of the table.
+  if (search.broken.empty() || fewest_faults(search) == 0) return text;
+  if (search.result.depths.at(fewest_faults(search)).broken == 0) return text;  // the table has no timings
+  return text + failing_faults_text(search.result, terms_of(search.variant->board), definitions, style);
+}
+
+// "1 variant fails, 2 pass."
+std::string variants_sentence(const ScenarioSearch& search) {
+  std::size_t failed = 0, passed = 0;
+  for (const VariantSearch& each : search.variants) {
+    if (!each.broken.empty()) ++failed;
+    if (status_of(each, search) == ExitStatus::all_met) ++passed;
+  }
+  std::string text;
+  const auto add = [&text](std::size_t count, const char* one, const char* many) {
+    if (count == 0) return;
+    text +=
+        (text.empty() ? counted(count, "variant") : ", " + std::to_string(count)) + (count == 1 ? one : many);
+  };
+  add(failed, " fails", " fail");
+  add(search.variants.size() - failed - passed, " is inconclusive", " are inconclusive");
+  add(passed, " passes", " pass");
+  return text + ".";
+}
+
+std::string goals_checked_text(const VariantSearch& search, const Style& style) {
+  if (!search.broken.empty() || has_open_values(*search.variant)) return {};
+  std::vector<std::string> goals;
+  for (const Goal& goal : search.variant->goals) {
+    if (!goal.is_implied || goal.measure->told_by == ToldBy::stale)
+      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
+  }
+  const bool implies_applied =
+      std::any_of(search.variant->goals.begin(), search.variant->goals.end(),
+                  [](const Goal& goal) { return goal.is_implied && goal.measure->name == "applied"; });
+  return paragraph(
+      "Goals checked: ", listed(goals) + (implies_applied ? ". Every job must also be applied." : "."),
+      style.columns);
+}
+
+}  // namespace
+
+std::string search_text(const ScenarioSearch& search, const Style& style) {
+  const bool is_single = search.variants.size() == 1;
+  std::string text, verdict = search.name + ": " + variants_sentence(search);
+  std::vector<std::string> definitions;
+  for (const VariantSearch& each : search.variants) {
+    const std::string outcome = ": " + outcome_sentence(each, search);
+    if (is_single) {
+      verdict =
+          search.name + (each.variant->name == "default" ? "" : ", variant " + each.variant->name) + outcome;
+    } else {
+      text += "\n" + verdict_paragraph(status_of(each, search),
+                                       "variant " + variant_title(*each.variant) + outcome, style);
+    }
+    text += goals_checked_text(each, style) + variant_details(each, search, definitions, style);
+  }
+  text = verdict_paragraph(status_of(search), verdict, style) + text +
+         titled_list("Terms:", definitions, style) + titled_list("Limits:", limits_of_search(search), style);
+  const std::string written = written_words(search);
+  if (!written.empty()) text += "\n" + paragraph("", written, style.columns);
+  // A command is copied, so it has a line of its own, however long.
+  if (search.written) text += "Run it: ackboard run " + file_word(search.written->file) + "\n";
+  return text;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,15 @@
+// The results of a search for people.
+#pragma once
+
+#include <string>
+
+#include "io/text/layout.hpp"
+#include "verdict/search/scenario_search.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+
+// The verdict, then for each variant its counterexamples, fix and failing faults, then the limits.
+std::string search_text(const ScenarioSearch& search, const Style& style);
+
+}  // namespace ackboard

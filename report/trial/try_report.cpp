@@ -1,0 +1,203 @@
+#include "report/trial/try_report.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "io/json/json.hpp"
+#include "io/text/shell_words.hpp"
+#include "report/ci/ci_reports.hpp"
+#include "report/trial/try_text.hpp"
+#include "try/core/url.hpp"
+#include "try/kinds.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+namespace {
+
+std::string_view outcome_name(trial::Outcome outcome) {
+  constexpr std::array<std::string_view, 4> kNames{"holds", "twice", "lost", "inconclusive"};
+  return kNames.at(static_cast<std::size_t>(outcome));
+}
+
+Json row_json(const trial::TrialRow& row) {
+  Json json = {{"fault", row.name}, {"outcome", outcome_name(row.outcome)}, {"found", row.found}};
+  json["on_the_board"] = row.simulated ? Json(outcome_name(*row.simulated)) : Json();
+  return json;
+}
+
+Json story_json(const trial::TrialRow& row) {
+  Json story = Json::array();
+  for (const trial::StoryLine& line : row.story)
+    story.push_back({{"at_s", static_cast<double>(line.at.count()) / 1e6}, {"text", line.text}});
+  return story;
+}
+
+// The verdict and its cause, or the error that ended the trial.
+std::string summary_of(const trial::TrialAnswer& answer) {
+  if (!answer.trouble.empty()) return answer.trouble;
+  const trial::TrialRow* const row = trial::decisive_run(answer);
+  return trial::verdict_line(answer) + (row == nullptr ? "" : " " + run_explanation(answer, *row));
+}
+
+// The words that try one fault again.
+std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
+  const trial::TrialOptions& options = report.options;
+  std::string words = "ackboard try";
+  std::vector<std::pair<std::string, std::string>> given;
+  for (const trial::OptionSpec& option : trial::text_options()) {
+    const std::string flag = "--" + std::string(option.name);
+    if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
+    if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
+    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
+    for (const auto& [name, value] : options.pairs(option.name)) given.emplace_back(flag, name + "=" + value);
+  }
+  for (const auto& [name, value] : options.environment) given.emplace_back("--env", name + "=" + value);
+  if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
+  if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
+  if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
+  for (const auto& [name, value] : given) {
+    if (!value.empty()) words += " " + name + " " + shell_word(trial::without_passwords(value));
+  }
+  words += " --fault " + shell_word(row.name) + " --";
+  for (const std::string& word : options.command) words += " " + shell_word(trial::without_passwords(word));
+  // Escaping would change the command, so one that cannot be shown as it is gets left out.
+  std::string on_one_line = words;
+  std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
+  return printable(on_one_line) == on_one_line ? words : "";
+}
+
+Check check_of(const TrialReport& report, const trial::TrialRow& row) {
+  Check check;
+  check.name = trial::run_name(report.answer, row);
+  check.message = printable(row.found);
+  if (row.outcome == trial::Outcome::holds) return check;
+  check.conclusion = row.outcome == trial::Outcome::inconclusive ? Conclusion::incomplete : Conclusion::fail;
+  check.cause = trial::cause_of(report.answer, row);
+  if (check.name == row.name) check.replay = replay_of(report, row);
+  return check;
+}
+
+// The reasons, other than a run, that keep the trial from passing. No report may look green without them.
+std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
+  std::vector<Check> checks;
+  const auto add = [&checks](const char* name, const std::string& message) {
+    checks.push_back({.name = name, .conclusion = Conclusion::incomplete, .message = printable(message)});
+  };
+  if (answer.shares_transactions)
+    add("a transaction for each payment", "two handlers shared one transaction");
+  if (!answer.unseen_effects.empty()) add("every write is observed", trial::why_unseen(answer));
+  if (!answer.trouble.empty()) {
+    add("can be tried", answer.trouble);
+  } else if (const std::string why = trial::why_incomplete(answer); !why.empty()) {
+    add("every fault is tested", why);
+  }
+  return checks;
+}
+
+// A code block that the text cannot close.
+std::string fenced(const std::string& language, const std::string& text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return "\n" + fence + language + "\n" + text + fence + "\n";
+}
+
+std::string markdown_list(const std::string& title, const std::vector<std::string>& items) {
+  if (items.empty()) return "";
+  std::string text = "\n**" + title + "**\n\n";
+  for (const std::string& item : items) text += "- " + plain_markdown(item) + "\n";
+  return text;
+}
+
+}  // namespace
+
+ExitStatus status_of(const trial::TrialAnswer& answer) {
+  switch (answer.end) {
+    case trial::TrialEnd::bad_input:
+    case trial::TrialEnd::guest_failed:
+      return ExitStatus::bad_input;
+    case trial::TrialEnd::harness_fault:
+      return ExitStatus::internal_fault;
+    case trial::TrialEnd::interrupted:
+      return ExitStatus::interrupted;
+    case trial::TrialEnd::tried:
+    case trial::TrialEnd::budget_ended:
+      break;
+  }
+  ExitStatus status =
+      answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
+  if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
+  if (answer.shares_transactions || !answer.unseen_effects.empty() || trial::decisive_run(answer) != nullptr)
+    status = worse(status, ExitStatus::inconclusive);
+  return status;
+}
+
+Findings findings_of(const TrialReport& report) {
+  Subject consumer{.name = "your consumer", .title = "your consumer"};
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    consumer.checks.push_back(check_of(report, *row));
+  for (Check& check : unjudged_checks(report.answer)) consumer.checks.push_back(std::move(check));
+  const std::string path = printable(report.file);
+  Findings findings{kTryCommand};
+  findings.add({.file = path,
+                .name = path,
+                .status = report.status,
+                .scenario = "ackboard try",
+                .subjects = {std::move(consumer)}});
+  return findings;
+}
+
+std::string json_of_trial(const TrialReport& report) {
+  const trial::TrialAnswer& answer = report.answer;
+  Json json = {{"schema_version", kSchemaVersion},
+               {"engine", kEngine},
+               {"status", static_cast<int>(report.status)},
+               {"answer", summary_of(answer)}};
+  json["faults"] = Json::array();
+  for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
+  json["pairs"] = Json::array();
+  for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
+  json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
+  json["advice"] = trial::advice_for(answer);
+  json["not_seen"] = answer.notes;
+  for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
+  json["handler"] = report.board.design ? report.board.design->steps : Json();
+  if (!report.options.fault.empty() && !answer.rows.empty()) json["story"] = story_json(told_row(answer));
+  return json_text(json);
+}
+
+std::string markdown_of_trial(const TrialReport& report) {
+  const trial::TrialAnswer& answer = report.answer;
+  const bool has_run = answer.trouble.empty() || !answer.rows.empty();
+  std::string text = "<!-- ackboard report -->\n## " +
+                     std::string(report.status == ExitStatus::all_met ? "✅" : "❌") + " Ackboard " +
+                     (has_run ? trial::verdict_line(answer) : "could not test your consumer") + "\n";
+  if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
+  if (answer.rows.empty()) return text;
+  if (const trial::TrialRow* const row = trial::decisive_run(answer))
+    text +=
+        "\n`" + trial::run_name(answer, *row) + "`: " + plain_markdown(run_explanation(answer, *row)) + "\n";
+  text += markdown_list("Fix", trial::advice_for(answer));
+  if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
+  if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
+  return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));
+}
+
+// The first five columns are those of `ackboard run`.
+std::string csv_of_trial(const TrialReport& report) {
+  std::string text = "engine,file,scenario,variant,verdict,fault,found,on_the_board\n";
+  const auto add_row = [&](trial::Outcome outcome, const std::string& name, const std::string& found,
+                           std::string_view simulated) {
+    text += std::string(kEngine) + "," + csv_field(printable(report.file)) + ",ackboard try,your consumer," +
+            std::string(outcome_name(outcome)) + "," + csv_field(name) + "," + csv_field(printable(found)) +
+            "," + std::string(simulated) + "\n";
+  };
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    add_row(row->outcome, trial::run_name(report.answer, *row), row->found,
+            row->simulated ? outcome_name(*row->simulated) : "");
+  for (const Check& check : unjudged_checks(report.answer))
+    add_row(trial::Outcome::inconclusive, check.name, check.message, "");
+  return text;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,32 @@
+// --report FORMAT=FILE of `ackboard try`: what a trial found, written down for other programs.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "try/model/trial_board.hpp"
+#include "try/trial.hpp"
+#include "verdict/exit_status.hpp"
+#include "verdict/findings/findings.hpp"
+
+namespace ackboard {
+
+struct TrialReport {
+  const trial::TrialAnswer& answer;
+  const TrialBoard& board;
+  const trial::TrialOptions& options;
+  ExitStatus status;
+  std::string
+      file;  // that a fault is shown at: the scenario, or the program of the guest; "-": there is none
+};
+
+ExitStatus status_of(const trial::TrialAnswer& answer);
+
+// The consumer is the only subject, and each run is a check.
+Findings findings_of(const TrialReport& report);
+
+std::string json_of_trial(const TrialReport& report);
+std::string markdown_of_trial(const TrialReport& report);
+std::string csv_of_trial(const TrialReport& report);
+
+}  // namespace ackboard

@@ -1,0 +1,33 @@
+// --baseline OLD.json: how a run or a search differs from an earlier JSON report.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "io/json/json.hpp"
+#include "verdict/findings/findings.hpp"
+
+namespace ackboard {
+
+struct Baseline {
+  std::string file;
+  Json report;
+  std::string fault;  // why it is none: a sentence; empty: it is one
+};
+
+// `command` is the one that must have written the report.
+Baseline read_baseline(const std::string& file, std::string_view command);
+
+// Fills in `report.baseline`.
+//
+// A regression is a goal that was met and is missed, or that was missed and is missed by more; a variant that
+// is no longer as it should be for another reason; a variant that is gone; and a check that demands less
+// (weakening.hpp). `of_all_variants`: false where only some were to be run.
+// Also records each regression in the check that failed, or else in `lost_checks`.
+void compare_with(const Baseline& baseline, Findings& report, bool of_all_variants);
+
+// The status of a check that may be as bad as its baseline, but no worse. A baseline never excuses an error
+// or an unfinished search.
+ExitStatus status_since_baseline(const Findings& report);
+
+}  // namespace ackboard

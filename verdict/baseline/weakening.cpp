@@ -1,0 +1,161 @@
+#include "verdict/baseline/weakening.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "io/document/patch.hpp"
+#include "io/json/stored_values.hpp"
+#include "io/scenario/search_settings.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
+#include "io/values/value_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// The values that some goals accept together. Both ends are included.
+struct AcceptedValues {
+  std::int64_t least = 0, most = INT64_MAX;
+  bool accepts_no_value = true;
+
+  void narrow(const Goal& goal) {
+    most = std::min(most, range_of(goal.measure->unit).most);
+    if (goal.least)
+      least = std::max(least, *goal.least + (goal.least_allowed || *goal.least == INT64_MAX ? 0 : 1));
+    if (goal.most) most = std::min(most, *goal.most - (goal.most_allowed ? 0 : 1));
+    accepts_no_value = accepts_no_value && goal.is_any();
+  }
+  [[nodiscard]] bool has_more_than(const AcceptedValues& other) const {
+    return least < other.least || most > other.most || (accepts_no_value && !other.accepts_no_value);
+  }
+};
+
+// A default goal depends on the number of jobs, so it is taken from the present board.
+std::optional<Goal> goal_in_baseline(const Json& before, const MeasureKind& measure, const Subject& variant) {
+  if (before.contains("implied")) {
+    std::vector<Goal> implied;
+    add_implied_goals(implied, variant.variant->board);
+    for (const Goal& goal : implied) {
+      if (goal.measure == &measure) return goal;
+    }
+  }
+  std::vector<Problem> problems;
+  const Node text = value_from_text(before.value("goal", ""));
+  return read_goal(measure, Spot{text, {}, problems});
+}
+
+std::string stated_goal_words(const std::string& text) {
+  return text.empty() ? "the default" : in_quotes(text);
+}
+
+void compare_goal(const Json& before, const Subject& variant, Differences& differences) {
+  const std::string name = before.value("measure", ""), text = before.value("goal", "");
+  const Goal* now = nullptr;
+  AcceptedValues accepted;
+  for (const GoalResult& result : variant.goals) {
+    if (result.goal.measure->name != name) continue;
+    if (result.goal.text == text) return;
+    if (now == nullptr) now = &result.goal;
+    accepted.narrow(result.goal);
+  }
+  if (now == nullptr) return differences.regressions.push_back("the goal on " + name + " was removed");
+  const std::optional<Goal> old = goal_in_baseline(before, *now->measure, variant);
+  AcceptedValues accepted_before;
+  if (old) accepted_before.narrow(*old);
+  if (old && !accepted.has_more_than(accepted_before)) {
+    differences.changes.push_back("goal on " + name + " " + stated_goal_words(text) + ", now " +
+                                  stated_goal_words(now->text));
+    return;
+  }
+  differences.regressions.push_back("the goal on " + name +
+                                    (old ? " was weakened from " : " was changed from ") +
+                                    stated_goal_words(text) + " to " + stated_goal_words(now->text));
+}
+
+// A changed fault counts as removed, because nothing says which of two faults is harder to survive.
+void compare_faults(const Json& before, const Board& board, Differences& differences) {
+  std::vector<std::string> now;
+  now.reserve(board.faults.size());
+  for (const Fault& fault : board.faults) now.push_back(fault_text(fault));
+  const std::size_t count = now.size();
+  for (const Json& fault : before) {
+    // Reports of 0.1.0 have only the number of faults.
+    if (!member_of(fault, "fault").is_string()) {
+      if (count >= before.size()) return;
+      const std::size_t removed = before.size() - count;
+      return differences.regressions.push_back(counted(removed, "fault") + (removed == 1 ? " was" : " were") +
+                                               " removed");
+    }
+    const auto text = fault["fault"].get<std::string>();
+    if (const auto kept = std::find(now.begin(), now.end(), text); kept != now.end()) {
+      now.erase(kept);
+    } else {
+      differences.regressions.push_back("the fault " + in_quotes(text) +
+                                        (count == 0 ? " was removed" : " was removed or changed"));
+    }
+  }
+}
+
+std::string assumed_words(Duration duration) {
+  return duration == kEndless ? "unlimited" : exact_text(duration);
+}
+
+void compare_assumptions(const Json& before, const Variant& now, Differences& differences) {
+  const Assumptions with_default = with_defaults(now.assume, now.board);
+  const Json& assumed = member_of(before, "assume");
+  for (const AssumptionSpec& spec : assumption_specs()) {
+    const std::string name(spec.param.name);
+    if (!assumed.contains(name)) continue;
+    const Duration old{amount_of_json(Unit::duration, assumed[name]).value_or(kEndless.count())};
+    const Duration present = (with_default.*spec.member).value_or(old);
+    if (present == old) continue;
+    // The default pause follows the longest lease, and shortening a lease lowers no demand.
+    const bool is_stated = (now.assume.*spec.member) || has_element(member_of(before, "assume_stated"), name);
+    if (present < old && is_stated) {
+      differences.regressions.push_back("the assumption " + name + " was lowered from " + assumed_words(old) +
+                                        " to " + assumed_words(present));
+    } else {
+      differences.changes.push_back("assumption " + name + " " + assumed_words(old) + ", now " +
+                                    assumed_words(present));
+    }
+  }
+}
+
+std::vector<std::string> dropped_kinds(const Json& before, std::span<const FaultKind* const> now) {
+  std::vector<std::string> dropped;
+  for (const Json& name : before) {
+    const auto is_it = [&name](const FaultKind* kind) { return name == Json(kind->name); };
+    if (name.is_string() && std::none_of(now.begin(), now.end(), is_it))
+      dropped.push_back(name.get<std::string>());
+  }
+  return dropped;
+}
+
+}  // namespace
+
+Differences differences_in_demands(const Json& before, const Subject& variant) {
+  Differences differences;
+  for (const Json& goal : member_of(before, "goals")) compare_goal(goal, variant, differences);
+  compare_faults(member_of(before, "faults"), variant.variant->board, differences);
+  compare_assumptions(before, *variant.variant, differences);
+  return differences;
+}
+
+std::vector<std::string> how_search_is_weaker(const Json& before, const SearchOptions& now) {
+  std::vector<std::string> weaker;
+  const Json &old_faults = member_of(before, "faults"), faults = now.most_faults;
+  if (faults < old_faults)
+    weaker.push_back("the search was weakened from --faults " + old_faults.dump() + " to " + faults.dump());
+  const std::vector<std::string> untried = dropped_kinds(member_of(before, "kinds"), now.kinds);
+  if (!untried.empty()) weaker.push_back("the search no longer tries " + listed(untried));
+  std::vector<std::string> uncombined = dropped_kinds(member_of(before, "kinds_together"), now.kinds_of(2));
+  for (const std::string& kind : untried) std::erase(uncombined, kind);
+  if (!uncombined.empty() && old_faults > 1 && faults > 1)
+    weaker.push_back("the search no longer combines " + listed(uncombined) + " with other faults");
+  return weaker;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,108 @@
+#include "verdict/findings/findings.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "verdict/run/run_words.hpp"
+
+namespace ackboard {
+
+Place place_of_goal(const Variant& variant, std::string_view measure) {
+  const Node* goals = variant.document.find("goals");
+  if (goals == nullptr) return {};
+  const Node* goal = goals->find(measure);
+  return goal != nullptr ? goal->place : goals->place;
+}
+
+std::string_view verdict_name(const Subject& variant) {
+  return variant.is_unfinished && variant.verdict == Verdict::inconclusive ? "incomplete"
+                                                                           : name_of(variant.verdict);
+}
+
+std::vector<std::string> margin_sentences(const Subject& variant) {
+  std::vector<std::string> sentences;
+  for (const ExplainedMargin& margin : variant.margins) sentences.push_back(margin_sentence(margin));
+  return sentences;
+}
+
+void Findings::add(FileFindings file) {
+  status = worse(status, file.status);
+  files.push_back(std::move(file));
+}
+
+FileFindings findings_of_errors(const ScenarioFile& file, ExitStatus status) {
+  return {.file = file.file, .name = file.name, .status = status, .problems = file.problems};
+}
+
+bool Findings::is_all_skipped() const {
+  return !files.empty() &&
+         std::all_of(files.begin(), files.end(), [](const FileFindings& file) { return file.is_skipped; });
+}
+
+bool Findings::has_unfinished_search() const {
+  return std::any_of(files.begin(), files.end(), [](const FileFindings& file) {
+    return std::any_of(file.subjects.begin(), file.subjects.end(),
+                       [](const Subject& variant) { return variant.is_unfinished; });
+  });
+}
+
+std::vector<Check> checks_of_problems(const FileFindings& file) {
+  std::vector<Check> checks;
+  for (const Problem& problem : file.problems) {
+    std::string message = problem.path.empty() ? problem.message : problem.path + ": " + problem.message;
+    if (!problem.nearest.empty()) message += " Did you mean " + problem.nearest + "?";
+    checks.push_back({.name = "Is a valid scenario",
+                      .conclusion = Conclusion::error,
+                      .message = std::move(message),
+                      .place = problem.place});
+  }
+  return checks;
+}
+
+std::vector<FailedCheck> failed_checks(const Findings& report) {
+  std::vector<FailedCheck> failed;
+  for (const FileFindings& file : report.files) {
+    for (Check& check : checks_of_problems(file)) failed.push_back({&file, nullptr, std::move(check)});
+    for (const Subject& variant : file.subjects) {
+      for (const Check& check : variant.checks) {
+        if (!check.passes()) failed.push_back({&file, &variant, check});
+      }
+    }
+  }
+  return failed;
+}
+
+std::string sentence_of(const Check& check) {
+  const bool has_end = check.message.ends_with('.') || check.message.ends_with('?');
+  if (!check.regression.empty()) return check.message + "; regression: " + check.regression + '.';
+  return has_end ? check.message : check.message + '.';
+}
+
+std::string counterexample_of(const Check& check) {
+  return check.faults.empty() ? std::string() : joined(check.faults, "; and ") + '.';
+}
+
+std::string details_of(const Check& check) {
+  std::string text = printable(sentence_of(check));
+  const auto add = [&text](const char* label, const std::string& value) {
+    if (!value.empty()) text += std::string("\n") + label + printable(value);
+  };
+  add("Counterexample: ", counterexample_of(check));
+  add("Cause: ", check.cause);
+  add("Fix: ", check.fix);
+  add("Seed: ", check.seed ? std::to_string(*check.seed) : "");
+  add("Reproduce: ", check.replay);
+  add("Limits: ", check.limits);
+  return text;
+}
+
+std::string regressions_text(const Findings& report) {
+  const std::size_t count = report.baseline.regressions.size();
+  if (count > 0) return counted(count, "regression");
+  return report.has_unfinished_search() ? "no regressions so far" : "no regressions";
+}
+
+}  // namespace ackboard

@@ -1,0 +1,150 @@
+// What a command found, in the one form that CI reports are written from. It contains no JSON.
+//
+// Each variant comes down to checks: one for each of its goals, and one for anything else that keeps it from
+// passing. CI systems know no expected failures, so such a variant passes where it fails as expected.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "io/document/document.hpp"
+#include "io/scenario/scenario_file.hpp"
+#include "verdict/exit_status.hpp"
+#include "verdict/run/scenario_run.hpp"
+#include "verdict/search/scenario_search.hpp"
+
+namespace ackboard {
+
+struct Check {
+  std::string name;  // "Duplicates: none"
+  Conclusion conclusion = Conclusion::pass;
+  std::string message{};                     // "Duplicates 200 (goal: none)"
+  std::string cause{};                       // a sentence or two; empty: nothing tells it
+  std::optional<std::uint64_t> seed{};       // that it ran with; the worst of several
+  std::string replay{};                      // the command that shows it again; empty: none does
+  Place place{};                             // of the goal; line 0: nobody wrote it
+  const MeasureKind* measure = nullptr;      // of a goal
+  std::string fix{};                         // a change that makes it pass; empty: none is known
+  std::string limits{};                      // what the check did not test
+  std::string regression{};                  // how it is worse than in the baseline; empty: it is not
+  std::vector<std::string> faults{};         // the counterexample of a search, in words
+  std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
+
+  [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
+  // A search was stopped, which no baseline can excuse.
+  [[nodiscard]] bool is_unfinished() const { return conclusion == Conclusion::incomplete; }
+  // CI systems show such a check as an error, and not as a failure.
+  [[nodiscard]] bool is_unjudged() const { return is_unfinished() || conclusion == Conclusion::error; }
+};
+
+inline constexpr std::string_view kRunCommand = "run", kSearchCommand = "search", kTryCommand = "try";
+inline constexpr std::string_view kNothingSearched =
+    "nothing was searched, because every variant is expected to fail";
+inline constexpr const char* kLimitOfRunBeforeSearch =
+    "`ackboard run` injected only the faults listed in the file. `ackboard search` has its own report.";
+inline constexpr const char* kLimitOfRun =
+    "`ackboard run` injected only the faults listed in the file. No search ran: `ackboard search FILE` "
+    "injects faults at every point.";
+
+// A variant that was run or searched, or a real consumer.
+struct Subject {
+  std::string name, title;
+  std::vector<Check> checks{};
+  std::vector<ExplainedMargin> margins{};  // of a search that passes
+  // The other members describe a variant. The pointers lead into its FileFindings.
+  std::string tried{};  // the verdict, with the faults that were injected and the goals that were checked
+  Verdict verdict = Verdict::meets;
+  bool is_unfinished = false;
+  std::vector<std::string> doubts{};
+  std::vector<GoalResult> goals{};  // after a search, only a violated goal has a value
+  const Variant* variant = nullptr;
+  const VariantResult* run = nullptr;
+  const VariantSearch* search = nullptr;
+};
+
+// The verdict in JSON and CSV: that of name_of(), or "incomplete".
+std::string_view verdict_name(const Subject& variant);
+
+std::vector<std::string> margin_sentences(const Subject& variant);
+
+struct FileRun {
+  ScenarioFile file;
+  ScenarioResult result;
+};
+
+struct FileFindings {
+  std::string file;  // as it was given, "-" for standard input
+  std::string name;  // for people
+  ExitStatus status = ExitStatus::all_met;
+  std::vector<Problem> problems{};  // why it could not be run, or not to the end
+  std::string scenario{};
+  std::vector<Subject> subjects{};
+  std::vector<Problem> notes{};
+  std::vector<std::string> limits{};  // what the command did not test in this file
+  bool is_skipped = false;            // a search found only variants that are expected to fail
+  // After a search, `run` is that of its first counterexample, and is set only if a page shows it.
+  std::shared_ptr<const FileRun> run{};
+  std::shared_ptr<const ScenarioSearch> search{};
+};
+
+// How the findings differ from an earlier report. Each entry is a sentence without its period.
+struct BaselineComparison {
+  std::string file{};  // empty if there is no baseline
+  std::vector<std::string> regressions{}, moved{}, not_run{};
+  // The regressions that no failed check shows, such as a goal or a variant that was removed.
+  std::vector<std::string> lost_checks{};
+  bool has_shrunk_margin = false;
+};
+
+struct Findings {
+  std::string_view command = kRunCommand;
+  ExitStatus status = ExitStatus::all_met;
+  std::vector<FileFindings> files{};
+  BaselineComparison baseline{};
+
+  void add(FileFindings file);
+  [[nodiscard]] bool is_search() const { return command == kSearchCommand; }
+  [[nodiscard]] bool is_all_skipped() const;
+  [[nodiscard]] bool has_unfinished_search() const;
+};
+
+// `read` goes into the commands that reproduce a failure. Each violated goal is run again to find its cause.
+FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOptions& read,
+                         const char* limit = kLimitOfRun);
+// Precondition: `file` has the scenario that was searched.
+FileFindings findings_of(const std::shared_ptr<const ScenarioSearch>& search, const ScenarioFile& file,
+                         const ReadOptions& read);
+FileFindings findings_of_errors(const ScenarioFile& file, ExitStatus status);
+
+// Where the file states this goal, or else where it states its goals.
+Place place_of_goal(const Variant& variant, std::string_view measure);
+
+// One check for each reason why the file could not be run.
+std::vector<Check> checks_of_problems(const FileFindings& file);
+
+// The message as a sentence, with its comparison to the baseline.
+std::string sentence_of(const Check& check);
+
+// "lose the answer of job 1; and crash ...". Empty if the check has no counterexample.
+std::string counterexample_of(const Check& check);
+
+// The result, counterexample, cause, fix, seed, command and limits of a failed check, one on each line.
+std::string details_of(const Check& check);
+
+// Those that did not pass, of all files, in their order.
+struct FailedCheck {
+  const FileFindings* file;
+  const Subject* variant;  // nullptr: the file could not be run
+  Check check;
+};
+std::vector<FailedCheck> failed_checks(const Findings& report);
+
+// "2 regressions", "no regressions".
+std::string regressions_text(const Findings& report);
+
+}  // namespace ackboard

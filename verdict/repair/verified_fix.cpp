@@ -1,0 +1,90 @@
+#include "verdict/repair/verified_fix.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "io/document/document.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/values/value_text.hpp"
+#include "sim/parts/consumer.hpp"
+#include "verdict/repair/repair.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+namespace {
+
+bool can_be_set(const Remedy& change) {
+  const auto removes = [](const ParamSetting& setting) { return setting.value == "null"; };
+  return !change.is_foreign && !change.change_structure &&
+         std::none_of(change.settings.begin(), change.settings.end(), removes);
+}
+
+std::vector<FixSetting> settings_of(const Repair& repair) {
+  const Variant& fixed = repair.design.variant;
+  std::vector<FixSetting> settings;
+  const auto add = [&settings](const std::string& part, const std::string& name, const std::string& value) {
+    const std::string path = "board." + part + "." + name;
+    std::erase_if(settings, [&path](const FixSetting& each) { return each.path == path; });
+    settings.push_back({path, std::string(trimmed(value.substr(0, value.find('\n'))))});
+  };
+  for (const Remedy& change : repair.changes) {
+    const Part& part = fixed.board.parts[index(fixed.board.find_part(change.part).value_or(PartId{}))];
+    if (change.change_handler) {
+      const ParamSpec& spec = *find_param(part, "handler");
+      add(change.part, "handler", value_text(spec, spec.get(part.params)));
+    }
+    for (const ParamSetting& setting : change.settings) {
+      const Node& value = *fixed.document.find("board")->find(change.part)->find(setting.name);
+      add(change.part, setting.name, document_text(value));
+    }
+  }
+  return settings;
+}
+
+std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOptions& options) {
+  const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
+  if (!found) return std::nullopt;
+  const Screening& screening = found->repair.screening;
+  const SearchResult& result = screening.search.result;
+  std::string tried = options.most_faults == 0 ? "the same run" : tried_schedules_text(result);
+  if (tried.empty()) return std::nullopt;
+  if (result.timings.safe > 0 && result.timings.broken == 0) tried += " and their races";
+  VerifiedFix fix{{}, settings_of(found->repair), "Checked by simulating " + tried + " with this change: "};
+  for (const Remedy& change : found->repair.changes) fix.advice.push_back(change.reason);
+  fix.evidence += screening.violated.empty() ? "every goal passes."
+                                             : "it fixes " + goal_labels(found->fixed) + ", but not " +
+                                                   goal_labels(screening.violated) + ".";
+  return fix;
+}
+
+}  // namespace
+
+std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
+  std::vector<std::string> labels;
+  labels.reserve(measures.size());
+  for (const MeasureKind* measure : measures)
+    labels.push_back(in_quotes(measure != nullptr ? measure->label : "Settled"));
+  return listed(labels);
+}
+
+std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
+  SearchOptions options;
+  options.seed = seed;
+  options.most_faults = 0;
+  options.stop = context.interrupt;
+  return suggested_fix(variant, options);
+}
+
+std::optional<VerifiedFix> fix_for_search(const Variant& variant, const SearchOptions& options) {
+  return suggested_fix(variant, options);
+}
+
+std::vector<std::string> fix_sentences(const VerifiedFix& fix) {
+  std::vector<std::string> sentences = fix.advice;
+  for (const FixSetting& setting : fix.settings)
+    sentences.push_back("Set " + setting.path + " to " + setting.value + ".");
+  sentences.push_back(fix.evidence);
+  return sentences;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,74 @@
+#include "verdict/run/explanation.hpp"
+
+#include "sim/report.hpp"
+#include "sim/simulation.hpp"
+
+namespace ackboard {
+namespace {
+
+void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSettings& settings,
+                     const Context& context, const std::function<void(const Explanation&)>& tell) {
+  constexpr std::uint64_t kEventsUnasked = 65'536;  // between two checks for an interrupt
+  const auto goes_on = [&context] { return !context.is_interrupted(); };
+  Simulation simulation(variant.board);
+  simulation.reset({.seed = seed, .keep = Keep::trace, .event_limit = traced_event_limit(variant.board)});
+  while (simulation.step()) {
+    if (simulation.state().counters.events % kEventsUnasked == 0 && context.is_interrupted()) return;
+  }
+  const Tally& tally = simulation.finish();
+  Explanation explanation{variant, tally, simulation.trace(), {}, {}, {}, {}};
+  if (settings.job) {
+    explanation.job = JobId{*settings.job - 1};
+    explanation.stories = tell_stories(variant.board, explanation.trace, *explanation.job, goes_on);
+    explanation.moments = tell_job(variant.board, explanation.trace, *explanation.job, goes_on);
+  } else {
+    explanation.stories = tell_stories(variant.board, explanation.trace, goes_on);
+  }
+  if (context.is_interrupted()) return;
+  if (!settings.job) {
+    const std::vector<GoalResult> goals = report_of(simulation, variant.goals).goals;
+    explanation.missed = tell_missed_goals(variant.board, explanation.trace, goals, explanation.stories,
+                                           tally.ending == Ending::event_limit);
+    for (const GoalResult& result : goals) {
+      if (!result.met) explanation.violated.push_back(result);
+    }
+    if (settings.suggests_fix && !explanation.violated.empty())
+      explanation.fix = fix_for_run(variant, seed, context);
+  }
+  tell(explanation);
+}
+
+}  // namespace
+
+// Of variants with as many jobs the first is enough.
+std::vector<Problem> problems_of_explaining(const Scenario& scenario, const ExplainSettings& settings) {
+  std::vector<Problem> problems;
+  std::uint32_t told = 0;
+  for (const Variant& variant : scenario.variants) {
+    const std::uint32_t jobs = variant.board.jobs;
+    if (!settings.job || *settings.job <= jobs || jobs == told) continue;
+    told = jobs;
+    problems.push_back({{},
+                        "",
+                        "--job " + std::to_string(*settings.job) +
+                            ": there is no such job in the variant \"" + variant.name +
+                            "\"; it has jobs 1 to " + std::to_string(jobs) + ".",
+                        ""});
+  }
+  return problems;
+}
+
+ExitStatus explain_scenario(const Scenario& scenario, const ExplainSettings& settings, const Context& context,
+                            const std::function<void(const Explanation&)>& tell) {
+  ExitStatus status = ExitStatus::all_met;
+  for (const Variant& variant : scenario.variants) {
+    explain_variant(variant, scenario.seed, settings, context, [&](const Explanation& explanation) {
+      if (!explanation.tally.fault.empty()) status = worse(status, ExitStatus::internal_fault);
+      tell(explanation);
+    });
+    if (context.is_interrupted()) return worse(status, ExitStatus::interrupted);
+  }
+  return status;
+}
+
+}  // namespace ackboard

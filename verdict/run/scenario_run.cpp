@@ -1,0 +1,200 @@
+#include "verdict/run/scenario_run.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "io/text/layout.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/value_text.hpp"
+#include "verdict/broken_goal.hpp"
+#include "verdict/run/run_words.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::size_t kLongestValue = 40;  // a list of moments may be long
+
+// Empty where there is no such value: none is empty.
+std::string condition_at(const std::map<std::string, std::string>& traffic, const std::string& path) {
+  const auto found = traffic.find(path);
+  return found != traffic.end() ? found->second : std::string();
+}
+
+std::string shown_condition(const std::string& value) {
+  return value.size() <= kLongestValue ? value : "a list";
+}
+
+// "users.jobs 5, not 100"; of users that only one of both has: "other.jobs 3 besides", "users.jobs missing".
+std::string change_text(const std::string& path, const std::string& mine, const std::string& theirs) {
+  if (mine.empty()) return path + " missing";
+  if (theirs.empty()) return path + " " + shown_condition(mine) + " added";
+  const bool alike = shown_condition(mine) == shown_condition(theirs);
+  return path + " " + (alike ? "another list" : shown_condition(mine) + ", not " + shown_condition(theirs));
+}
+
+std::string faults_count(std::size_t count) { return count == 0 ? "none" : number_text(count); }
+
+Conditions conditions_of(const Board& board) {
+  Conditions conditions;
+  for (const Part& part : board.parts) {
+    for (const ParamSpec& spec : part.kind->params()) {
+      if (!spec.is_traffic) continue;
+      const std::string value = value_text(spec, spec.get(part.params));
+      if (!value.empty()) conditions.traffic[part.name + "." + std::string(spec.name)] = value;
+    }
+  }
+  for (const Fault& fault : board.faults) conditions.faults.push_back(fault_text(fault));
+  return conditions;
+}
+
+}  // namespace
+
+std::string difference_text(const Conditions& conditions, const Conditions& others) {
+  std::map<std::string, std::string> paths = conditions.traffic;
+  paths.insert(others.traffic.begin(), others.traffic.end());
+  std::vector<std::string> changes;
+  for (const auto& [path, unused] : paths) {
+    const std::string mine = condition_at(conditions.traffic, path),
+                      theirs = condition_at(others.traffic, path);
+    if (mine == theirs) continue;
+    changes.push_back(change_text(printable(path), mine, theirs));
+  }
+  std::vector<std::string> differences;
+  if (!changes.empty()) {
+    std::string all;
+    for (const std::string& change : changes) all += (all.empty() ? "" : "; ") + change;
+    differences.push_back("different traffic (" + all + ")");
+  }
+  if (conditions.faults != others.faults) {
+    const std::string mine = faults_count(conditions.faults.size()),
+                      theirs = faults_count(others.faults.size());
+    differences.push_back("different faults" + (mine == theirs ? "" : " (" + mine + ", not " + theirs + ")"));
+  }
+  return listed(differences);
+}
+
+namespace {
+
+// How often each fault hit, and where it stands in the file.
+std::vector<FaultResult> fault_results(const Variant& variant, const RunReport& report) {
+  std::vector<FaultResult> results;
+  const Node* faults = variant.document.find("faults");
+  for (std::size_t at = 0; at < report.faults.size(); ++at) {
+    const bool known = faults != nullptr && at < faults->items.size();
+    results.push_back(
+        {known ? faults->items[at].place : Place{}, "faults." + std::to_string(at), report.faults[at]});
+  }
+  return results;
+}
+
+// A trace of more jobs takes too much memory for a run. `ackboard explain` still records it.
+constexpr std::uint32_t kMostExplainedJobs = 5'000;
+
+class ScenarioRun {
+ public:
+  ScenarioRun(const Scenario& scenario, const RunnerOptions& options, const Context& context)
+      : scenario_(scenario), options_(options), context_(context) {}
+
+  // Nothing if an interrupt came before its end.
+  std::optional<VariantResult> run(const Variant& variant) {
+    VariantResult entry;
+    static_cast<JudgedRun&>(entry) = judge_runs(variant, scenario_.seed, options_.seeds,
+                                                [&](std::uint64_t seed) { return run_once(variant, seed); });
+    if (options_.check_determinism && !context_.is_interrupted())
+      entry.repeat = run_once(variant, scenario_.seed);
+    if (entry.report.interrupted || (entry.repeat && entry.repeat->interrupted)) return std::nullopt;
+    entry.until = variant.board.until;
+    entry.conditions = conditions_of(variant.board);
+    entry.replaces_faults = variant.replaces_faults;
+    entry.stated = variant.assume;
+    entry.assumed = with_defaults(variant.assume, variant.board);
+    entry.faults = fault_results(variant, entry.report);
+    entry.simplification = hosted_provider_line(variant.board);
+    if (options_.explain != nullptr && verdict_of(entry) == Verdict::misses)
+      options_.explain(variant, scenario_.seed, entry, context_);
+    return entry;
+  }
+
+ private:
+  RunReport run_once(const Variant& variant, std::uint64_t seed) {
+    RunReport report = options_.run(variant.board, seed, variant.goals, [this](const RunProgress& now) {
+      context_.progress({now.jobs_done, now.jobs, finished_});
+      return !context_.is_interrupted();
+    });
+    context_.progress({.step = ++finished_});
+    // A short run may end without asking, and there may be a million seeds.
+    if (seed != scenario_.seed && context_.is_interrupted()) report.interrupted = true;
+    return report;
+  }
+
+  const Scenario& scenario_;
+  const RunnerOptions& options_;
+  const Context& context_;
+  std::size_t finished_ = 0;
+};
+
+// One fault of the file: variants that do not change it share it.
+struct SharedFault {
+  std::uint64_t hits = 0;
+  std::vector<std::string> variants;
+};
+
+std::string where_text(const SharedFault& fault, const ScenarioResult& result) {
+  if (result.variants.size() == 1) return "in this run";
+  if (fault.variants.size() == result.variants.size()) return "in any variant";
+  return (fault.variants.size() == 1 ? "in variant " : "in variants ") + listed(fault.variants);
+}
+
+bool is_explained(const std::vector<Problem>& notes, const std::string& path) {
+  return std::any_of(notes.begin(), notes.end(),
+                     [&path](const Problem& note) { return note.path.starts_with(path + '.'); });
+}
+
+}  // namespace
+
+void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry,
+                     const Context& context) {
+  if (variant.board.jobs > kMostExplainedJobs) return;
+  std::optional<std::uint64_t> first_seed;
+  for (std::size_t at = 0; at < entry.report.goals.size() && !context.is_interrupted(); ++at) {
+    if (entry.report.goals[at].met) continue;
+    const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
+    if (!first_seed) first_seed = worst;
+    add_once(entry.causes, first_cause(variant.board, entry.report.goals[at].goal, worst));
+  }
+  if (first_seed) entry.fix = fix_for_run(variant, *first_seed, context);
+}
+
+// A fault of which the file alone shows why it hits nothing gets no second note.
+std::vector<Problem> run_notes(const Scenario& scenario, const ScenarioResult& result) {
+  std::map<std::pair<Place, std::string>, SharedFault> faults;
+  for (const VariantResult& variant : result.variants) {
+    for (const FaultResult& fault : variant.faults) {
+      SharedFault& shared = faults[{fault.place, fault.path}];
+      shared.hits += fault.hits;
+      shared.variants.push_back(in_quotes(variant.name));
+    }
+  }
+  std::vector<Problem> notes = scenario.notes;
+  for (const auto& [key, fault] : faults) {
+    if (fault.hits > 0 || is_explained(scenario.notes, key.second)) continue;
+    notes.push_back({key.first, key.second, "was never triggered " + where_text(fault, result), {}});
+  }
+  std::stable_sort(notes.begin(), notes.end(),
+                   [](const Problem& left, const Problem& right) { return left.place < right.place; });
+  return notes;
+}
+
+ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, const Context& context) {
+  ScenarioResult result{scenario.name, scenario.summary, scenario.seed, scenario.variants.size(), {},
+                        scenario.show};
+  ScenarioRun run(scenario, options, context);
+  for (const Variant& variant : scenario.variants) {
+    std::optional<VariantResult> entry = context.is_interrupted() ? std::nullopt : run.run(variant);
+    if (!entry) break;
+    result.variants.push_back(std::move(*entry));
+  }
+  return result;
+}
+
+}  // namespace ackboard

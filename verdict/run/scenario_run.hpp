@@ -1,0 +1,88 @@
+// Runs the variants of a scenario; what that amounted to, for verdicts and renderers.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "io/document/document.hpp"
+#include "io/scenario/scenario.hpp"
+#include "sim/board.hpp"
+#include "sim/report.hpp"
+#include "verdict/context.hpp"
+#include "verdict/repair/verified_fix.hpp"
+#include "verdict/run_doubts.hpp"
+#include "verdict/run_verdict.hpp"
+
+namespace ackboard {
+
+// What a board meets: its traffic and its faults. Variants of a scenario meet the same unless they change
+// them, and then whoever compares them must know.
+
+struct Conditions {
+  std::map<std::string, std::string> traffic;  // "users.jobs": "10"
+  std::vector<std::string> faults;             // each with its parameters, in the order of the file
+};
+
+// "different traffic (users.jobs 5, not 100) and different faults (none, not 1)"; empty if they are the same.
+std::string difference_text(const Conditions& conditions, const Conditions& others);
+
+// A fault of a variant, and how often it hit in its run.
+struct FaultResult {
+  Place place;
+  std::string path;  // "faults.0"
+  std::uint32_t hits = 0;
+};
+
+struct VariantResult : JudgedRun {
+  Duration until = kEndless;
+  Conditions conditions;
+  std::vector<FaultResult> faults;
+  bool replaces_faults = false;  // it does not meet those of the file, for it has its own
+  std::string simplification;    // see hosted_provider_line()
+  Assumptions stated, assumed;   // of a search: as the file states them, and with their defaults
+  // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
+  std::vector<std::string> causes;
+  std::optional<VerifiedFix> fix;
+
+  [[nodiscard]] const std::string& title() const { return label.empty() ? name : label; }
+};
+
+struct ScenarioResult {
+  std::string name;
+  std::string summary;
+  std::uint64_t seed = 1;
+  std::size_t asked = 0;                   // variants to run
+  std::vector<VariantResult> variants;     // those that were run: fewer only after an interrupt
+  std::vector<const MeasureKind*> show{};  // as in Scenario
+
+  [[nodiscard]] bool is_complete() const { return variants.size() == asked; }
+};
+
+// run_and_judge(), or a stand-in for it in tests.
+using Runner =
+    std::function<RunReport(const Board&, std::uint64_t seed, const std::vector<Goal>&, const KeepGoing&)>;
+
+// Adds the cause of each violated goal, on the seed that gave its worst value, and a fix for the first.
+void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& result,
+                     const Context& context);
+
+struct RunnerOptions {
+  bool check_determinism = false;  // run each variant twice
+  std::uint64_t seeds = 1;         // run each on so many, from the scenario's own on
+  // Called for each variant that fails. A program that leaves it empty links no repair search.
+  decltype(&explain_failure) explain = nullptr;
+  Runner run = run_and_judge;
+};
+
+// Stops when an interrupt comes. The result then lacks the variant that was running, and says that it is
+// incomplete.
+ScenarioResult run_scenario(const Scenario& scenario, const RunnerOptions& options, const Context& context);
+
+// The notes of the file, and one for each fault that was never triggered, sorted by place.
+std::vector<Problem> run_notes(const Scenario& scenario, const ScenarioResult& result);
+
+}  // namespace ackboard

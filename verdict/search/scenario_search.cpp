@@ -1,0 +1,259 @@
+#include "verdict/search/scenario_search.hpp"
+
+#include <algorithm>
+#include <atomic>
+
+#include "explain/story/story.hpp"
+#include "io/document/spot.hpp"
+#include "io/scenario/open_values.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/spelling.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/report.hpp"
+
+namespace ackboard {
+
+void find_fixes(ScenarioSearch& search, const Context& context) {
+  SearchOptions options = search.options;
+  options.stop = [&context] { return context.should_stop(); };
+  for (VariantSearch& each : search.variants) {
+    if (each.broken.empty()) continue;
+    // Failures under the fewest faults are the ones to fix first.
+    options = options_for(*each.variant, options);
+    options.most_faults = kMostFaults;
+    for (const BrokenGoal& broken : each.broken)
+      options.most_faults =
+          std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.fault_count()));
+    each.fix = fix_for_search(*each.variant, options);
+  }
+}
+
+ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search) {
+  switch (conclusion_of(variant)) {
+    case Conclusion::pass:
+      return ExitStatus::all_met;
+    case Conclusion::fail:
+      return ExitStatus::goal_missed;
+    case Conclusion::inconclusive:
+      return ExitStatus::inconclusive;
+    case Conclusion::incomplete:
+      return search.end == SearchEnd::interrupted ? ExitStatus::interrupted : ExitStatus::budget_ended;
+    case Conclusion::error:
+      break;
+  }
+  return ExitStatus::internal_fault;
+}
+
+ExitStatus status_of(const ScenarioSearch& search) {
+  ExitStatus status = ExitStatus::all_met;
+  for (const VariantSearch& variant : search.variants) status = worse(status, status_of(variant, search));
+  return search.end == SearchEnd::interrupted ? worse(status, ExitStatus::interrupted) : status;
+}
+
+namespace {
+
+BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, const Break& found) {
+  BrokenGoal broken;
+  broken.found = found;
+  for (std::size_t at = 0; at < variant.goals.size(); ++at) {
+    if (found.bit == std::uint64_t{1} << at) broken.goal = variant.goals[at];
+  }
+  for (const Injection& injection : found.faults) {
+    broken.faults.push_back(fault_words(variant.board, injection));
+  }
+  find_cause(variant.board, options, broken);
+  return broken;
+}
+
+// The cost of pairs grows with the cube of the number of single faults. With this many, they can take
+// minutes.
+bool fails_before_costly_pairs(const Variant& variant, SearchOptions options) {
+  constexpr std::uint64_t kManySingleFaults = 2'500;
+  options = options_for(variant, std::move(options));
+  if (count_single_faults(variant.board, options).value_or(0) < kManySingleFaults) return false;
+  options.most_faults = 1;
+  options.timings = Timings::until_violation;
+  options.progress = nullptr;
+  return !search(variant.board, variant.goals, options).breaks.empty();
+}
+
+// Only the default search skips pairs.
+bool may_skip_pairs(const SearchPolicy& settings) {
+  return settings.most_faults == 2 && !settings.kinds_together.empty() && !settings.needs_all_pairs &&
+         !settings.most_schedules && !settings.budget && settings.parts == nullptr;
+}
+
+void search_variant(VariantSearch& one, SearchOptions options, const SearchPolicy& settings) {
+  const Variant& variant = *one.stated;
+  one.skipped_pairs =
+      may_skip_pairs(settings) && !has_open_values(variant) && fails_before_costly_pairs(variant, options);
+  if (one.skipped_pairs) options.most_faults = 1;
+  static_cast<JudgedSearch&>(one) = judge_search(variant, options);
+  one.variant = &searched_variant(one, variant);
+  for (const Break& found : one.result.breaks)
+    one.broken.push_back(broken_goal(*one.variant, options, found));
+}
+
+// Of `all` that the variants share: how many the next one may have when so many are `used`. What one does not
+// need is left to those after it.
+std::uint64_t share_of(std::uint64_t all, std::uint64_t used, std::size_t variant, std::size_t variants) {
+  const std::uint64_t up_to_this = all / variants * variant + all % variants * variant / variants;
+  return std::max<std::uint64_t>(up_to_this - std::min(used, up_to_this), 1);
+}
+
+SearchEnd end_of(const SearchResult& result, const Context& context) {
+  if (result.exhausted || result.endless) return SearchEnd::finished;
+  if (result.reached_limit) return SearchEnd::schedules;
+  if (result.out_of_memory) return SearchEnd::memory;
+  return context.is_interrupted() ? SearchEnd::interrupted : SearchEnd::budget;
+}
+
+// What engines found out that run this board otherwise is left aside: all is searched here then.
+void take_part(SearchParts& parts, std::size_t variant, const Board& board, SearchOptions& options) {
+  options.part = parts.part;
+  options.parts = parts.parts;
+  const bool is_alike = variant < parts.fingerprints.size() && variant < parts.given.size() &&
+                        run_and_judge(board, options.seed, {}).fingerprint == parts.fingerprints[variant];
+  options.given = is_alike ? parts.given[variant].get() : nullptr;
+  if (parts.learned.size() <= variant) parts.learned.resize(variant + 1);
+  options.learned = &parts.learned[variant];
+}
+
+Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
+  const FaultKind* kind = find_fault_kind(lower_case(name));
+  if (kind != nullptr && kind->can_hit != nullptr) return {kind, {}};
+  const std::vector<std::string_view> names = names_of(searched_fault_kinds());
+  std::string sentence =
+      "\"" + name + "\" is not a fault kind that can be searched; expected " + choice_text(names);
+  const std::string nearest = nearest_name(name, names);
+  if (kind == nullptr && !nearest.empty()) sentence += " (did you mean \"" + nearest + "\"?)";
+  return {std::nullopt, std::move(sentence)};
+}
+
+bool has_written_goal(const Variant& variant) {
+  if (has_open_values(variant)) return true;  // its goals are only suspended, and it must not be skipped
+  return std::any_of(variant.goals.begin(), variant.goals.end(),
+                     [](const Goal& goal) { return !goal.is_implied; });
+}
+
+// Unless all are wanted, those that are not expected to fail and have goals.
+void choose_variants(const Scenario& scenario, ScenarioSearch& search) {
+  const SearchPolicy& settings = search.settings;
+  const bool any_goals =
+      std::any_of(scenario.variants.begin(), scenario.variants.end(),
+                  [](const Variant& each) { return !each.search_expects_miss && has_written_goal(each); });
+  for (const Variant& variant : scenario.variants) {
+    if (!settings.takes_all_variants && variant.search_expects_miss) {
+      search.left_out.push_back(variant.name);
+    } else if (!settings.takes_all_variants && any_goals && !has_written_goal(variant)) {
+      search.without_goals.push_back(variant.name);
+    } else {
+      if (!settings.keeps_faults && !variant.board.faults.empty())
+        search.without_faults.push_back(variant.name);
+      Variant chosen = variant_to_search(variant, settings.keeps_faults);
+      if (settings.restart_after) chosen.assume.outage = settings.restart_after;
+      VariantSearch& planned = search.variants.emplace_back();
+      planned.stated = std::make_shared<const Variant>(std::move(chosen));
+      planned.variant = planned.stated.get();
+    }
+  }
+}
+
+std::vector<Problem> problems_of_plan(const std::vector<VariantSearch>& variants) {
+  std::vector<Problem> problems;
+  if (variants.empty()) {
+    problems.push_back({{},
+                        "variants",
+                        "Every variant is expected to fail (\"expect\": \"miss\"), so there is nothing to "
+                        "search; choose one with --variant.",
+                        ""});
+  }
+  for (const VariantSearch& each : variants) {
+    if (has_written_goal(*each.stated)) continue;
+    problems.push_back({{},
+                        "goals",
+                        "There are no goals to check in the variant \"" + each.stated->name +
+                            "\"; state at least one, such as \"goals\": {\"duplicates\": \"none\"}.",
+                        ""});
+  }
+  return problems;
+}
+
+}  // namespace
+
+Parsed<FaultKinds> parse_fault_kinds(std::string_view names) {
+  FaultKinds kinds;
+  for (;;) {
+    const std::size_t comma = names.find(',');
+    Parsed<const FaultKind*> kind = parse_fault_kind(std::string(names.substr(0, comma)));
+    if (!kind) return {std::nullopt, std::move(kind.sentence)};
+    if (std::find(kinds.begin(), kinds.end(), *kind.value) == kinds.end()) kinds.push_back(*kind.value);
+    if (comma == std::string_view::npos) return {std::move(kinds), {}};
+    names.remove_prefix(comma + 1);
+  }
+}
+
+SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings, const Context& context) {
+  SearchOptions options;
+  options.seed = seed;
+  options.most_faults = settings.most_faults;
+  options.kinds = settings.kinds;
+  options.kinds_together = settings.kinds_together;
+  options.threads = context.threads;
+  options.restart_after = settings.restart_after.value_or(kUsualRestart);
+  return options;
+}
+
+std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
+                                         const Context& context) {
+  options = options_for(variant, std::move(options));
+  options.stop = [&context] { return context.should_stop(); };
+  const auto all = count_single_faults(variant.board, options);
+  if (!all || options.kinds_together.empty())
+    return all ? std::optional(SingleFaults{*all, *all}) : std::nullopt;
+  options.kinds = options.kinds_together;
+  const auto together = count_single_faults(variant.board, options);
+  return together ? std::optional(SingleFaults{*all, *together}) : std::nullopt;
+}
+
+ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& settings, const Context& context) {
+  ScenarioSearch search;
+  search.name = scenario.name;
+  search.summary = scenario.summary;
+  search.settings = settings;
+  search.options = search_options_of(scenario.seed, settings, context);
+  choose_variants(scenario, search);
+  search.problems = problems_of_plan(search.variants);
+  return search;
+}
+
+void run_search(ScenarioSearch& search, const Context& context, std::int64_t percent) {
+  const SearchPolicy& settings = search.settings;
+  const std::size_t count = search.variants.size();
+  std::atomic<std::uint64_t> schedules{0};
+  std::uint64_t judged = 0;
+  for (std::size_t at = 0; at < count; ++at) {
+    VariantSearch& each = search.variants[at];
+    // A variant that needs less than its share leaves the rest to those after it.
+    const std::int64_t share = percent * static_cast<std::int64_t>(at + 1) / static_cast<std::int64_t>(count);
+    SearchOptions options = search.options;
+    options.stop = [&context, share] { return context.should_stop(std::max<std::int64_t>(share, 1)); };
+    options.progress = [&](std::uint64_t more) { context.progress({.done = schedules += more, .step = at}); };
+    options.progress(0);
+    if (settings.most_schedules)
+      options.most_schedules = share_of(*settings.most_schedules, judged, at + 1, count);
+    if (settings.parts != nullptr) take_part(*settings.parts, at, each.stated->board, options);
+    search_variant(each, options, settings);
+    judged += each.result.schedules();
+    search.end = std::max(search.end, end_of(each.result, context));
+  }
+}
+
+ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
+                               const Context& context) {
+  ScenarioSearch search = plan_search(scenario, settings, context);
+  if (search.problems.empty()) run_search(search, context);
+  return search;
+}
+
+}  // namespace ackboard

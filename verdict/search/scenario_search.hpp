@@ -1,0 +1,116 @@
+// Searches the variants of a scenario, within a budget of time; what that amounted to, for renderers.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "io/counterexample/shrink.hpp"
+#include "io/scenario/scenario.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/search/search.hpp"
+#include "sim/search/state_table.hpp"
+#include "sim/time.hpp"
+#include "verdict/broken_goal.hpp"
+#include "verdict/context.hpp"
+#include "verdict/exit_status.hpp"
+#include "verdict/repair/verified_fix.hpp"
+#include "verdict/search_verdict.hpp"
+
+namespace ackboard {
+
+using FaultKinds = std::vector<const FaultKind*>;
+// "lose,crash".
+Parsed<FaultKinds> parse_fault_kinds(std::string_view names);
+inline constexpr std::string_view kUsualTogether = "lose,crash";
+
+struct SearchParts;
+
+// The defaults are those of `ackboard search`.
+struct SearchPolicy {
+  std::uint32_t most_faults = 2;
+  FaultKinds kinds{searched_fault_kinds().begin(), searched_fault_kinds().end()};
+  FaultKinds kinds_together = *parse_fault_kinds(kUsualTogether).value;  // empty: all of `kinds`
+  std::optional<Duration> budget{};               // only for messages: Context::spent keeps the time
+  std::optional<std::uint64_t> most_schedules{};  // in all variants together
+  std::optional<Duration> restart_after{};        // overrides the outage that each variant assumes
+  bool keeps_faults = false;                      // inject the variant's own faults too
+  bool takes_all_variants = false;                // also those that are expected to fail
+  bool needs_all_pairs = false;  // never skip pairs, even if there are very many and a single fault fails
+  SearchParts* parts = nullptr;  // of a search that is divided into shards
+};
+
+SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings, const Context& context);
+
+struct VariantSearch : JudgedSearch {
+  const Variant* variant = nullptr;  // that the result refers to: `stated`, or `with_more_jobs`
+  std::shared_ptr<const Variant> stated{};
+  std::vector<BrokenGoal> broken{};  // result.breaks, explained
+  std::optional<VerifiedFix> fix{};
+  bool skipped_pairs = false;  // see SearchPolicy::needs_all_pairs
+};
+
+// The counterexample that --out asked for.
+struct WrittenFile {
+  std::string file;
+  const VariantSearch* of = nullptr;
+  std::uint32_t jobs = 0, jobs_before = 0;
+  std::vector<std::string> faults;  // that the search added, in words
+  ShrinkEnd end = ShrinkEnd::finished;
+  std::uint64_t most_schedules = 0;  // that were allowed to look for fewer jobs
+};
+
+// Of a search that is divided among machines, by variant. See SearchOptions.
+struct SearchParts {
+  std::uint32_t part = 0, parts = 1;
+  std::vector<std::unique_ptr<StateTable>> given{};
+  std::vector<std::uint64_t> fingerprints{};  // of a run of each variant by the engines that gave them
+  std::vector<std::vector<KnownState>> learned{};
+};
+
+enum class SearchEnd : std::uint8_t { finished, schedules, budget, memory, interrupted };  // the last wins
+
+struct ScenarioSearch {
+  std::string name;
+  std::string summary;
+  SearchPolicy settings;
+  SearchOptions options;
+  std::vector<VariantSearch> variants;      // in the order of the file
+  std::vector<std::string> left_out;        // variants that are there to fail
+  std::vector<std::string> without_goals;   // variants that have nothing to break
+  std::vector<std::string> without_faults;  // variants whose faults were left out
+  std::vector<Problem> problems;            // why the scenario cannot be searched; no variants is one reason
+  SearchEnd end = SearchEnd::finished;
+  std::optional<WrittenFile> written;
+  std::string not_written;  // why --out wrote nothing; empty: it did, or was not asked for
+};
+
+ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search);
+ExitStatus status_of(const ScenarioSearch& search);
+
+// Chooses the variants to search, and removes their own faults unless they are to be kept.
+ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& settings, const Context& context);
+
+// Searches the planned variants until `percent` of the budget is over or an interrupt comes. The remaining
+// variants are then judged without faults only. Precondition: the plan has no problems.
+void run_search(ScenarioSearch& search, const Context& context, std::int64_t percent = 100);
+
+// Plans the search, and runs it unless there are problems.
+ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
+                               const Context& context);
+
+// The number of single faults, and how many of them are combined with others.
+struct SingleFaults {
+  std::uint64_t all = 0, together = 0;
+};
+// Nothing if the run without faults never finishes, or if the context stops it.
+std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
+                                         const Context& context);
+
+// Looks for a fix for each variant that has a counterexample.
+void find_fixes(ScenarioSearch& search, const Context& context);
+
+}  // namespace ackboard

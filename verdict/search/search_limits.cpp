@@ -1,0 +1,109 @@
+#include "verdict/search/search_limits.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "io/text/layout.hpp"
+#include "io/text/unit_text.hpp"
+#include "verdict/run/run_words.hpp"
+
+namespace ackboard {
+namespace {
+
+std::string names_of_kinds(const std::vector<const FaultKind*>& kinds) {
+  std::vector<std::string> names;
+  names.reserve(kinds.size());
+  for (const FaultKind* kind : kinds) names.emplace_back(kind->name);
+  return listed(names);
+}
+
+bool is_tried(const SearchOptions& options, std::initializer_list<std::string_view> names) {
+  return std::any_of(options.kinds.begin(), options.kinds.end(), [names](const FaultKind* kind) {
+    return std::find(names.begin(), names.end(), kind->name) != names.end();
+  });
+}
+
+std::string scope_of_search(const SearchOptions& options) {
+  const std::string most = std::to_string(options.most_faults);
+  std::string text = "Fault kinds: " + names_of_kinds(options.kinds);
+  if (options.most_faults == 1) return text + ", one at a time. --faults 2 tries pairs.";
+  if (options.kinds_together.empty()) return text + ", up to " + most + " in one run.";
+  return text + ". Only " + names_of_kinds(options.kinds_together) + " were combined, up to " + most +
+         " in one run" + (is_tried(options, {"slow"}) ? ", and slow was paired with crash." : ".");
+}
+
+std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
+  const Assumptions assumed = options_for(*search.variant, options).assumed(search.variant->board);
+  const auto text = [](std::optional<Duration> duration) {
+    return exact_text(duration.value_or(Duration()));
+  };
+  std::vector<std::string> clauses;
+  if (is_tried(options, {"crash", "disconnect"}))
+    clauses.push_back(assumed.outage == kEndless ? "a crashed component stays down"
+                                                 : "outages of up to " + text(assumed.outage));
+  if (is_tried(options, {"slow", "freeze", "disconnect"}))
+    clauses.push_back("pauses of up to " + text(assumed.pause));
+  if (is_tried(options, {"repeat"})) clauses.push_back("client retries within " + text(assumed.retry_within));
+  if (is_tried(options, {"redrive"})) clauses.push_back("redrives within " + text(assumed.redrive_within));
+  if (clauses.empty()) return {};
+  return "Assumed: " + listed(clauses) + ". Change this with \"search\": {\"assume\": ...}.";
+}
+
+std::string added_jobs_of_search(const VariantSearch& search) {
+  if (search.with_more_jobs == nullptr || search.variant == search.with_more_jobs.get()) return {};
+  return "The file's jobs " + what_jobs_never_do(search.variant->board) +
+         ", so the search was repeated with " + counted(search.with_more_jobs->board.jobs, "job") +
+         " at once.";
+}
+
+std::string seed_of_search(const ScenarioSearch& search) {
+  const bool is_random = std::any_of(search.variants.begin(), search.variants.end(),
+                                     [](const VariantSearch& each) { return each.draws > 0; });
+  std::string text = "The search used the file's jobs and seed " + std::to_string(search.options.seed) + ".";
+  if (is_random) text += " The board uses random numbers; --seed N tries others.";
+  if (search.settings.keeps_faults) return text + " The file's own faults were injected too.";
+  return search.without_faults.empty() ? text : text + " The file's own faults were disabled.";
+}
+
+std::string skipped_variants(const std::vector<std::string>& names, const std::string& one,
+                             const std::string& many) {
+  if (names.empty()) return {};
+  std::vector<std::string> quoted;
+  quoted.reserve(names.size());
+  for (const std::string& name : names) quoted.push_back(in_quotes(name));
+  return "Not searched, because " + (names.size() == 1 ? one : many) + ": " + listed(quoted) + ".";
+}
+
+}  // namespace
+
+std::string what_jobs_never_do(const Board& board) {
+  return std::string("never ") + (board.has_entities ? "race for one entity, " : "") +
+         "fill a batch, or reuse a delivery tag or a partition";
+}
+
+std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
+  std::vector<std::string> limits{scope_of_search(search.options)};
+  for (const VariantSearch& each : search.variants)
+    add_once(limits, assumptions_of_search(each, search.options));
+  add_once(limits,
+           "Races and faults between injection points were tried at a few jobs, one fault at a time.");
+  for (const VariantSearch& each : search.variants) {
+    add_once(limits, added_jobs_of_search(each));
+    if (!each.margins.empty())
+      add_once(limits,
+               "A margin is for one fault at the first or last job, without races or pairs, which can fail "
+               "sooner. Assume a duration to check it with those.");
+  }
+  add_once(limits, seed_of_search(search));
+  add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));
+  if (!search.left_out.empty()) {
+    limits.push_back(
+        skipped_variants(search.left_out, "it is expected to fail", "they are expected to fail") +
+        " Select a variant with --variant NAME.");
+  }
+  for (const VariantSearch& each : search.variants)
+    add_once(limits, hosted_provider_line(each.variant->board));
+  return limits;
+}
+
+}  // namespace ackboard

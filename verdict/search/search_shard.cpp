@@ -1,0 +1,154 @@
+#include "verdict/search/search_shard.hpp"
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include <charconv>
+
+#include "io/json/json.hpp"
+#include "sim/report.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::string_view kEnd = "end ";
+constexpr std::size_t kHashDigits = 32;
+
+std::string hash_of_text(std::string_view text) { return hexadecimal(XXH3_64bits(text.data(), text.size())); }
+
+Json names_json(const FaultKinds& kinds) {
+  Json names = Json::array();
+  for (const FaultKind* kind : kinds) names.push_back(kind->name);
+  return names;
+}
+
+FaultKinds kinds_of_json(const Json& names) {
+  FaultKinds kinds;
+  for (const Json& name : names) kinds.push_back(find_fault_kind(name.get<std::string>()));
+  return kinds;
+}
+
+Json arguments_json(const SearchRequest& request) {
+  const SearchPolicy& command = request.settings;
+  Json arguments = {{"file", request.file},
+                    {"text", request.text},
+                    {"set", request.read.set},
+                    {"seed", request.read.seed ? Json(*request.read.seed) : Json()},
+                    {"variants", request.read.variants},
+                    {"faults", command.most_faults},
+                    {"kinds", names_json(command.kinds)},
+                    {"kinds_together", names_json(command.kinds_together)},
+                    {"max_schedules", command.most_schedules ? Json(*command.most_schedules) : Json()},
+                    {"restart_after_ns", command.restart_after.value_or(kUsualRestart).count()},
+                    {"with_faults", command.keeps_faults}};
+  if (command.restart_after) arguments["overrides_outage"] = true;
+  return arguments;
+}
+
+// Two engines of one version may still run differently, while somebody works on them.
+std::string fingerprint_of(const VariantSearch& variant, const SearchOptions& options) {
+  return hexadecimal(run_and_judge(variant.variant->board, options.seed, {}).fingerprint);
+}
+
+std::string_view take_line(std::string_view& text) {
+  const std::size_t end = std::min(text.find('\n'), text.size());
+  const std::string_view line = text.substr(0, end);
+  text.remove_prefix(std::min(end + 1, text.size()));
+  return line;
+}
+
+std::optional<std::uint64_t> number_of(std::string_view digits) {
+  std::uint64_t number = 0;
+  const auto [end, fault] = std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
+  const bool is_number = fault == std::errc{} && end == digits.data() + digits.size();
+  return is_number ? std::optional(number) : std::nullopt;
+}
+
+std::optional<KnownState> state_of(std::string_view line) {
+  if (line.size() <= kHashDigits) return std::nullopt;
+  const auto high = number_of(line.substr(0, kHashDigits / 2));
+  const auto low = number_of(line.substr(kHashDigits / 2, kHashDigits / 2));
+  const auto missed = number_of(line.substr(kHashDigits + 1));
+  if (!high || !low || !missed) return std::nullopt;
+  return KnownState{{.low = *low, .high = *high}, *missed};
+}
+
+}  // namespace
+
+std::string part_text(const SearchRequest& request, const ScenarioSearch& search) {
+  const SearchParts& parts = *request.settings.parts;
+  Json variants = Json::array();
+  std::string states;
+  for (std::size_t at = 0; at < search.variants.size(); ++at) {
+    const std::vector<KnownState>& learned = parts.learned[at];
+    variants.push_back({{"name", search.variants[at].variant->name},
+                        {"fingerprint", fingerprint_of(search.variants[at], search.options)},
+                        {"states", learned.size()}});
+    for (const KnownState& state : learned)
+      states +=
+          hexadecimal(state.hash.high) + hexadecimal(state.hash.low) + " " + hexadecimal(state.missed) + "\n";
+  }
+  const Json head = {{"ackboard_search_part", kEngine},
+                     {"part", parts.part + 1},
+                     {"parts", parts.parts},
+                     {"search", arguments_json(request)},
+                     {"variants", std::move(variants)}};
+  const std::string all = head.dump(-1, ' ', true, Json::error_handler_t::replace) + "\n" + states;
+  return all + std::string(kEnd) + hash_of_text(all) + "\n";
+}
+
+void read_part_file(std::string_view text, PartFile& parts) {
+  const std::size_t end = text.rfind(kEnd);
+  const bool is_whole = end != std::string_view::npos && text.ends_with('\n') &&
+                        text.substr(end + kEnd.size()) == hash_of_text(text.substr(0, end)) + "\n";
+  Json head = Json::parse(text.substr(0, std::min(text.find('\n'), text.size())), nullptr, false);
+  if (!head.is_object() || !head.contains("ackboard_search_part")) {
+    parts.fault = "is not a shard file; ackboard search --shard writes one";
+  } else if (!is_whole) {
+    parts.fault = "is truncated or damaged; run that shard again";
+  } else if (head["ackboard_search_part"] != kEngine) {
+    parts.fault = "was written by another version, " + head["ackboard_search_part"].get<std::string>();
+  } else if (!parts.head.is_null() &&
+             (head["search"] != parts.head["search"] || head["parts"] != parts.head["parts"])) {
+    parts.fault = "belongs to a different search than the first shard";
+  }
+  if (!parts.fault.empty()) return;
+  text = text.substr(0, end);
+  take_line(text);
+  for (std::size_t at = 0; at < head["variants"].size(); ++at) {
+    if (parts.states.given.size() <= at) parts.states.given.push_back(std::make_unique<StateTable>());
+    const Json& variant = head["variants"][at];
+    if (!parts.head.is_null() && variant["fingerprint"] != parts.head["variants"][at]["fingerprint"])
+      parts.fault = "comes from a build that simulates differently than that of the first shard";
+    if (parts.states.fingerprints.size() <= at)
+      parts.states.fingerprints.push_back(number_of(variant["fingerprint"].get<std::string>()).value_or(0));
+    for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && parts.fault.empty(); --left) {
+      const std::optional<KnownState> state = state_of(take_line(text));
+      if (state) parts.states.given[at]->insert(state->hash, state->missed);
+      if (!state) parts.fault = "has an invalid line";
+    }
+  }
+  parts.there.insert(head["part"].get<std::uint32_t>());
+  parts.wanted = head["parts"].get<std::uint32_t>();
+  if (parts.head.is_null()) parts.head = std::move(head);
+}
+
+SearchRequest request_of_parts(const PartFile& parts) {
+  const Json& search = parts.head["search"];
+  SearchRequest request{search["file"].get<std::string>(), search["text"].get<std::string>(), {}, {}};
+  SearchPolicy& command = request.settings;
+  request.read.set = search["set"].get<std::vector<std::pair<std::string, std::string>>>();
+  if (!search["seed"].is_null()) request.read.seed = search["seed"].get<std::uint64_t>();
+  request.read.variants = search["variants"].get<std::vector<std::string>>();
+  command.most_faults = search["faults"].get<std::uint32_t>();
+  command.kinds = kinds_of_json(search["kinds"]);
+  command.kinds_together = kinds_of_json(search["kinds_together"]);
+  if (!search["max_schedules"].is_null())
+    command.most_schedules = search["max_schedules"].get<std::uint64_t>();
+  if (search.contains("overrides_outage"))
+    command.restart_after = Duration{search["restart_after_ns"].get<std::int64_t>()};
+  command.keeps_faults = search["with_faults"].get<bool>();
+  return request;
+}
+
+}  // namespace ackboard
