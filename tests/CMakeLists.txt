@@ -12,7 +12,7 @@ include("${PROJECT_SOURCE_DIR}/cmake/tests.cmake")
 add_subdirectory(support)
 
 # Each folder becomes the program ackboard_FOLDER_tests. CI builds the engine's tests with sanitizers, without the command.
-ackboard_tests(sim ackboard_test_session)
+ackboard_tests(sim)
 foreach(folder io explain verdict levels report cli scenarios repository)
   ackboard_tests(${folder} ackboard_test_session)
 endforeach()

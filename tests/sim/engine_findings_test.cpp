@@ -7,7 +7,6 @@
 #include "explain/story/chronicle.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"
 #include "tests/support/told.hpp"
 
@@ -35,12 +34,6 @@ Run run_finding(const std::string& name, const std::string& patch = "{}") {
 // `part` gets `members`, and `rest` holds further members of the scenario.
 std::string with(const std::string& part, const std::string& members, const std::string& rest = "") {
   return R"({"board": {")" + part + R"(": {)" + members + "}}" + (rest.empty() ? "" : ", " + rest) + "}";
-}
-
-std::string notes_on(const std::string& name, const std::string& patch) {
-  const Answer answer = ackboard_says({"check", "-"}, finding(name, patch));
-  CHECK(answer.status == 0);
-  return answer.error;
 }
 
 constexpr const char* kDisconnected = "default-stop-hides-a-duplicate";
@@ -90,7 +83,6 @@ TEST_CASE("a producer on librdkafka is not idempotent by default, and the Java c
   CHECK(duplicates("kafka-librdkafka") == 3);
   CHECK(duplicates("kafka-java") == 0);
   CHECK(duplicates("kafka") == 0);
-  CHECK(says(ackboard_says({"catalog", "kafka"}).out, "Assumes the Java client"));
 }
 
 TEST_CASE("a Kafka producer reconnects at its confirm timeout") {
@@ -187,22 +179,6 @@ TEST_CASE("a sweep of Celery on Redis requeues ten tasks") {
   CHECK(limited[10] == 3800s);
   CHECK(limited.back() == 5600s);
   CHECK(expiries(R"(, "sweep_limit": 200)").back() == 3700s);
-}
-
-TEST_CASE("notes say what a product cannot do, and nothing else") {
-  const std::string name = "sqs-tries-without-dead-letters",
-                    note = "limits attempts only with a dead-letter queue";
-  for (const std::string product : {"sqs-standard", "sqs-fifo", "pubsub"})
-    CHECK(says(notes_on(name, with("b", R"("product": ")" + product + '"')), note));
-  CHECK(notes_on(name, with("b", R"("dead_letter_queue": true)")).empty());
-  CHECK(notes_on(name, with("b", R"("tries": "unlimited")")).empty());
-  CHECK(notes_on(name, with("b", R"("product": "redis-streams", "drops_repeats_for": "1 min")")).empty());
-}
-
-TEST_CASE("the catalog does not credit the IETF draft with running a failed request again") {
-  const std::string text = ackboard_says({"catalog", "payment_provider"}).out;
-  CHECK_FALSE(says(text, "the IETF draft's rules"));
-  CHECK(says(text, "Stripe and the IETF Idempotency-Key draft replay the error"));
 }
 
 TEST_CASE("a write that is lost to `on_failure: ack` is blamed on the error") {

@@ -2,13 +2,10 @@
 // joined by the protocol `sql`, and the step `call`.
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/cli_session.hpp"
+#include "tests/support/texts.hpp"
 #include "tests/support/told.hpp"
 
 namespace ackboard::provider_call_test {
-
-using ackboard::testing::ackboard_says;
-using ackboard::testing::source_path;
 
 namespace {
 
@@ -117,48 +114,13 @@ TEST_CASE("a second charge at a provider is told by the key that did not name th
                 "its idempotency key was the message ID, which had changed, so bank saw a new payment."));
 }
 
-namespace {
-
-// A search of the board whose key is the payment's id.
-ackboard::testing::Answer search(const std::vector<std::string>& more) {
-  std::vector<std::string> line{"search", source_path(std::string("scenarios/") + kFile), "--variant",
-                                "dies-payment-id"};
-  line.insert(line.end(), more.begin(), more.end());
-  return ackboard_says(line);
-}
-
-bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
-
-}  // namespace
-
-TEST_CASE("with the payment's id the board holds under every single fault and every pair", "[large]") {
-  const auto holds = search({});
-  INFO(holds.out);
-  CHECK(holds.status == 0);
-  CHECK(has(holds.out, "470 single faults"));
-}
-
-TEST_CASE("given back at once, a message has used up its five tries before a database is up again") {
-  const auto broken = search({"--faults", "1", "--set", R"(board.worker.requeue_after="0 s")"});
-  INFO(broken.out);
-  CHECK(broken.status == 1);
-  CHECK(has(broken.out, "49 of 470 single faults violate a goal"));
-}
-
-TEST_CASE("a provider that remembers an error gives it to every repeat, and the sentence says so") {
-  const auto broken = search({"--faults", "1", "--kinds", "fail", "--set", R"(board.bank.product="stripe")"});
-  INFO(broken.out);
-  CHECK(broken.status == 1);
-  CHECK(has(broken.out, "replayed its stored"));
-}
-
 TEST_CASE("slower than every repeated request waits, a provider breaks the board too") {
-  CHECK(search({"--faults", "1", "--kinds", "slow"}).status == 0);  // 15 s, longer than one call waits
   const std::string later = R"({"faults": [{"kind": "slow", "part": "bank", "job": 4, "by": "40 s"}]})";
   const Sentences stories = told_of(patched(provider_board(), later));
   REQUIRE(stories.size() == 1);
   INFO(stories.front());
-  CHECK(has(stories.front(), "each time bank was still busy with the first request, so worker requeued it"));
+  CHECK(testing::contains(stories.front(),
+                          "each time bank was still busy with the first request, so worker requeued it"));
 }
 
 }  // namespace ackboard::provider_call_test

@@ -1,15 +1,12 @@
 // Failures that people met in production, each with the counts that follow from the rules. The boards are in
 // scenarios/incidents/, where the source of each is named.
 #include <filesystem>
-#include <nlohmann/json.hpp>
-#include <set>
 #include <string>
 
 #include "sim/report.hpp"
 #include "tests/sim/fidelity/fidelity.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/cli_session.hpp"
 
 namespace ackboard::incidents_test {
 namespace {
@@ -21,21 +18,6 @@ Run run_incident(const std::string& name, const std::string& variant) {
 void check_counts(const Run& run, std::int64_t deliveries, std::int64_t effects) {
   CHECK(run.count("deliveries") == deliveries);
   CHECK(run.count("effects") == effects);
-}
-
-using Goals = std::set<std::string>;
-
-// The goals that single faults violate. A search ignores the faults in the file.
-Goals violated_in_search(const std::string& name, const std::string& variant) {
-  const testing::Answer search =
-      testing::ackboard_says({"search", testing::source_path("scenarios/incidents/" + name + ".json"),
-                              "--variant", variant, "--faults", "1", "--format", "json"});
-  const nlohmann::json result = nlohmann::json::parse(search.out);
-  Goals goals;
-  for (const nlohmann::json& violation : result.at("variants").at(0).at("breaks"))
-    goals.insert(violation.at("measure").get<std::string>());
-  CHECK(search.status == (goals.empty() ? 0 : 1));
-  return goals;
 }
 
 }  // namespace
@@ -269,29 +251,6 @@ TEST_CASE("a retried older event overwrites a newer one unless the write is cond
   const std::string name = "late-event-restores-a-plan";
   CHECK(run_incident(name, "payload").count("stale") == 1);
   CHECK(run_incident(name, "if-newer").count("stale") == 0);
-  CHECK(violated_in_search(name, "payload") == Goals{"stale"});
-  CHECK(violated_in_search(name, "if-newer").empty());
-}
-
-TEST_CASE("a search finds the duplicate that Powertools allows, and none with an idempotency key") {
-  CHECK(violated_in_search("timeout-ends-the-claim", "powertools").contains("duplicates"));
-  CHECK(violated_in_search("timeout-ends-the-claim", "key").empty());
-}
-
-TEST_CASE("a search finds each reported duplicate, and the lost write that a claim before the work leaves") {
-  struct Report {
-    const char* incident;
-    const char* broken;
-    const char* fixed;
-  };
-  for (const Report& report : {Report{"claim-expires-before-the-last-retry", "5-min", "10-min"},
-                               Report{"cold-start-outlasts-the-sender", "no-key", "insert-first"},
-                               Report{"get-then-set-in-redis", "get-then-set", "set-nx"},
-                               Report{"seen-ids-in-memory", "in-memory", "stored"}}) {
-    INFO(report.incident);
-    CHECK(violated_in_search(report.incident, report.broken).contains("duplicates"));
-    CHECK(violated_in_search(report.incident, report.fixed) == Goals{"applied", "lost_writes"});
-  }
 }
 
 namespace {

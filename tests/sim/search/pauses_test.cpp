@@ -4,7 +4,6 @@
 
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/cli_session.hpp"
 #include "tests/support/searches.hpp"
 #include "tests/support/texts.hpp"
 
@@ -43,9 +42,9 @@ std::string outcome(const Run& run) {
 }
 
 std::string error_of(const std::string& fault) {
-  const Answer answer = ackboard_says({"run", "-"}, patched(kTwoReplicas, R"({"faults": [)" + fault + "]}"));
-  CHECK(answer.status == 2);
-  return answer.error;
+  const ReadResult read = read_scenario(patched(kTwoReplicas, R"({"faults": [)" + fault + "]}"), {});
+  REQUIRE(read.problems.size() == 1);
+  return read.problems.front().message;
 }
 
 }  // namespace

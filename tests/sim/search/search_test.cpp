@@ -6,6 +6,7 @@
 
 #include "explain/story/story.hpp"
 #include "io/scenario/scenario.hpp"
+#include "sim/search/search.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/texts.hpp"
