@@ -19,26 +19,33 @@ function(ackboard_test_program target)
   target_precompile_headers(${target} REUSE_FROM ackboard_test_precompiled)
 endfunction()
 
+# ackboard_discover(TARGET SPEC PROPERTY...)
+#
+# Makes a CTest test of each test case that matches SPEC. Catch2 2 reports success if a name matches no test, so that
+# output counts as a failure. A test counts as skipped only if Catch2's last line reports no failure: CTest would
+# otherwise let SKIP_TEST hide a failed assertion or a leak.
+function(ackboard_discover target spec)
+  catch_discover_tests(${target} TEST_SPEC "${spec}" PROPERTIES ${ARGN} FAIL_REGULAR_EXPRESSION "No tests ran"
+                       SKIP_REGULAR_EXPRESSION "SKIPPED: .*(in 1 test case.|assertions: - none -)..$")
+endfunction()
+
 # ackboard_tests(FOLDER LIBRARY...)
 #
-# Builds a folder as the program ackboard_FOLDER_tests. Each test case becomes a CTest test, labeled FOLDER or `long`.
+# Builds a folder as the program ackboard_FOLDER_tests. Its tests get the label FOLDER, or `long` if they are slow.
 function(ackboard_tests folder)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
-  ackboard_test_program(ackboard_${folder}_tests ${sources})
-  target_link_libraries(ackboard_${folder}_tests PRIVATE ${ARGN} ackboard_test_support)
-
-  set(quick "~[long]")
-  set(long "[long]")
+  set(target ackboard_${folder}_tests)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*/*.cpp)
+  ackboard_test_program(${target} ${sources})
+  target_link_libraries(${target} PRIVATE ${ARGN} ackboard_test_support)
   if(ackboard_is_sanitized)
-    set(quick "~[long]~[large]")
-    set(long "[long],[large]")
+    ackboard_discover(${target} "~[long]~[large]~[picture]" LABELS ${folder} TIMEOUT 900)
+    ackboard_discover(${target} "[long]~[picture],[large]~[picture]" LABELS long TIMEOUT 7200)
+    # An OpenGL driver leaks a little memory when it is unloaded.
+    ackboard_discover(${target} "[picture]" LABELS ${folder} TIMEOUT 900 ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
+  else()
+    ackboard_discover(${target} "~[long]" LABELS ${folder} TIMEOUT 300)
+    ackboard_discover(${target} "[long]" LABELS long TIMEOUT 7200)
   endif()
-  # Catch2 2 reports success if a name matches no test. A test counts as skipped only if Catch2's last line reports no
-  # failure, because CTest would otherwise let SKIP_TEST hide a failed assertion or a leak.
-  set(outcomes FAIL_REGULAR_EXPRESSION "No tests ran"
-               SKIP_REGULAR_EXPRESSION "SKIPPED: .*(in 1 test case.|assertions: - none -)..$")
-  catch_discover_tests(ackboard_${folder}_tests TEST_SPEC "${quick}" PROPERTIES LABELS ${folder} TIMEOUT 900 ${outcomes})
-  catch_discover_tests(ackboard_${folder}_tests TEST_SPEC "${long}" PROPERTIES LABELS long TIMEOUT 7200 ${outcomes})
 endfunction()
 
 # ackboard_script_test(NAME LABEL SCRIPT ARGUMENT...)

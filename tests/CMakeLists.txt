@@ -23,7 +23,7 @@ if(ackboard_has_try)
 endif()
 if(ackboard_has_player)
   ackboard_tests(gui ackboard_player_app)
-  add_dependencies(ackboard_gui_tests ackboard-player)
+  add_dependencies(ackboard_gui_tests ackboard ackboard-player)
   ackboard_script_test("the player in a real window is clicked" gui gui/window.sh $<TARGET_FILE:ackboard-player>)
 endif()
 

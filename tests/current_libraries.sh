@@ -36,7 +36,7 @@ for header in CLI/CLI.hpp nlohmann/json.hpp catch2/catch_test_macros.hpp boost/a
   used=$(grep "/$header\$" <<<"$headers" | sort -u) || die "nothing was compiled with $header"
   [[ $used == "$(realpath "$prefix/include/$header")" ]] || die "$header did not come from $prefix alone: $used"
 done
-for program in ackboard ackboard-player ackboard_tests ackboard_try_tests ackboard_player_tests; do
+for program in ackboard ackboard-player ackboard_cli_tests ackboard_try_tests ackboard_gui_tests; do
   [[ -x $tree/$program ]] || die "$program was not built; CMake says above what it left out"
 done
 

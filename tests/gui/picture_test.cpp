@@ -1,7 +1,7 @@
 // Pictures of the views, compared with approved ones. Drawn by EGL without a display; what another driver
 // rounds otherwise is tolerated, what moved or is missing is not.
 //
-// To approve new ones: ACKBOARD_APPROVE=1 ackboard_player_tests "[picture]"
+// To approve new ones: ACKBOARD_APPROVE=1 ackboard_gui_tests "[picture]"
 #include "gui/app/picture.hpp"
 
 #include <imgui.h>

@@ -1,6 +1,6 @@
 // Every text that a player reads has a translation in every catalog.
 //
-// After texts were changed: ACKBOARD_WRITE_TEXTS=all.pot ackboard_player_tests "[texts]", then
+// After texts were changed: ACKBOARD_WRITE_TEXTS=all.pot ackboard_gui_tests "[texts]", then
 // msgmerge --update gui/texts/id.po all.pot, and translate what is new.
 #include "gui/logic/texts.hpp"
 

@@ -50,7 +50,7 @@ tidy() {
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
       -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
-      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,COMMAND,PLAYER}='""' 2>&1 |
+      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 

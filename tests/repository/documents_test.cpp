@@ -2,7 +2,7 @@
 // `console` is run, in a folder that has the scenarios, and must print what stands below it. A line "..."
 // stands for any lines. A block such as ```json mine.json is a file that the commands after it find.
 //
-//   ACKBOARD_APPROVE=1 build/release/ackboard_tests "[documents]"     writes down what they print now
+//   ACKBOARD_APPROVE=1 build/release/ackboard_repository_tests "[documents]"     records what they print
 //
 // An approval keeps the "..." lines and replaces each excerpt with the most similar lines of the new output.
 #include <algorithm>

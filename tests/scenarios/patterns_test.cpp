@@ -1,7 +1,7 @@
 // docs/patterns.md: which pattern holds against which fault. Each cell is what `ackboard search` finds when
 // it tries every single fault of that kind.
 //
-//   ACKBOARD_APPROVE=1 build/release/ackboard_tests "[patterns]"     writes the tables down anew
+//   ACKBOARD_APPROVE=1 build/release/ackboard_scenarios_tests "[patterns]"     writes the tables down anew
 #include <array>
 #include <cstdlib>
 #include <fstream>

@@ -3,7 +3,7 @@
 // tests/data/fingerprints.txt pins every variant of every scenario and level. To pin a new variant, or to
 // drop the pin of one that is gone:
 //
-//   ACKBOARD_APPROVE=1 build/release/ackboard_tests "every variant of every scenario and level is pinned"
+//   ACKBOARD_APPROVE=1 build/release/ackboard_sim_tests "every variant of every scenario and level is pinned"
 //
 // That never changes an existing pin. To accept a new fingerprint, delete its line first.
 #include <cstdint>

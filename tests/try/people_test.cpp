@@ -211,7 +211,7 @@ TrialOptions endpoint_with_one_connection(const OwnPostgres& postgres) {
 
 }  // namespace
 
-TEST_CASE("an endpoint with a database is tried as two processes", "[people][real][sanitized]") {
+TEST_CASE("an endpoint with a database is tried as two processes", "[people][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   const OwnPostgres postgres;
   NEEDS_POSTGRES(postgres);
@@ -325,7 +325,7 @@ TEST_CASE("a port that another trial has given away is not given again") {
   CHECK(free_port() != next);
 }
 
-TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq][real][sanitized]") {
+TEST_CASE("what a guest leaves behind ends with the trial", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
   const TemporaryFolder folder;
   TrialOptions options;

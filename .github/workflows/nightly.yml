@@ -1,0 +1,30 @@
+# Runs the checks that are too slow for every push. `./dev help` lists them.
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: nightly
+
+jobs:
+  all:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 360
+    steps:
+      # Without git in the container, the checkout would be a plain download with no history.
+      - run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends git ca-certificates
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+        with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: ./dev test --all
