@@ -1,14 +1,7 @@
-# Debian's emscripten does not find Debian's node packages by itself.
-set(link_environment NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs)
-# wasm-opt takes most of a link. With jemalloc it is a quarter faster, and writes the same file.
-set(jemalloc "/usr/lib/${CMAKE_HOST_SYSTEM_PROCESSOR}-linux-gnu/libjemalloc.so.2")
-if(EXISTS "${jemalloc}")
-  string(APPEND link_environment " LD_PRELOAD=${jemalloc}")
-endif()
-set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env ${link_environment}")
+# Debian's Emscripten does not find Debian's Node packages by itself.
+set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs")
 
-# The whole command as a package for npm, in build/node/npm: a build of its own, in which every file can catch exceptions.
-option(ACKBOARD_FOR_NODE "Build the command for node, and nothing for browsers" OFF)
+# The preset `node` builds the whole command as an npm package, in build/node/npm.
 if(ACKBOARD_FOR_NODE)
   set(package "${PROJECT_BINARY_DIR}/npm")
   target_link_options(ackboard PRIVATE -sNODERAWFS=1 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=4GB -sENVIRONMENT=node -sEXIT_RUNTIME=1
@@ -21,61 +14,57 @@ if(ACKBOARD_FOR_NODE)
   return()
 endif()
 
-# The command is not built for browsers: ackboard_cli lacks most of it there.
-set_target_properties(ackboard PROPERTIES EXCLUDE_FROM_ALL ON)
-
-# Small, but for the engine: to link it for size as well would make it a third slower.
-set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG")
-
-# What a browser gets, in build/web/site; all of Ackboard that differs there lies in this folder.
+# The rest of this file builds what a browser gets, in build/web/site.
 set(site "${PROJECT_BINARY_DIR}/site")
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${site}")
 file(MAKE_DIRECTORY "${site}")
 
-# To catch exceptions costs a third of the size, and in a browser time too. So only these files can; from all others an
-# exception flies on to JavaScript, where it ends the call. Those that nobody catches are faults of ours, or no memory.
-set(catching levels/level/board_code.cpp cli/progress.cpp gui/logic/settings.cpp)
-set(others io/files/whole_file.cpp gui/logic/background_search.cpp)
-list(TRANSFORM catching PREPEND "${PROJECT_SOURCE_DIR}/")
-list(TRANSFORM others PREPEND "${PROJECT_SOURCE_DIR}/")
-set(libraries ackboard_io ackboard_levels ackboard_cli)
-if(ackboard_has_player)
-  list(APPEND libraries ackboard_player_logic)
-endif()
-set_source_files_properties(${catching} TARGET_DIRECTORY ${libraries} PROPERTIES COMPILE_OPTIONS -fexceptions)
-set_source_files_properties(engine.cpp PROPERTIES COMPILE_OPTIONS "-fexceptions;-Oz")
-# Each by itself, so that it is left out where a program brings its own.
-list(APPEND others "${PROJECT_BINARY_DIR}/catalog_files.cpp")
-set_source_files_properties(${others} TARGET_DIRECTORY ${libraries} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_link_options(-fexceptions)
-# A scenario may come from a link, and what it may take is a few hundred megabytes and seconds.
+# The libraries are compiled for size. Linking the engine for size too would make it a third slower.
+set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG")
+add_compile_options(-Oz)
+add_link_options(--no-entry -fexceptions -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sALLOW_MEMORY_GROWTH=1
+                 -sENVIRONMENT=web,worker -sEXPORTED_RUNTIME_METHODS=ccall)
+
+# Support for catching exceptions makes code a third larger, so only the files that must catch have it. Any other
+# exception is a bug or a lack of memory, and ends the call from JavaScript.
+set_source_files_properties(engine.cpp ../levels/level/board_code.cpp DIRECTORY . ../levels PROPERTIES COMPILE_OPTIONS -fexceptions)
+
+# A scenario may come from a link, so these limits keep it to a few hundred megabytes and a few seconds.
 target_compile_definitions(ackboard_explain PUBLIC ACKBOARD_MOST_SHOWN_JOBS=20000 ACKBOARD_MOST_SHOWN_EVENTS=200000)
 
-target_compile_definitions(ackboard_cli PUBLIC ACKBOARD_JSON_ONLY)
-
-# The engine as a module for pages, for workers and for node; `runner` is the same with run() alone.
+# `engine` is the JavaScript API. `runner` has only run(), for a page that needs nothing else.
 foreach(engine engine runner)
   add_executable(${engine} engine.cpp)
-  target_link_libraries(${engine} PRIVATE ackboard_cli ackboard_warnings)
-  target_link_options(${engine} PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sFILESYSTEM=0
-    -sALLOW_MEMORY_GROWTH=1 -sENVIRONMENT=web,worker -sEXPORTED_RUNTIME_METHODS=ccall)
-  set_target_properties(${engine} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${site}")
+  ackboard_target(${engine})
+  target_link_libraries(${engine} PRIVATE ackboard_report)
+  target_link_options(${engine} PRIVATE -sFILESYSTEM=0)
 endforeach()
 target_compile_definitions(runner PRIVATE ACKBOARD_RUNS_ONLY)
-target_link_options(runner PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)  # A page loads it for a single run.
+target_link_options(runner PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
 
-# The player. Its fonts have Latin letters and the signs that the player shows.
 if(ackboard_has_player)
-  find_program(SUBSET_PROGRAM pyftsubset REQUIRED)
-  set(signs "U+0020-007E,U+00A0-00FF,U+2010-2026,U+2190-2193,U+21C4,U+21E4,U+2212,U+2264-2265,U+25A0,U+25B2,U+25B6,U+25C0"
-      ",U+25C6,U+2605-2606,U+2713,U+2717")
-  string(CONCAT signs ${signs})
-  set(font_folder /usr/share/fonts/truetype/dejavu)
   add_executable(player player.cpp page_files.cpp background_search.cpp catalogs.cpp no_iconv.cpp)
-  # Those who play in English need no catalog, so each is a file of its own.
-  list(TRANSFORM catalogs REPLACE ".*/(.*)\\.po" "\"\\1\"" OUTPUT_VARIABLE codes)
+  ackboard_target(player)
+  set_target_properties(player PROPERTIES UNITY_BUILD OFF)
+  target_link_libraries(player PRIVATE ackboard_player_views)
+  target_link_options(player PRIVATE -sFILESYSTEM=1 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
+                                     -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+  set_source_files_properties(../gui/logic/settings.cpp DIRECTORY ../gui PROPERTIES COMPILE_OPTIONS -fexceptions)
+
+  # The player brings its own versions of these files. The linker can skip a file only if it is a unit of its own.
+  set_source_files_properties(../io/files/whole_file.cpp ../gui/logic/background_search.cpp "${PROJECT_BINARY_DIR}/gui/catalog_files.cpp"
+                              DIRECTORY ../io ../gui PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+  # A browser downloads a translation only when it is chosen.
+  list(TRANSFORM compiled_catalogs REPLACE ".*/(.*)\\.mo" "\"\\1\"" OUTPUT_VARIABLE codes)
   list(JOIN codes "," codes)
   set_source_files_properties(catalogs.cpp PROPERTIES COMPILE_DEFINITIONS "ACKBOARD_LANGUAGES=${codes}")
-  target_include_directories(player PRIVATE "${PROJECT_SOURCE_DIR}")
+
+  # The fonts keep only Latin letters and the signs that the player shows.
+  find_program(SUBSET_PROGRAM pyftsubset REQUIRED)
+  string(CONCAT signs "U+0020-007E,U+00A0-00FF,U+2010-2026,U+2190-2193,U+21C4,U+21E4,U+2212,U+2264-2265,U+25A0,U+25B2,"
+                      "U+25B6,U+25C0,U+25C6,U+2605-2606,U+2713,U+2717")
+  set(font_folder /usr/share/fonts/truetype/dejavu)
   foreach(font DejaVuSans.ttf DejaVuSans-Bold.ttf)
     add_custom_command(OUTPUT "${PROJECT_BINARY_DIR}/${font}"
       COMMAND "${SUBSET_PROGRAM}" "${font_folder}/${font}" "--unicodes=${signs}" "--layout-features=" --no-hinting --no-glyph-names
@@ -84,18 +73,10 @@ if(ackboard_has_player)
     target_sources(player PRIVATE "${PROJECT_BINARY_DIR}/${font}")
     target_link_options(player PRIVATE "--embed-file=${PROJECT_BINARY_DIR}/${font}@${font_folder}/${font}")
   endforeach()
-  target_link_libraries(player PRIVATE ackboard_player_views ackboard_warnings)
-  target_link_options(player PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sFILESYSTEM=1
-    -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=33554432 -sENVIRONMENT=web,worker -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
-    -sEXPORTED_RUNTIME_METHODS=ccall -Oz -sBINARYEN_EXTRA_PASSES=-Oz)  # a second pass saves another 6 kB
-  target_compile_options(player PRIVATE -Oz)
-  set_target_properties(player PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${site}")
 endif()
 
-# What is served as it is.
-file(GLOB served CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/*.js" "${CMAKE_CURRENT_SOURCE_DIR}/*.d.ts"
-                                   "${CMAKE_CURRENT_SOURCE_DIR}/*.html")
-add_custom_target(web_files ALL COMMAND "${CMAKE_COMMAND}" -E copy_if_different ${served} "${site}"
-  COMMAND "${CMAKE_COMMAND}" -E copy_if_different ${compiled_catalogs} "${site}"
+# These files are served unchanged.
+file(GLOB served CONFIGURE_DEPENDS *.js *.d.ts *.html)
+add_custom_target(web_files ALL COMMAND "${CMAKE_COMMAND}" -E copy_if_different ${served} ${compiled_catalogs} "${site}"
   COMMAND gzip -9nkf "${site}/runner.wasm"  # for pages that are one file
   DEPENDS ${compiled_catalogs} runner VERBATIM)

@@ -64,7 +64,7 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})
-  set_target_properties(web_Boost_program_options PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(web_Boost_program_options PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 16)
   # Its catalogs and what they need; no backend for the languages of an operating system.
   set(locale "${BOOST_SOURCE}/libs/locale/src")
   # Boost 1.80 to 1.87 keep the sources two folders deeper. Older releases have no util/encoding.cpp.
@@ -77,7 +77,7 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
               "${locale_sources}/shared/message.cpp" "${locale_sources}/shared/mo_lambda.cpp"
               "${locale_sources}/shared/ids.cpp" "${locale_sources}/encoding/codepage.cpp" ${locale_encoding})
   target_compile_definitions(web_Boost_locale PRIVATE BOOST_LOCALE_WITH_ICONV)  # see no_iconv.cpp
-  set_target_properties(web_Boost_locale PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 0)
+  set_target_properties(web_Boost_locale PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 16)
   web_package(PkgConfig::IMGUI INCLUDE "${IMGUI_SOURCE}" "${IMGUI_SOURCE}/backends"
               DEFINE IMGUI_IMPL_OPENGL_ES3 IMGUI_DISABLE_METRICS_WINDOW SOURCES
               "${IMGUI_SOURCE}/imgui.cpp" "${IMGUI_SOURCE}/imgui_draw.cpp" "${IMGUI_SOURCE}/imgui_tables.cpp"
