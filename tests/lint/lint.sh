@@ -25,10 +25,9 @@ check() {
 # Files with the same name here are read as one unit, so their private names must differ.
 unit_of() {
   case $1 in
-    cli/try_*) echo cli-try ;;
+    cli/try_* | report/trial/*) echo trials ;;
     tests/package/*) tr / - <<<"$1" ;; # each has a main()
-    tests/try/* | tests/gui/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
-    api/* | sim/* | io/* | explain/* | verdict/* | levels/*) echo core ;;
+    tests/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     *) echo "${1%%/*}" ;;
   esac
 }

@@ -40,8 +40,8 @@ std::set<std::string> private_names(const fs::path& file) {
 TEST_CASE("what the files of a library keep to themselves has names of its own", "[large]") {
   std::map<std::string, std::map<std::string, std::set<std::string>>> libraries;
   std::size_t all = 0;
-  for (const std::string top :
-       {"sim", "io", "explain", "verdict", "levels", "cli", "try", "gui/logic", "gui/views", "gui/app"}) {
+  for (const std::string top : {"sim", "io", "explain", "verdict", "levels", "report", "cli", "try",
+                                "gui/logic", "gui/views", "gui/app"}) {
     for (const auto& entry : fs::recursive_directory_iterator(std::string(ACKBOARD_SOURCE_DIR) + "/" + top)) {
       if (entry.path().extension() != ".cpp") continue;
       for (const std::string& name : private_names(entry.path())) {
