@@ -29,7 +29,7 @@ constexpr std::string_view kStartOfPicture = "\x89PNG\r\n\x1A\n";
 // As web/page/page.html has it, before anything that a scenario says.
 constexpr std::string_view kSignOfPage = "<meta name=\"generator\" content=\"ackboard";
 constexpr std::size_t kStartOfPage = 400;
-// What the reports of cli/report begin with: JSON, JUnit, markdown, annotations of GitHub, CSV.
+// What the reports begin with: JSON, JUnit, markdown, annotations of GitHub, CSV.
 constexpr std::array<std::string_view, 5> kSignsOfReport{
     "\"engine\": \"ackboard", "<testsuites name=\"ackboard\"", "<!-- ackboard report -->", "title=ackboard",
     "engine,file,scenario,variant"};
