@@ -36,11 +36,12 @@ std::string refusal_of_out(const std::string& out) {
   return why_unwritable(out, FileKind::scenario);
 }
 
-void write_repairs(ScenarioFix& fix, const std::string& out, Console& console) {
+void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const std::string& out, Console& console) {
   fix.was_asked_to_write = true;
-  if (fix.repaired_text.empty()) return;
+  const std::string text = repaired_text(file, fix);
+  if (text == file.text) return;
   std::string failure = refusal_of_out(out);
-  if (failure.empty()) failure = write_whole_file(out, fix.repaired_text, FileKind::scenario);
+  if (failure.empty()) failure = write_whole_file(out, text, FileKind::scenario);
   if (failure.empty()) {
     fix.written = out;
     return;
@@ -74,7 +75,7 @@ ExitStatus fix_file(const FixArguments& arguments, const std::string& path, Cons
     return report_problems(file, alone.problems, arguments.format, console);
   const InterruptWatch watch;
   ScenarioFix fix = fix_with_progress(file, arguments, console);
-  if (arguments.out) write_repairs(fix, *arguments.out, console);
+  if (arguments.out) write_repairs(file, fix, *arguments.out, console);
   if (arguments.format == Format::json) {
     write_json(console.out, fix_json(fix));
   } else {

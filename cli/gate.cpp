@@ -11,7 +11,6 @@
 #include "io/text/unit_text.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/html/html_report.hpp"
-#include "report/json/report_json.hpp"
 #include "report/text/findings_text.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
@@ -127,7 +126,7 @@ void Gate::print_ending(const std::string& summary, ExitStatus without_baseline)
 std::string Gate::report_text(ReportKind kind) const {
   switch (kind) {
     case ReportKind::json:
-      return json_text(report_json(report_, arguments_.film));
+      return json_text(report_json(report_, films_));
     case ReportKind::junit:
       return junit_report(report_);
     case ReportKind::markdown:
@@ -175,8 +174,7 @@ ExitStatus Gate::finish() {
     print_ending(summary, without_baseline);
   } else {
     const bool is_single_search = report_.is_search() && is_single_file();
-    write_json(shown_.out,
-               is_single_search ? single_search_json(report_) : report_json(report_, arguments_.film));
+    write_json(shown_.out, is_single_search ? single_search_json(report_) : report_json(report_, films_));
   }
   shown_.out.flush();
   write_all_reports();

@@ -11,6 +11,7 @@
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "cli/report_files.hpp"
+#include "report/json/report_json.hpp"
 #include "verdict/baseline/baseline.hpp"
 #include "verdict/findings/findings.hpp"
 
@@ -26,7 +27,6 @@ struct GateArguments {
   std::optional<std::string> baseline;  // an earlier JSON report of the same command
   bool fails_on_regression = false;     // and on nothing that the baseline has too
   bool quiet = false;
-  bool film = false;  // of `run`: add to the JSON what a page shows of each variant
 
   [[nodiscard]] bool is_text() const { return format == Format::text; }
 };
@@ -44,6 +44,7 @@ class Gate {
   void check_each(const std::function<void(const ScenarioFile&)>& check);
 
   void add(FileFindings file) { report_.add(std::move(file)); }
+  void add_films(Films films) { films_.merge(films); }
   void add_error(const ScenarioFile& file, ExitStatus status);
 
   // Prints the summary or the JSON, compares with the baseline, writes the reports, and returns the exit
@@ -77,6 +78,7 @@ class Gate {
   // interrupt ends the process, also while it waits for standard input.
   std::optional<InterruptWatch> watch_;
   Findings report_;
+  Films films_;
 };
 
 }  // namespace ackboard

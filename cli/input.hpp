@@ -13,9 +13,6 @@
 
 namespace ackboard {
 
-// More than a scenario will ever have; keeps a wrong file (/dev/zero, a disk image) from filling the memory.
-inline constexpr std::size_t kLargestInput = std::size_t{64} << 20;
-
 struct Input {
   std::string name;                 // for people: the file, or "standard input"
   std::optional<std::string> text;  // nothing if it could not be read

@@ -34,6 +34,7 @@ constexpr const char* kRunFooter =
 
 struct RunArguments : GateArguments {
   bool check_determinism = false;
+  bool film = false;            // add to the JSON what a page shows of each variant
   bool search_follows = false;  // the reports must not say that no search ran
   std::uint64_t seeds = 1;
   std::string player_url;  // of a player in a browser, for links to what went wrong
@@ -65,6 +66,7 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   if (gate.wants_report())
     findings =
         findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
+  if (gate.wants_report() && arguments.film) gate.add_films(films_of(*run));
   findings.status = status;
   if (arguments.is_text()) print_run(gate, arguments, file, result);
   gate.add(std::move(findings));

@@ -108,7 +108,7 @@ Json run(const char* scenario, Options& options) {
   Findings findings;
   findings.add(run->file.scenario ? findings_of(run, read)
                                   : findings_of_errors(run->file, ExitStatus::bad_input));
-  return run_report_json(findings, film);
+  return run_report_json(findings, film && run->file.scenario ? films_of(*run) : Films());
 }
 
 // Pages that only run boards take an engine without the rest: it is two thirds as large.
@@ -209,19 +209,22 @@ constexpr Call kCalls[] = {
 #endif
 };
 
-Json answer(std::string_view name, const char* scenario, const char* options) {
+std::string answer(std::string_view name, const char* scenario, const char* options) {
   const auto* call =
       std::find_if(std::begin(kCalls), std::end(kCalls), [&](const Call& each) { return each.name == name; });
   try {
     if (call == std::end(kCalls)) throw WrongOption{"there is no call " + std::string(name), ""};
     Options read(options);
-    return call->answer(scenario, read);
+    if (std::string_view(scenario).size() > kLargestInput)
+      return json_text(error_json(
+          {{{{}, "", "The file cannot be read: it is larger than the limit of 64 MiB.", ""}}, "-"}));
+    return json_text(call->answer(scenario, read));
   } catch (const WrongOption& wrong) {
-    return error_json(argument_error(wrong.message, wrong.nearest));
+    return json_text(error_json(argument_error(wrong.message, wrong.nearest)));
   } catch (const std::bad_alloc&) {
-    return error_json({{too_little_memory()}});
+    return json_text(error_json({{too_little_memory()}}));
   } catch (const std::exception& fault) {
-    return error_json(argument_error(std::string("internal fault: ") + fault.what()));
+    return json_text(error_json(argument_error(std::string("internal fault: ") + fault.what())));
   }
 }
 
@@ -232,7 +235,7 @@ Json answer(std::string_view name, const char* scenario, const char* options) {
 extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_call(const char* name, const char* scenario,
                                                           const char* options) {
   static std::string text;
-  text = ackboard::json_text(ackboard::answer(name, scenario, options));
+  text = ackboard::answer(name, scenario, options);
   return text.c_str();
 }
 

@@ -9,6 +9,9 @@
 
 namespace ackboard {
 
+// More than a scenario will ever have; keeps a wrong file (/dev/zero, a disk image) from filling the memory.
+inline constexpr std::size_t kLargestInput = std::size_t{64} << 20;
+
 // A scenario, read and validated.
 struct ScenarioFile {
   std::string file;                  // as given: a path or "-"

@@ -36,15 +36,14 @@ Json file_head_json(const FileFindings& file, std::uint64_t seed) {
           {"seed", seed}};
 }
 
-Json run_file_json(const FileFindings& file, bool with_films) {
+Json run_file_json(const FileFindings& file, const Films& films) {
   if (!file.run) return file_errors_json(file);
   const ScenarioResult& result = file.run->result;
   Json json = file_head_json(file, result.seed), variants = Json::array();
   if (!result.is_complete()) json["interrupted"] = true;
   for (const Subject& subject : file.subjects) {
     Json variant = variant_json(*subject.run, result.variants.front());
-    if (with_films && subject.variant->board.jobs <= kMostShownJobs)
-      variant["film"] = film_json(*subject.variant, result.seed);
+    if (const auto film = films.find(subject.variant); film != films.end()) variant["film"] = film->second;
     variant["failures"] = failures_json(subject.checks);
     variants.push_back(std::move(variant));
   }
@@ -115,19 +114,28 @@ Json with_baseline(Json json, const BaselineComparison& baseline) {
 
 }  // namespace
 
-Json run_report_json(const Findings& report, bool with_films) {
+Films films_of(const FileRun& run) {
+  Films films;
+  for (std::size_t at = 0; at < run.result.variants.size(); ++at) {
+    const Variant& variant = run.file.scenario->variants[at];
+    if (variant.board.jobs <= kMostShownJobs) films[&variant] = film_json(variant, run.result.seed);
+  }
+  return films;
+}
+
+Json run_report_json(const Findings& report, const Films& films) {
   Json json = report_head_json(report);
-  for (const FileFindings& file : report.files) json["files"].push_back(run_file_json(file, with_films));
+  for (const FileFindings& file : report.files) json["files"].push_back(run_file_json(file, films));
   // Schema version 1 had the keys of a single file at the top level, and scripts still read them there.
   if (report.files.size() == 1) {
-    json.update(run_file_json(report.files.front(), false));
+    json.update(run_file_json(report.files.front(), {}));
     json["status"] = static_cast<int>(report.status);
   }
   return with_baseline(std::move(json), report.baseline);
 }
 
-Json report_json(const Findings& report, bool with_films) {
-  if (!report.is_search()) return run_report_json(report, with_films);
+Json report_json(const Findings& report, const Films& films) {
+  if (!report.is_search()) return run_report_json(report, films);
   Json json = report_head_json(report);
   for (const FileFindings& file : report.files) json["files"].push_back(searched_file_json(file));
   return with_baseline(std::move(json), report.baseline);
@@ -135,6 +143,7 @@ Json report_json(const Findings& report, bool with_films) {
 
 Json single_search_json(const Findings& report) {
   const FileFindings& file = report.files.front();
+  if (!file.search && file.status != ExitStatus::bad_input) return report_json(report);
   return with_baseline(
       file.search ? search_json(file.file, *file.search) : problems_json(file.file, file.problems),
       report.baseline);

@@ -27,13 +27,13 @@ Json goal_json(const GoalResult& result) {
   return json;
 }
 
+namespace {
+
 Json goals_json(const RunReport& report) {
   Json goals = Json::array();
   for (const GoalResult& result : report.goals) goals.push_back(goal_json(result));
   return goals;
 }
-
-namespace {
 
 Json spreads_json(const VariantResult& variant) {
   Json spreads = Json::array();

@@ -17,9 +17,8 @@ Json scenario_head_json(const std::string& file, const std::string& scenario, st
 // `first` is the variant with whose traffic and faults this one is compared.
 Json variant_json(const VariantResult& variant, const VariantResult& first);
 
-// Each goal with its value, and whether it was met; "implied" if nobody wrote it.
+// The goal with its value, and whether it was met; "implied" if nobody wrote it.
 Json goal_json(const GoalResult& result);
-Json goals_json(const RunReport& report);
 
 // Adds "assume", with all assumptions of a search, and "assume_stated", with the names of those that are not
 // defaults.

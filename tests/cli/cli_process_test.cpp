@@ -153,6 +153,16 @@ TEST_CASE("a search whose memory ends tells what it tried, on one thread and on 
   }
 }
 
+TEST_CASE("a film that needs too much memory is an error of its file, and the reports are still written") {
+  const std::string limited = "ulimit -v 60000; \"$ACKBOARD\" ";
+  if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
+  const Answer answer = shell_says(limited + "run '" + mini_board() +
+                                   "' --set board.users.jobs=40000 --film --report json=- --report junit=-");
+  CHECK(answer.status == 4);
+  CHECK(contains(answer.out, "There is not enough memory for this scenario"));
+  CHECK(contains(answer.out, "<testsuites"));
+}
+
 TEST_CASE("a search does with fewer threads where there is no memory for all") {
   const std::string limited = "ulimit -v 400000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");

@@ -36,7 +36,7 @@ struct Check {
   std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
 
   [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
-  // A search was stopped, which no baseline can excuse.
+  // A search or a trial did not get to a result, which no baseline can excuse.
   [[nodiscard]] bool is_unfinished() const { return conclusion == Conclusion::incomplete; }
   // CI systems show such a check as an error, and not as a failure.
   [[nodiscard]] bool is_unjudged() const { return is_unfinished() || conclusion == Conclusion::error; }

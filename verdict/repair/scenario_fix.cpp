@@ -91,19 +91,24 @@ ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings,
     }
     if (!std::all_of(fix.variants.begin(), fix.variants.end(), passes)) break;
   }
-  std::string text = file.text;
   for (VariantFix& each : fix.variants) {
     for (const Repair& repair : each.report.repairs)
       each.repairs.push_back(shown_repair(file, each, repair, context));
     for (const DeliveryChoice& choice : each.report.choices)
       each.choices.push_back(shown_repair(file, each, choice.repair, context));
-    if (!each.repairs.empty())
-      text = text_with_repair(text, scenario.seed, each, each.report.repairs.front());
     fix.status = worse(fix.status, status_of_outcome(each.report.outcome, context));
   }
-  if (text != file.text) fix.repaired_text = std::move(text);
   if (context.is_interrupted()) fix.status = worse(fix.status, ExitStatus::interrupted);
   return fix;
+}
+
+std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix) {
+  std::string text = file.text;
+  for (const VariantFix& each : fix.variants) {
+    if (!each.repairs.empty())
+      text = text_with_repair(text, file.scenario->seed, each, each.report.repairs.front());
+  }
+  return text;
 }
 
 }  // namespace ackboard

@@ -35,8 +35,7 @@ struct ScenarioFix {
   SearchOptions options;
   std::vector<VariantFix> variants{};
   bool was_asked_to_write = false;
-  std::string repaired_text{};  // the file with the first repair of each variant; empty if there is none
-  std::string written{};        // the file that --out wrote
+  std::string written{};  // the file that --out wrote
   ExitStatus status = ExitStatus::all_met;
 };
 
@@ -48,5 +47,8 @@ RepairReport repair_variant(const Variant& variant, std::uint64_t seed, const Se
 // points into `file`, which must have a scenario.
 ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings, bool is_thorough,
                          const Context& context);
+
+// The text of the file with the first repair of each variant.
+std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix);
 
 }  // namespace ackboard

@@ -43,7 +43,7 @@ struct VariantResult : JudgedRun {
   std::vector<FaultResult> faults;
   bool replaces_faults = false;  // it does not meet those of the file, for it has its own
   std::string simplification;    // see hosted_provider_line()
-  Assumptions stated, assumed;   // of a search: as the file states them, and with their defaults
+  Assumptions stated, assumed;   // `search.assume`: as the file states it, and with defaults
   // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
   std::vector<std::string> causes;
   std::optional<VerifiedFix> fix;
