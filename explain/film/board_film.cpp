@@ -286,15 +286,6 @@ JobId first_repeated(std::span<const Entry> trace) {
   return JobId{0};
 }
 
-// Each job once, however often it came.
-std::uint32_t count_came_back(std::span<const Entry> trace, std::uint32_t jobs) {
-  std::vector<bool> came(jobs, false);
-  for (const Entry& entry : trace) {
-    if (entry.what == What::sent && entry.delivery > 1) came[index(entry.job)] = true;
-  }
-  return static_cast<std::uint32_t>(std::count(came.begin(), came.end(), true));
-}
-
 JobId first_shown(JobId followed, std::uint32_t jobs) {
   if (jobs <= kMostFilmedJobs) return JobId{0};
   constexpr std::uint32_t kBefore = 3;  // so that people see what is usual first
@@ -346,8 +337,8 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   film.has_trouble = trouble.job == film.followed;
   if (film.has_trouble) film.sentence = trouble.sentence;
 
-  film.came_back = count_came_back(recording.trace(), board.jobs);
-  film.delivery_count = explain_deliveries(recording.trace(), job_noun(board));
+  const Chronicle chronicle(board, recording.trace());
+  film.delivery_count = explain_deliveries(chronicle, recording.last_state().counters);
 
   StayCollector collector(recording, film);
   std::uint32_t id = 0;
@@ -359,7 +350,7 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
   }
   std::erase_if(film.outages, [&](const Outage& each) { return each.from.at > film.end; });
   add_trips(film, recording, film.end);
-  tell_film(film, board, recording.trace());
+  tell_film(film, chronicle);
   collector.pencil_claims();
   // Where all goals are met, nothing that happened is bad.
   for (FilmStep& step : film.story) step.is_bad = step.is_bad && !recording.report().met;

@@ -107,10 +107,11 @@ struct BoardFilm {
   std::vector<Outage> outages;
   std::vector<FilmStep> story;
   std::vector<DeliveryEnd> deliveries;
-  std::string delivered, done;  // of the same job: "Delivered twice", "charged once"
-  std::uint32_t came_back = 0;  // jobs of the whole run that a broker sent more than once
-  std::string delivery_count;   // explains the number of deliveries of the whole run; may be empty
-  std::string sentence;         // the story in one; empty: nothing went wrong
+  std::string delivered, done;    // of the same job: "Delivered twice", "charged once"
+  std::uint8_t main_effect = 0;   // the one that `done` counts: a charge, else the first
+  std::vector<std::string> lost;  // the names of its effects that are lost writes
+  std::string delivery_count;     // explains the number of deliveries of the whole run; may be empty
+  std::string sentence;           // the story in one; empty: nothing went wrong
 
   [[nodiscard]] bool shows(JobId job) const { return job >= first && index(job) < index(first) + jobs; }
 };

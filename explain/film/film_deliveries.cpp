@@ -1,109 +1,137 @@
 #include "explain/film/film_deliveries.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
-#include <vector>
+#include <map>
+#include <set>
 
+#include "explain/story/comeback.hpp"
+#include "explain/story/highlights.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "sim/board.hpp"
 
 namespace ackboard {
 namespace {
 
-enum class RedeliveryCause : std::uint8_t { lost_acknowledgment, closed_connection, lease, other };
-
-// The text before and after the list of jobs, for each cause.
-constexpr std::array<std::array<std::string_view, 2>, 4> kRedeliveryWords{{
-    {" A lost acknowledgment closed its connection, so the broker redelivered all that was unacknowledged on "
-     "it: ",
-     "."},
-    {" A connection closed, so the broker redelivered all that was unacknowledged on it: ", "."},
-    {" The broker redelivered ", " when a lease (visibility timeout) ended."},
-    {" The broker redelivered ", " without having received an acknowledgment."},
-}};
-
-// What happened to the latest delivery of a message.
-struct LatestDelivery {
-  std::uint32_t number = 0;
-  RedeliveryCause cause = RedeliveryCause::other;
-  bool was_received = false;
-  bool was_started = false;
-};
-
-RedeliveryCause cause_of_return(std::span<const Entry> trace, const Entry& returned) {
-  const Entry* entry = &returned;
-  const auto follows = [&](What what) {
-    if (entry->cause == kNoEntry) return false;
-    entry = &trace[index(entry->cause) - 1];
-    return entry->what == what;
-  };
-  if (!follows(What::connection_closed)) return RedeliveryCause::other;
-  return follows(What::connection_lost) && follows(What::acknowledgment_lost)
-             ? RedeliveryCause::lost_acknowledgment
-             : RedeliveryCause::closed_connection;
-}
-
-std::string count_of_things(std::size_t count, std::string_view one, std::string_view many) {
+std::string count_of_things(std::uint64_t count, std::string_view one, std::string_view many) {
   return rounded_text(Quantity::count, static_cast<std::int64_t>(count)) + " " +
          std::string(count == 1 ? one : many);
 }
 
-// Returns "payment 4", "payments 4, 5 and 6" or "200 payments".
-std::string named_jobs(std::vector<JobId> jobs, std::string_view noun) {
+// Returns "payment 4", "each of payments 5 and 6" or "each of 200 payments".
+std::string named_jobs(const std::set<JobId>& jobs, const std::string& noun) {
   constexpr std::size_t kMostNamed = 6;
-  std::sort(jobs.begin(), jobs.end());
-  jobs.erase(std::unique(jobs.begin(), jobs.end()), jobs.end());
-  const std::string plural = std::string(noun) + "s";
-  if (jobs.size() > kMostNamed) return count_of_things(jobs.size(), noun, plural);
+  if (jobs.size() > kMostNamed) return "each of " + count_of_things(jobs.size(), noun, noun + "s");
   std::vector<std::string> numbers;
   numbers.reserve(jobs.size());
   for (const JobId job : jobs) numbers.push_back(std::to_string(job_number(job)));
-  return (jobs.size() == 1 ? std::string(noun) : plural) + " " + listed(numbers);
+  return (jobs.size() == 1 ? noun + " " : "each of " + noun + "s ") + listed(numbers);
+}
+
+// The redeliveries that have the same explanation, apart from its times.
+struct RedeliveryGroup {
+  std::string cause;
+  std::set<JobId> jobs{};
+  std::uint64_t count = 0;
+};
+
+void add_redelivery(std::vector<RedeliveryGroup>& groups, const Chronicle& chronicle,
+                    const DeliveryTrack& before) {
+  constexpr std::size_t kMostGroups = 3;
+  if (!came_back(before)) return;
+  StoryDraft why(chronicle);
+  say_comeback(why, chronicle, before);
+  const std::string cause = why.outline();
+  auto group = std::find_if(groups.begin(), groups.end(),
+                            [&](const RedeliveryGroup& each) { return each.cause == cause; });
+  if (group == groups.end() && groups.size() == kMostGroups) return;
+  if (group == groups.end()) group = groups.insert(group, {cause});
+  group->jobs.insert(before.job);
+  ++group->count;
+}
+
+struct RankedEnd {
+  int rank = 0;  // of a delivery's events, the first with the highest rank counts
+  DeliveryEnd::Kind kind = DeliveryEnd::Kind::nothing;
+  std::string words;
+};
+
+RankedEnd end_words(const Chronicle& chronicle, const Entry& entry) {
+  const Board& board = chronicle.board();
+  const auto done = [&] { return capitalized(std::string(board.effects_of(entry.job)[entry.detail].done)); };
+  const std::string nothing = job_noun(board) == "payment" ? "not charged" : "nothing done";
+  switch (entry.what) {
+    case What::applied_again:
+      return {5, DeliveryEnd::Kind::again, done() + " again"};
+    case What::applied:
+      return {4, DeliveryEnd::Kind::done, done()};
+    case What::suppressed:
+    case What::recognized:
+      return {3, DeliveryEnd::Kind::nothing, "Key found, " + nothing};
+    case What::rolled_back:
+    case What::attempt_stopped:
+    case What::failed:
+      return {2, DeliveryEnd::Kind::nothing, "Aborted, " + nothing};
+    case What::discarded:
+    case What::delivery_lost:
+      return {2, DeliveryEnd::Kind::nothing, "Never handled"};
+    case What::send_failed:
+      if (SendFailure{entry.detail} != SendFailure::refused) return {};
+      return {3, DeliveryEnd::Kind::nothing, "Endpoint unreachable"};
+    case What::sent:
+      return {1, DeliveryEnd::Kind::nothing, "In flight"};
+    default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.
+      const EventKind& kind = event_kind(entry.what);
+      if (!kind.ends_step || !is_highlight(entry.what)) return {};
+      return {3, DeliveryEnd::Kind::nothing, capitalized(say_in(chronicle.terms(), kind.sentence))};
+  }
 }
 
 }  // namespace
 
-std::string explain_deliveries(std::span<const Entry> trace, std::string_view noun) {
-  std::vector<LatestDelivery> messages;
-  std::array<std::vector<JobId>, kRedeliveryWords.size()> redelivered;
-  std::vector<JobId> only_prefetched;
-  std::size_t all = 0, repeats = 0;
-  for (const Entry& entry : trace) {
-    if (entry.message == kNoMessage) continue;
-    if (index(entry.message) >= messages.size()) messages.resize(index(entry.message) + 1);
-    LatestDelivery& latest = messages[index(entry.message)];
-    if (entry.what == What::sent) {
-      ++all;
-      if (latest.number > 0) {
-        ++repeats;
-        redelivered[static_cast<std::size_t>(latest.cause)].push_back(entry.job);
-        if (latest.was_received && !latest.was_started) only_prefetched.push_back(entry.job);
-      }
-      latest = {.number = entry.delivery};
-    }
-    if (entry.delivery != latest.number) continue;
-    if (entry.what == What::received) latest.was_received = true;
-    if (entry.what == What::attempt_started) latest.was_started = true;
-    if (entry.what == What::returned) latest.cause = cause_of_return(trace, entry);
-    // With a detail, the handler had asked for the delay itself.
-    if (entry.what == What::lease_ended && entry.detail == 0) latest.cause = RedeliveryCause::lease;
-  }
-  if (repeats == 0) return {};
+std::string explain_deliveries(const Chronicle& chronicle, const Counters& counters) {
+  const std::uint64_t all = counters.deliveries;
+  std::uint64_t untold = counters.redeliveries;
+  if (untold == 0) return {};
   std::string text = "The " + count_of_things(all, "delivery", "deliveries") + " are " +
-                     count_of_things(all - repeats, "first delivery", "first deliveries") + " and " +
-                     count_of_things(repeats, "redelivery", "redeliveries") + ".";
-  for (std::size_t cause = 0; cause < redelivered.size(); ++cause) {
-    if (redelivered[cause].empty()) continue;
-    text += kRedeliveryWords[cause][0];
-    text += named_jobs(redelivered[cause], noun);
-    text += kRedeliveryWords[cause][1];
+                     count_of_things(all - untold, "first delivery", "first deliveries") + " and " +
+                     count_of_things(untold, "redelivery", "redeliveries") + ".";
+  std::vector<RedeliveryGroup> groups;
+  for (std::uint32_t job = 0; job < chronicle.board().jobs; ++job) {
+    for (const MessageTrack& message : chronicle.track(JobId{job}).messages) {
+      for (std::size_t next = 1; next < message.deliveries.size(); ++next)
+        add_redelivery(groups, chronicle, message.deliveries[next - 1]);
+    }
   }
-  if (!only_prefetched.empty())
-    text += " The consumer had prefetched " + named_jobs(only_prefetched, noun) +
-            ", but had not started the work.";
-  return text;
+  const std::string noun(job_noun(chronicle.board()));
+  for (const RedeliveryGroup& group : groups) {
+    text += " " + capitalized(named_jobs(group.jobs, noun)) + " was redelivered because " +
+            with_noun(group.cause, noun) + ".";
+    untold -= group.count;
+  }
+  std::erase(text, '`');
+  return untold == 0
+             ? text
+             : text + " This list leaves out " + count_of_things(untold, "redelivery", "redeliveries") + ".";
+}
+
+std::vector<DeliveryEnd> delivery_ends(const Chronicle& chronicle, const JobTrack& track) {
+  std::map<EntryId, const DeliveryTrack*> by_sending;
+  for (const MessageTrack& message : track.messages) {
+    for (const DeliveryTrack& delivery : message.deliveries) by_sending[delivery[What::sent]] = &delivery;
+  }
+  std::vector<DeliveryEnd> ends;
+  for (const auto& [sent, delivery] : by_sending) {
+    DeliveryEnd& end = ends.emplace_back();
+    int rank = 0;
+    for (const auto& [what, id] : delivery->first) {
+      const RankedEnd each = end_words(chronicle, chronicle[id]);
+      if (each.rank <= rank) continue;
+      rank = each.rank;
+      end = {static_cast<std::uint32_t>(ends.size()), chronicle[id].at, each.words, each.kind};
+    }
+  }
+  return ends;
 }
 
 }  // namespace ackboard

@@ -1,21 +1,21 @@
 #include "explain/film/film_story.hpp"
 
 #include <algorithm>
-#include <map>
-#include <set>
 #include <utility>
 
-#include "explain/film/film_designs.hpp"
+#include "explain/film/film_deliveries.hpp"
 #include "explain/playback/pauses.hpp"
 #include "explain/product_terms.hpp"
+#include "explain/story/claims.hpp"
+#include "explain/story/comeback.hpp"
 #include "explain/story/highlights.hpp"
+#include "explain/story/parts.hpp"
 #include "explain/story/story.hpp"
 #include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
-#include "sim/parts/users.hpp"
 
 namespace ackboard {
 namespace {
@@ -38,239 +38,215 @@ std::string the_part(const Board& board, PartId id) {
                                                 : "broker");
 }
 
-using Words = FilmWords;
+enum class Weight : std::uint8_t { usual, bad, saved };
 
-// What is said of an entry of the job that is followed, or of a crash that befell it. Empty: nothing.
+// {1} is the job, {2} the component at which the event happened, and {3} and {4} are `first` and `second`.
+// The texts may have slots for product terms. Without a title, the event gets no caption.
+struct Caption {
+  std::string_view title{}, text{};
+  Weight weight = Weight::usual;
+  std::string first{}, second{};
+};
+
+// A caption that is the same in every run says what its event means, and never why it happened.
+Caption fixed_caption(What what) {
+  const ClaimEvents& claim = claim_events();
+  if (what == claim.busy)
+    return {"The key is still claimed in {2}", "The claim does not say whether the work was done."};
+  if (what == claim.expired) return {"The key has expired in {2}", "A copy can claim it again."};
+  if (what == claim.released) return {"The claim is released", "A copy can claim the key again."};
+  switch (what) {
+    case What::put_in_outbox:
+      return {"A message about {1} is in the outbox",
+              "It is committed with the work, so both are saved or neither."};
+    case What::stored:
+      return {"{1} reaches {2}", "It keeps a copy until it receives the <ack>."};
+    case What::asked_again:
+      return {"The client retries", "It sends {1} a second time."};
+    case What::refused:
+      return {"{2} rejects {1}", "Its queue is full."};
+    case What::confirm_lost:
+      return {"The confirm is lost", "The producer cannot tell whether {1} arrived."};
+    case What::told_failed:
+      return {"{1} is reported as failed", "The client assumes that the work is not done.", Weight::bad};
+    case What::delivery_lost:
+      return {"The delivery is lost", "It never reaches the consumer."};
+    case What::acknowledgment_lost:
+      return {"The <ack> is lost", "Without it, {1} does not count as done."};
+    case What::request_lost:
+      return {"A request for {1} is lost", "It has no effect."};
+    case What::answer_lost:
+      return {"A response for {1} is lost", "The caller cannot tell whether its request had an effect."};
+    case What::recognized:
+      return {"{2} recognizes the idempotency key", "It replays its first response.", Weight::saved};
+    case What::still_busy:
+      return {"{2} is still processing the first request", "It does not start a second time.", Weight::saved};
+    case What::unchanged:
+      return {"The value is already set", "Writing the same value again changes nothing.", Weight::saved};
+    case What::threw:
+      return {"The handler raises an error", "This attempt at {1} fails."};
+    case What::error_answered:
+      return {"{2} returns an error", "The request may still have had an effect."};
+    case What::frozen:
+      return {"{2} freezes", "It keeps its connections, but sends nothing."};
+    case What::timed_out:
+      return {"{2} reaches its timeout", "The invocation is killed, and reports no success."};
+    case What::keys_erased:
+      return {"{2} loses its keys", "It can no longer recognize a duplicate."};
+    case What::overwrote:
+      return {"{1} overwrites a newer version", "The write does not compare versions.", Weight::bad};
+    case What::kept_newer:
+      return {"The newer version stays", "The conditional write is skipped.", Weight::saved};
+    case What::dropped:
+      return {"{2} gives up on {1}", "The message is dropped.", Weight::bad};
+    case What::lost_in_crash:
+      return {"{2} loses {1}", "The message does not survive the crash.", Weight::bad};
+    case What::settled:
+      return {"The <ack> arrives", "{2} is done with the message of {1}."};
+    default:
+      return {};
+  }
+}
+
+// The caption that follows, of a redelivery or a skipped duplicate, covers these events.
+bool is_covered_by_next(What what) {
+  return what == What::rolled_back || what == What::waiting_for_key || what == What::lease_ended ||
+         what == What::returned || what == What::rejected || what == What::commit_refused ||
+         what == What::rewritten || what == claim_events().found_completed;
+}
+
+// Writes the captions for the events of the followed job.
 class FilmTeller {
  public:
-  FilmTeller(const BoardFilm& film, const Board& board, std::span<const Entry> trace)
-      : film_(film), board_(board), trace_(trace), number_(std::to_string(job_number(film.followed))) {}
+  FilmTeller(const BoardFilm& film, const Chronicle& chronicle, const JobTrack& track)
+      : chronicle_(chronicle), board_(chronicle.board()), track_(track), is_lost_(!film.lost.empty()) {}
 
-  [[nodiscard]] Words tell(EntryId id) const {
-    const Entry& entry = trace_[index(id) - 1];
-    if (auto words = design_words(board_, entry, the_part(board_, entry.part), job())) return *words;
-    switch (entry.what) {
-      case What::put_in_outbox:
-        return {"A message about " + job() + " lies in the outbox",
-                "It is committed with the work, so both are there or neither."};
-      case What::stored:
-        return {capitalized(job()) + " reaches " + the_part(board_, entry.part),
-                "It keeps a copy until it hears that the work is done."};
-      case What::published:
-        if (board_.parts[index(entry.part)].role != Role::publisher)
-          return {
-              capitalized(the_part(board_, entry.part)) + " publishes " + job() +
-                  (entry.delivery < 2 ? "" : " again"),
-              entry.delivery < 2 ? "Others take it from here." : "It had died before it marked it as sent."};
-        if (entry.delivery < 2) return {};
-        return {capitalized(job()) + " is published again",
-                was_stored_before(id) ? "For the broker this is one more message."
-                                      : "This time the broker gets it.",
-                was_stored_before(id) ? Words::Weight::usual : Words::Weight::saved};
-      case What::asked_again:
-        return {"The user asks once more", "It is the same " + std::string(job_noun(board_)) + "."};
-      case What::publish_lost:
-        return {"The publish of " + job() + " is lost",
-                awaits_answer(entry) ? "No confirm comes, so the users notice."
-                                     : "Nobody waits for a confirm, so nobody notices.",
-                awaits_answer(entry) ? Words::Weight::usual : Words::Weight::bad};
-      case What::refused:
-        return {"The broker refuses " + job(), "It is full."};
-      case What::confirm_lost:
-        return {"The confirm is lost", "The broker has " + job() + ", but the users do not know."};
-      case What::told_failed:
-        return {
-            "The user is told “failed”",
-            has_effect_at(id) ? "It did not: the work was done." : "What still comes of it, nobody expects.",
-            Words::Weight::bad};
-      case What::sent:
-        return entry.delivery < 2 ? Words{}
-                                  : Words{capitalized(job()) + " is sent again", why_sent_again(entry)};
-      case What::delivery_lost:
-        return {capitalized(job()) + " is lost on its way", "The broker still has its copy."};
-      case What::applied:
-      case What::applied_again:
-        return tell_effect(entry);
-      case What::acknowledgment_lost:
-        return {"The acknowledgment is lost",
-                std::string(has_effect_at(id) ? "What was done stands" : "The handler is done with it") +
-                    ", but the broker never hears of it."};
-      case What::request_lost:
-        return {"A request to " + other_end(entry) + " is lost", "Nothing was done there."};
-      case What::answer_lost:
-        return {"An answer of " + other_end(entry) + " is lost",
-                "It has done its part, and whoever asked does not know."};
-      case What::suppressed:
-        return tell_known(id);
-      case What::recognized:
-        return {capitalized(the_part(board_, entry.part)) + " knows the key",
-                "It does nothing, and gives its first answer again.", Words::Weight::saved};
-      case What::still_busy:
-        return {capitalized(the_part(board_, entry.part)) + " is still busy with it",
-                "It does not begin a second time.", Words::Weight::saved};
-      case What::unchanged:
-        return {"It is set already", "Setting the same value again changes nothing.", Words::Weight::saved};
-      case What::crashed:
-        return tell_crash(id, entry);
-      case What::threw:
-        return {"The handler ends in an error", "What becomes of " + job() + " is up to the broker."};
-      case What::error_answered:
-        return {capitalized(the_part(board_, entry.part)) + " answers with an error",
-                "That need not mean that nothing was done."};
-      case What::slowed:
-        return tell_slow(entry);
-      case What::frozen:
-        return {capitalized(the_part(board_, entry.part)) + " freezes",
-                "It keeps its connections, but sends no acknowledgment, lease renewal or heartbeat."};
-      case What::dead_lettered:
-        return {capitalized(job()) + " is set aside", "The broker gives it up; a person can look at it.",
-                Words::Weight::bad};
-      case What::dropped:
-        return {capitalized(job()) + " is thrown away",
-                "Its tries are used up, and there is no dead-letter queue.", Words::Weight::bad};
-      case What::lost_in_crash:
-        return {"The broker has forgotten " + job(), "It had not confirmed it yet.", Words::Weight::bad};
-      case What::settled:
-        return {"The broker hears that it is done", "It forgets " + job() + "."};
-      // The step that comes next, a redelivery or a recognized duplicate, covers these.
-      case What::rolled_back:
-      case What::waiting_for_key:
-      case What::lease_ended:
-      case What::returned:
-      case What::rejected:
-      case What::commit_refused:
-        return {};
-      default:
-        return is_highlight(entry.what) ? tell_from_row(entry) : Words{};
-    }
+  // The step has no title if the event gets no caption.
+  [[nodiscard]] FilmStep step_of(const Moment& moment) const {
+    const Caption caption = caption_of(moment);
+    const ProductTerms& terms = is_webhook_part(board_, moment.part) ? webhook_terms() : chronicle_.terms();
+    const std::string job = std::string(job_noun(board_)) + " " + std::to_string(job_number(track_.job));
+    const auto words = [&](std::string_view text) {
+      return capitalized(
+          say_in(terms, text, {job, the_part(board_, moment.part), caption.first, caption.second}));
+    };
+    return {{moment.at, moment.entry}, chronicle_[moment.entry].what, words(caption.title),
+            words(caption.text),       caption.weight == Weight::bad, caption.weight == Weight::saved};
   }
 
  private:
-  [[nodiscard]] Words tell_from_row(const Entry& entry) const {
-    const EventKind& kind = event_kind(entry.what);
-    return {capitalized(the_part(board_, entry.part)) + ": " + say_in(terms_of(board_), kind.sentence),
-            "This affects " + job() + ".",
-            kind.category == EventCategory::damage ? Words::Weight::bad : Words::Weight::usual};
-  }
-
-  [[nodiscard]] Words tell_slow(const Entry& entry) const {
-    const std::string part = capitalized(the_part(board_, entry.part));
-    const Fault* pause = pause_at(board_, entry);
-    if (pause == nullptr) return {part + " is slow", "It takes longer than usual."};
-    return {part + " pauses", "Its handler waits " + rounded_text(pause->amount) + " before the step “" +
-                                  std::string(step_kinds()[pause->what]->name) + "”."};
-  }
-
-  [[nodiscard]] std::string job() const { return std::string(job_noun(board_)) + " " + number_; }
-
-  [[nodiscard]] bool awaits_answer(const Entry& entry) const {
-    const Part& part = board_.parts[index(entry.part)];
-    if (part.role == Role::publisher) return board_.params<UsersParams>(entry.part).confirms;
-    return true;
-  }
-
-  [[nodiscard]] bool was_stored_before(EntryId id) const {
-    return std::any_of(
-        trace_.begin(), trace_.begin() + static_cast<std::ptrdiff_t>(index(id)),
-        [&](const Entry& entry) { return entry.what == What::stored && entry.job == film_.followed; });
-  }
-
-  // Losses are noted at who sent it or at who should have had it.
-  [[nodiscard]] std::string other_end(const Entry& entry) const {
-    const Part& part = board_.parts[index(entry.part)];
-    if (part.role != Role::consumer) return the_part(board_, entry.part);
-    const auto asked = std::find_if(part.links.begin(), part.links.end(), [&](LinkId link) {
-      return board_.links[index(link)].talk == Talk::asking;
-    });
-    return asked == part.links.end() ? "another part" : the_part(board_, board_.links[index(*asked)].server);
-  }
-
-  [[nodiscard]] const Effect& effect_of(const Entry& entry) const {
-    return board_.effects_of(entry.job)[entry.detail];
-  }
-
-  // Whether the job has an effect for good by then, of those that this part is to bring about.
-  [[nodiscard]] bool has_effect_at(EntryId id) const {
-    const Part& part = board_.parts[index(trace_[index(id) - 1].part)];
-    const std::vector<Effect>& effects = board_.effects_of(film_.followed);
-    const auto is_own = [&](const Effect& effect) {
-      if (part.role != Role::consumer || effect.is_charge()) return true;
-      return board_.links[index(part.links.front())].queue == effect.queue;
-    };
-    return std::any_of(film_.stays.begin(), film_.stays.end(), [&](const Stay& stay) {
-      return stay.job == film_.followed && stay.stand == Stand::done && !stay.is_pencil &&
-             stay.from.entry < id && is_own(effects[stay.which]);
-    });
-  }
-
-  [[nodiscard]] Words tell_effect(const Entry& entry) const {
-    const Effect& effect = effect_of(entry);
-    const bool again = entry.what == What::applied_again;
-    const std::string once_more = again ? " again" : "";
-    const std::string title =
-        effect.is_charge() ? "Card " + number_ + " is charged" + once_more
-                           : capitalized(job()) + ": " + name_as_words(effect.name) + " done" + once_more;
-    if (again) return {title, "Nothing stopped the repeat.", Words::Weight::bad};
-    const bool is_elsewhere = board_.parts[index(entry.part)].role == Role::called;
-    if (!is_elsewhere && is_sent_as_webhook(entry)) return {title, "Now the sender needs a 2xx response."};
-    return {title, is_elsewhere ? "That was done at somebody else’s: no rollback takes it back."
-                                : "Now the broker has to hear of it."};
-  }
-
-  [[nodiscard]] bool is_sent_as_webhook(const Entry& entry) const {
-    const auto stored = std::find_if(trace_.begin(), trace_.end(),
-                                     [&](const Entry& each) { return each.message == entry.message; });
-    return is_webhook_part(board_, stored->part);
-  }
-
-  // Why the broker hands it out once more.
-  [[nodiscard]] const char* why_sent_again(const Entry& sent) const {
-    for (std::size_t at = trace_.size(); at-- > 0;) {
-      const Entry& entry = trace_[at];
-      if (entry.message != sent.message || entry.delivery != sent.delivery - 1) continue;
-      if (entry.what == What::lease_ended && entry.detail != 0)
-        return "The handler had given it back with a delay, and that delay has ended.";
-      if (entry.what == What::lease_ended)
-        return "No answer came within the lease, so the broker hands it out again.";
-      const bool has_moved = entry.what == What::returned && entry.cause != kNoEntry &&
-                             trace_[index(entry.cause) - 1].what == What::partition_moved;
-      if (has_moved)
-        return "Whoever reads the topic next begins at the last committed position, and this one lies behind "
-               "it.";
-      if (entry.what == What::failed) return "The handler had given it back.";
-      if (entry.what == What::attempt_started) break;
+  [[nodiscard]] Caption caption_of(const Moment& moment) const {
+    const EntryId id = moment.entry;
+    const Entry& entry = chronicle_[id];
+    if (Caption fixed = fixed_caption(entry.what); !fixed.title.empty()) return fixed;
+    switch (entry.what) {
+      case What::published:
+        return of_publish(id);
+      case What::publish_lost:
+        return {"The publish of {1} is lost", "It never reaches the broker.",
+                is_lost_ && track_.publishes.back().lost == id ? Weight::bad : Weight::usual};
+      case What::sent:
+        return entry.delivery < 2 ? Caption{} : of_redelivery(entry);
+      case What::send_failed:
+        return {"{2} {3}", "This uses up one attempt.", Weight::usual,
+                std::string(send_failure_words(entry))};
+      case What::applied:
+      case What::applied_again:
+        return of_effect(id);
+      case What::suppressed:
+        if (has_effect_at(id))
+          return {"{2} finds the key of {1}", "It skips the duplicate, and sends the <ack> again.",
+                  Weight::saved};
+        return {"{2} finds the key of {1}", "It skips the delivery, although the work has not been done.",
+                is_lost_ ? Weight::bad : Weight::usual};
+      case What::crashed:
+        return {"{2} crashes", is_rolled_back_by(id) ? "{3} The open transaction is rolled back." : "{3}",
+                Weight::usual,
+                entry.detail == kCrashedByTime ? "It loses what it has in memory."
+                                               : "It " + with_noun(moment.words, job_noun(board_)) + "."};
+      case What::slowed:
+        if (const Fault* pause = pause_at(board_, entry))
+          return {"{2} pauses", "Its handler waits {3} before step `{4}`.", Weight::usual,
+                  rounded_text(pause->amount), std::string(step_kinds()[pause->what]->name)};
+        return {"{2} is slow", "It takes longer than usual."};
+      case What::dead_lettered:
+        return {"{2} gives up on {1}", "The message is kept, and can be redriven.",
+                track_.message(entry.message).gone == id ? Weight::bad : Weight::usual};
+      default:
+        if (!is_highlight(entry.what) || is_covered_by_next(entry.what)) return {};
+        const EventKind& kind = event_kind(entry.what);
+        return {"{2}: {3}", "This affects {1}.",
+                kind.category == EventCategory::damage ? Weight::bad : Weight::usual,
+                say_in(chronicle_.terms(), kind.sentence)};
     }
-    return "The broker heard no “done”. That could mean that nothing was done, so it repeats.";
   }
 
-  [[nodiscard]] Words tell_known(EntryId id) const {
-    const std::string title =
-        capitalized(the_part(board_, trace_[index(id) - 1].part)) + " finds number " + number_;
-    if (!has_effect_at(id))
-      return {title, "It is on record, so nothing is done. But nothing was done before, either.",
-              Words::Weight::bad};
-    return {title, "It is on record, so nothing is done but to say “done” once more.", Words::Weight::saved};
+  [[nodiscard]] Caption of_publish(EntryId id) const {
+    const Role role = chronicle_.part_of(id).role;
+    if (role == Role::called)
+      return {"{2} sends an event about {1}", "It does not wait for the caller to commit."};
+    if (chronicle_[id].delivery < 2)
+      return role == Role::publisher ? Caption{}
+                                     : Caption{"{2} publishes {1}", "Other consumers take it from here."};
+    const PartId broker = broker_of_publish(board_, chronicle_[id]);
+    const bool is_duplicate =
+        std::any_of(track_.publishes.begin(), track_.publishes.end(), [&](const PublishTrack& each) {
+          return each.published < id && chronicle_[each.stored].part == broker;
+        });
+    if (is_duplicate)
+      return {"{1} is published again", "An earlier publish arrived, so this one is a duplicate."};
+    return {"{1} is published again", "No earlier publish was stored, so the retry is needed.",
+            Weight::saved};
   }
 
-  [[nodiscard]] Words tell_crash(EntryId id, const Entry& entry) const {
-    const auto stands = [&](bool is_pencil) {
-      return std::any_of(film_.stays.begin(), film_.stays.end(), [&](const Stay& stay) {
-        const bool is_there = stay.from.entry < id && stay.to.entry >= id;
-        return stay.job == film_.followed && is_there && stay.is_pencil == is_pencil &&
-               (stay.stand == Stand::done || stay.stand == Stand::noted);
-      });
-    };
-    std::string text = stands(true) ? "What its open transaction had written is undone." : "";
-    if (has_effect_at(id))
-      text += text.empty() ? "What was done stays done." : " What was done elsewhere stays.";
-    if (text.empty()) text = "Nothing had been done for " + job() + " yet.";
-    return {capitalized(the_part(board_, entry.part)) + " crashes", text};
+  [[nodiscard]] Caption of_redelivery(const Entry& sent) const {
+    const DeliveryTrack& before = track_.message(sent.message).deliveries[sent.delivery - 2];
+    StoryDraft why(chronicle_);
+    if (came_back(before)) say_comeback(why, chronicle_, before);
+    return {is_webhook_part(board_, sent.part) ? "{2} retries {1}" : "{1} is redelivered", "{3}",
+            Weight::usual, came_back(before) ? with_noun(why.sentence(), job_noun(board_)) : ""};
   }
 
-  const BoardFilm& film_;
+  [[nodiscard]] Caption of_effect(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const Effect& effect = board_.effects_of(entry.job)[entry.detail];
+    std::string name =
+        effect.is_charge() ? std::to_string(job_number(entry.job)) : name_as_words(effect.name);
+    if (entry.what == What::applied_again)
+      return {effect.is_charge() ? "Card {3} is charged again" : "{1}: {3} done again",
+              "Nothing stopped the duplicate.", Weight::bad, std::move(name)};
+    return {effect.is_charge() ? "Card {3} is charged" : "{1}: {3} done",
+            chronicle_.part_of(id).role == Role::called
+                ? "This happens in an external service, so no rollback undoes it."
+                : "No rollback can undo this any more.",
+            Weight::usual, std::move(name)};
+  }
+
+  // Whether the job had an effect before this event. For a consumer, those of other queues do not count.
+  [[nodiscard]] bool has_effect_at(EntryId id) const {
+    const Part& part = chronicle_.part_of(id);
+    return std::any_of(track_.effects.begin(), track_.effects.end(), [&](EntryId applied) {
+      const Effect& effect = board_.effects_of(track_.job)[chronicle_[applied].detail];
+      return applied < id && (part.role != Role::consumer || effect.is_charge() ||
+                              board_.links[index(part.links.front())].queue == effect.queue);
+    });
+  }
+
+  [[nodiscard]] bool is_rolled_back_by(EntryId crash) const {
+    for (const MessageTrack& message : track_.messages) {
+      for (const DeliveryTrack& delivery : message.deliveries) {
+        if (delivery[What::transaction_begun] < crash && delivery[What::rolled_back] > crash &&
+            chronicle_[delivery[What::attempt_stopped]].cause == crash)
+          return true;
+      }
+    }
+    return false;
+  }
+
+  const Chronicle& chronicle_;
   const Board& board_;
-  std::span<const Entry> trace_;
-  std::string number_;
+  const JobTrack& track_;
+  bool is_lost_;
 };
 
 // A story that repeats itself is told twice and no more.
@@ -280,133 +256,56 @@ bool is_told_enough(const std::vector<FilmStep>& story, const FilmStep& next) {
   return told >= 2 || (told == 1 && (next.what == What::stored || next.what == What::settled));
 }
 
-// What never happens has no moment of its own: it is told where the story ends.
-void tell_missing(BoardFilm& film, const Board& board) {
+std::size_t times_applied(const JobTrack& track, std::size_t effect) {
+  return effect < track.repeats_of.size() ? track.repeats_of[effect].size() : 0;
+}
+
+// A missing effect has no event of its own, so it is told where the story ends.
+void tell_missing(BoardFilm& film, const Board& board, const JobTrack& track) {
   const auto is_bad = [](const FilmStep& step) { return step.is_bad; };
   if (!film.has_trouble || film.story.empty() || std::any_of(film.story.begin(), film.story.end(), is_bad))
     return;
-  const std::vector<Effect>& effects = board.effects_of(film.followed);
-  for (std::size_t at = 0; at < effects.size(); ++at) {
-    const bool is_there = std::any_of(film.stays.begin(), film.stays.end(), [&](const Stay& stay) {
-      return stay.job == film.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == at;
-    });
-    if (is_there) continue;
-    const std::string what(name_as_words(effects[at].name));
-    film.story.push_back({{film.end, film.story.back().at.entry},
-                          What::attempt_stopped,
-                          capitalized(what) + " is never done",
-                          "Nobody has it any more: the broker does not send it again.",
-                          true,
-                          false});
-    return;
-  }
+  const std::vector<Effect>& effects = board.effects_of(track.job);
+  std::size_t missing = 0;
+  while (times_applied(track, missing) > 0) ++missing;
+  if (missing >= effects.size()) return;
+  film.story.push_back(
+      {{film.end, film.story.back().at.entry},
+       What::attempt_stopped,
+       capitalized(name_as_words(effects[missing].name)) + " is never done",
+       film.lost.empty() ? "The run ends without it." : "No message is left that could be redelivered.",
+       true,
+       false});
 }
 
-// The entries of the followed job, and each freeze of a part that has the job in hand.
-std::set<EntryId> story_entries(const BoardFilm& film, const Board& board, std::span<const Entry> trace) {
-  std::set<EntryId> entries;
-  for (const Moment& moment : tell_job(board, trace, film.followed)) entries.insert(moment.entry);
+// The timeline of the followed job, and each freeze of a consumer that has the job in flight.
+std::vector<Moment> story_moments(const BoardFilm& film, const Chronicle& chronicle) {
+  std::vector<Moment> moments = tell_job(chronicle.board(), chronicle.trace(), film.followed);
   for (const Outage& outage : film.outages) {
     const auto is_frozen_too = [&](const Stay& stay) {
       return stay.job == film.followed && stay.part == outage.part && stay.from.at < outage.to.at &&
              stay.to.at >= outage.from.at && (stay.stand == Stand::waiting || stay.stand == Stand::working);
     };
-    if (outage.is_frozen && std::any_of(film.stays.begin(), film.stays.end(), is_frozen_too))
-      entries.insert(outage.from.entry);
+    if (!outage.is_frozen || std::none_of(film.stays.begin(), film.stays.end(), is_frozen_too)) continue;
+    const auto next = std::partition_point(
+        moments.begin(), moments.end(), [&](const Moment& each) { return each.entry < outage.from.entry; });
+    if (next == moments.end() || next->entry != outage.from.entry)
+      moments.insert(next, {outage.from.entry, outage.from.at, outage.part, {}});
   }
-  return entries;
+  return moments;
 }
 
-void tell_steps(BoardFilm& film, const Board& board, std::span<const Entry> trace) {
-  const FilmTeller teller(film, board, trace);
-  for (const EntryId id : story_entries(film, board, trace)) {
-    const Entry& entry = trace[index(id) - 1];
-    if (entry.at > film.end || film.story.size() >= kMostSteps) break;
-    Words words = teller.tell(id);
-    if (words.title.empty()) continue;
-    FilmStep step{{entry.at, id},
-                  entry.what,
-                  std::move(words.title),
-                  std::move(words.text),
-                  words.weight == Words::Weight::bad,
-                  words.weight == Words::Weight::saved};
+void tell_steps(BoardFilm& film, const Chronicle& chronicle, const JobTrack& track) {
+  const FilmTeller teller(film, chronicle, track);
+  for (const Moment& moment : story_moments(film, chronicle)) {
+    if (moment.at > film.end || film.story.size() >= kMostSteps) break;
+    FilmStep step = teller.step_of(moment);
+    if (step.title.empty()) continue;
     const bool is_the_end = film.has_trouble && step.is_bad;
     if (!is_told_enough(film.story, step)) film.story.push_back(std::move(step));
     if (is_the_end) break;
   }
-  tell_missing(film, board);
-}
-
-// ---- what became of each delivery ----
-
-struct EndWords {
-  int weight = 0;  // the heavier one counts
-  DeliveryEnd::Kind kind = DeliveryEnd::Kind::nothing;
-  std::string words;
-};
-
-EndWords end_words(const Board& board, const Entry& entry) {
-  const auto done = [&] { return capitalized(std::string(board.effects_of(entry.job)[entry.detail].done)); };
-  const bool charges = job_noun(board) == "payment";
-  const std::string nothing = charges ? "not charged" : "nothing done";
-  switch (entry.what) {
-    case What::applied_again:
-      return {5, DeliveryEnd::Kind::again, done() + " again"};
-    case What::applied:
-      return {4, DeliveryEnd::Kind::done, done()};
-    case What::suppressed:
-    case What::recognized:
-      return {3, DeliveryEnd::Kind::nothing, "Number known, " + nothing};
-    case What::unchanged:
-      return {3, DeliveryEnd::Kind::nothing, "Set already, nothing changed"};
-    case What::rolled_back:
-    case What::attempt_stopped:
-    case What::failed:
-      return {2, DeliveryEnd::Kind::nothing, "Cut short, " + nothing};
-    case What::discarded:
-    case What::delivery_lost:
-      return {2, DeliveryEnd::Kind::nothing, "Lost on its way"};
-    case What::send_failed:
-      if (SendFailure{entry.detail} != SendFailure::refused) return {};
-      return {3, DeliveryEnd::Kind::nothing, "Endpoint unreachable"};
-    case What::sent:
-      return {1, DeliveryEnd::Kind::nothing, "On its way"};
-    default:  // A step with an unusual result is an outcome too. Other events leave the delivery open.
-      const EventKind& kind = event_kind(entry.what);
-      if (!kind.ends_step || !is_highlight(entry.what)) return {};
-      return {3, DeliveryEnd::Kind::nothing, capitalized(say_in(terms_of(board), kind.sentence))};
-  }
-}
-
-void tell_deliveries(BoardFilm& film, const Board& board, std::span<const Entry> trace) {
-  std::map<std::pair<MessageId, std::uint32_t>, std::pair<std::size_t, int>> places;
-  for (const Entry& entry : trace) {
-    if (entry.job != film.followed || entry.message == kNoMessage || entry.delivery == 0) continue;
-    const EndWords end = end_words(board, entry);
-    if (end.weight == 0) continue;
-    const auto [found, is_new] =
-        places.try_emplace({entry.message, entry.delivery}, film.deliveries.size(), 0);
-    if (is_new) film.deliveries.push_back({static_cast<std::uint32_t>(places.size()), {}, {}, {}});
-    auto& [place, weight] = found->second;
-    if (end.weight <= weight) continue;
-    weight = end.weight;
-    film.deliveries[place].at = entry.at;
-    film.deliveries[place].kind = end.kind;
-    film.deliveries[place].words = end.words;
-  }
-}
-
-void tell_sum(BoardFilm& film, const Board& board) {
-  const std::vector<Effect>& effects = board.effects_of(film.followed);
-  const auto money =
-      std::find_if(effects.begin(), effects.end(), [](const Effect& effect) { return effect.is_charge(); });
-  const std::size_t main = money == effects.end() ? 0 : static_cast<std::size_t>(money - effects.begin());
-  const auto times = std::count_if(film.stays.begin(), film.stays.end(), [&](const Stay& stay) {
-    return stay.job == film.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == main;
-  });
-  film.delivered = "Delivered " + how_often(film.deliveries.size());
-  film.done = (effects.empty() ? "done" : std::string(effects[main].done)) + " " +
-              how_often(static_cast<std::size_t>(times));
+  tell_missing(film, chronicle.board(), track);
 }
 
 std::string size_of_machine(const Part& part) {
@@ -423,16 +322,23 @@ std::string size_of_machine(const Part& part) {
 
 }  // namespace
 
-void tell_film(BoardFilm& film, const Board& board, std::span<const Entry> trace) {
-  tell_steps(film, board, trace);
-  tell_deliveries(film, board, trace);
-  tell_sum(film, board);
+void tell_film(BoardFilm& film, const Chronicle& chronicle) {
+  const JobTrack track = chronicle.track(film.followed);
+  const std::vector<Effect>& effects = chronicle.board().effects_of(film.followed);
+  for (const std::uint8_t effect : lost_effects(chronicle, track)) {
+    if (effect < effects.size()) film.lost.push_back(effects[effect].name);
+  }
+  const auto charge =
+      std::find_if(effects.begin(), effects.end(), [](const Effect& effect) { return effect.is_charge(); });
+  film.main_effect = static_cast<std::uint8_t>(charge == effects.end() ? 0 : charge - effects.begin());
+  film.deliveries = delivery_ends(chronicle, track);
+  film.delivered = "Delivered " + how_often(film.deliveries.size());
+  film.done = (effects.empty() ? "done" : std::string(effects[film.main_effect].done)) + " " +
+              how_often(times_applied(track, film.main_effect));
+  tell_steps(film, chronicle, track);
 }
 
-std::string how_often(std::size_t times) {
-  if (times == 0) return "never";
-  return times == 1 ? "once" : times == 2 ? "twice" : std::to_string(times) + " times";
-}
+std::string how_often(std::size_t times) { return times == 0 ? "never" : times_text(times); }
 
 std::string_view job_noun(const Board& board) {
   for (const Part& part : board.parts) {

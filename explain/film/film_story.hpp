@@ -2,13 +2,12 @@
 // each delivery.
 #pragma once
 
-#include <span>
-
 #include "explain/film/board_film.hpp"
+#include "explain/story/chronicle.hpp"
 
 namespace ackboard {
 
-// Fills `story` and `deliveries`; the rest of the film is there.
-void tell_film(BoardFilm& film, const Board& board, std::span<const Entry> trace);
+// Fills in what the film says about the followed job. Its stays, outages and end must be there.
+void tell_film(BoardFilm& film, const Chronicle& chronicle);
 
 }  // namespace ackboard

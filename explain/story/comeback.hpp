@@ -9,7 +9,13 @@ namespace ackboard {
 // True if what ended was the delay after a requeue (`returns_after`), and not a lease.
 bool was_delayed(const Chronicle& chronicle, const DeliveryTrack& delivery);
 
-// One clause: "its acknowledgment was lost with its connection at 0.601 s".
+// True if the broker took the message back, or a sender's request failed. A full queue may drop a message
+// that a consumer has, without either.
+inline bool came_back(const DeliveryTrack& delivery) {
+  return delivery.given_back() != kNoEntry || delivery.has(What::send_failed);
+}
+
+// For a delivery that came back, one clause: "its acknowledgment was lost with its connection at 0.601 s".
 void say_comeback(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& delivery);
 
 // Why an attempt ended before its last step: "payments crashed at 0.601 s after step `effect` and before step

@@ -100,8 +100,7 @@ std::vector<StoryDraft> reasons_of(const StoryDraft& draft, const Chronicle& chr
   std::vector<StoryDraft> reasons, cut;
   std::set<std::string> shown;
   for (const DeliveryTrack& delivery : deliveries) {
-    // A full queue may have dropped what its consumer had.
-    if (delivery.given_back() == kNoEntry && !delivery.has(What::send_failed)) continue;
+    if (!came_back(delivery)) continue;
     StoryDraft reason(chronicle);
     say_comeback(reason, chronicle, delivery);
     const EntryId root = reason.first_time(), time = reason.last_time();

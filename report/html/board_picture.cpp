@@ -86,13 +86,6 @@ class PictureWriter {
     return kColumnsFrom + pitch * static_cast<double>(index(job) - index(of_.first));
   }
   [[nodiscard]] double panel_top() const { return rows_.bottom() + 14; }
-  [[nodiscard]] std::uint8_t main_effect() const {
-    const std::vector<Effect>& effects = board_.effects_of(of_.followed);
-    for (std::size_t at = 0; at < effects.size(); ++at) {
-      if (effects[at].is_charge()) return static_cast<std::uint8_t>(at);
-    }
-    return 0;
-  }
   [[nodiscard]] double u(const FilmMoment& moment) const { return clock_.at(film_, moment); }
   [[nodiscard]] std::string star(JobId job) const { return job == of_.followed ? " star" : ""; }
 
@@ -324,13 +317,13 @@ class PictureWriter {
         return name.empty() ? "queue" : clipped(name, 8);
       }
       case Shelf::set_aside:
-        return "set aside";
+        return "DLQ";
       case Shelf::work: {
         const bool is_one = used_.count({key.part, Shelf::work, 1}) == 0;
         return is_one ? "work" : "work " + std::to_string(key.which + 1);
       }
       case Shelf::record:
-        return has_claims(key.part) ? "claim" : "record";
+        return has_claims(key.part) ? "claim" : "keys";
       case Shelf::effect: {
         const Effect& effect = board_.effects_of(of_.followed)[key.which];
         return effect.is_charge() ? "charges" : clipped(effect.name, 8);
@@ -397,13 +390,13 @@ class PictureWriter {
     const std::string who = charges ? "Card " + number : "Job " + number;
     const std::string done = charges           ? "charged"
                              : effects.empty() ? "done"
-                                               : std::string(effects[main_effect()].done);
+                                               : std::string(effects[of_.main_effect].done);
     std::vector<State> states{{0, who + " not " + done + " yet", "", "0×"}};
     std::size_t times = 0;
     std::string at;
     for (const Stay& stay : of_.stays) {
       if (stay.job != of_.followed || stay.stand != Stand::done || stay.is_pencil ||
-          stay.which != main_effect())
+          stay.which != of_.main_effect)
         continue;
       at += (times == 0 ? "at " : " and again at ") + moment_text(stay.from.at);
       ++times;
@@ -432,16 +425,9 @@ class PictureWriter {
   [[nodiscard]] std::string missing_effects() const {
     const std::string noun = job_noun(board_) == "payment" ? "Payment " : "Job ";
     const std::string who = noun + std::to_string(job_number(of_.followed));
-    const std::vector<Effect>& effects = board_.effects_of(of_.followed);
-    std::vector<std::string> missing;
-    for (std::size_t at = 0; at < effects.size(); ++at) {
-      const bool is_there = std::any_of(of_.stays.begin(), of_.stays.end(), [&](const Stay& stay) {
-        return stay.job == of_.followed && stay.stand == Stand::done && !stay.is_pencil && stay.which == at;
-      });
-      if (!is_there) missing.push_back(effects[at].name);
-    }
-    if (missing.empty()) return {};
-    return missing.size() == effects.size() ? who + " is lost" : who + ": no " + listed(missing);
+    if (of_.lost.empty()) return {};
+    return of_.lost.size() == board_.effects_of(of_.followed).size() ? who + " is lost"
+                                                                     : who + ": no " + listed(of_.lost);
   }
 
   void add_panel() {

@@ -32,9 +32,9 @@ std::pair<std::string, std::string> words_of_fault(const Fault& fault) {
     return {"lost " + what, what == "publish" ? "lost publishes" : "lost " + what + "s"};
   }
   if (kind == "crash") return {"crash", "crashes"};
-  if (kind == "disconnect") return {"broken connection", "broken connections"};
+  if (kind == "disconnect") return {"disconnect", "disconnects"};
   if (kind == "fail") return {"error", "errors"};
-  if (kind == "repeat") return {"second click", "second clicks"};
+  if (kind == "repeat") return {"client retry", "client retries"};
   if (kind == "slow") return {"delay", "delays"};
   if (kind == "freeze") return {"frozen process", "frozen processes"};
   if (kind == "redrive") return {"redrive", "redrives"};
@@ -46,7 +46,7 @@ struct Harm {
   std::string_view measure;
   std::string_view one, many, none;  // `@`: payment or job
 };
-constexpr std::array<Harm, 9> kHarms{{
+constexpr std::array<Harm, 7> kHarms{{
     {"jobs_charged_twice", "1 card was charged twice", "% cards were charged twice",
      "no card was charged twice"},
     {"duplicates", "1 @ was done twice", "work was repeated % times", "nothing was done twice"},
@@ -54,39 +54,16 @@ constexpr std::array<Harm, 9> kHarms{{
     {"lost_writes", "1 @ was lost", "% @s were lost", "nothing was lost"},
     {"stale", "1 entity ended with an old value", "% entities ended with an old value",
      "every entity ended with its newest value"},
-    {"told_wrong", "1 user was told that it had failed, though it had not",
-     "% users were told that it had failed, though it had not", "nobody was told wrong"},
-    {"dead_lettered", "1 @ was set aside", "% @s were set aside", "no @ was set aside"},
-    {"redeliveries", "1 @ was handled again", "% deliveries were repeats", "no delivery was a repeat"},
-    {"error_rate", "some users were told that it had failed", "some users were told that it had failed",
-     "no user was told that it had failed"},
+    {"told_wrong", "1 @ was reported as failed, although it was done",
+     "% @s were reported as failed, although they were done", "no @ was wrongly reported as failed"},
+    {"dead_lettered", "1 @ was dead-lettered", "% @s were dead-lettered", "no @ was dead-lettered"},
 }};
 
-// Whether without that fault the run comes to the same, in what a page tells of it. Nobody has to be told of
-// it then.
-bool makes_no_difference(const VariantResult& result, const Variant& variant, std::uint64_t seed,
-                         std::size_t fault) {
-  Board board = variant.board;
-  board.faults.erase(board.faults.begin() + static_cast<std::ptrdiff_t>(fault));
-  const RunReport without = run_and_judge(board, seed, variant.goals);
-  const auto is_same = [&](std::string_view measure) {
-    return value_of(without, measure) == value_of(result.report, measure);
-  };
-  if (value_of(result.report, "redeliveries").value_or(0) > 0 && !is_same("redeliveries")) return false;
-  return std::all_of(
-             kHarms.begin(), kHarms.end(),
-             [&](const Harm& harm) { return harm.measure == "redeliveries" || is_same(harm.measure); }) &&
-         without.met == result.report.met;
-}
-
-// "one lost acknowledgment", "2 crashes and 3 delays"; empty: no fault had a part in it.
-std::string cause_words(const VariantResult& result, const Variant& variant, std::uint64_t seed) {
-  const Board& board = variant.board;
+// "one lost acknowledgment", "2 crashes and 3 delays"; empty if no fault hit.
+std::string hit_words(const VariantResult& result, const Board& board) {
   std::map<std::pair<std::string, std::string>, std::uint64_t> hits;
   for (std::size_t at = 0; at < board.faults.size() && at < result.report.faults.size(); ++at) {
-    if (result.report.faults[at] > 0 &&
-        (board.faults.size() == 1 || !makes_no_difference(result, variant, seed, at)))
-      hits[words_of_fault(board.faults[at])] += result.report.faults[at];
+    if (result.report.faults[at] > 0) hits[words_of_fault(board.faults[at])] += result.report.faults[at];
   }
   std::vector<std::string> all;
   all.reserve(hits.size());
@@ -131,11 +108,10 @@ const Harm* harm_of(const VariantResult& result) {
     });
   };
   // What a goal forbids counts more than what merely happened.
-  const auto worst = kHarms.begin() + 7;
-  auto found = std::find_if(kHarms.begin(), worst,
+  auto found = std::find_if(kHarms.begin(), kHarms.end(),
                             [&](const Harm& harm) { return is_there(harm) && is_missed(harm); });
-  if (found == worst) found = std::find_if(kHarms.begin(), worst, is_there);
-  return found == worst ? nullptr : &*found;
+  if (found == kHarms.end()) found = std::find_if(kHarms.begin(), kHarms.end(), is_there);
+  return found == kHarms.end() ? nullptr : &*found;
 }
 
 std::string harm_words(const Harm& harm, const VariantResult& result, std::string_view noun) {
@@ -153,7 +129,7 @@ std::optional<std::string> miss_words(const VariantResult& result, const Board& 
     const MeasureKind& measure = *goal.goal.measure;
     const std::string noun(job_noun(board)), value = measure_text(goal.goal, goal.value);
     const std::string wanted = " (goal: " + goal_phrase(goal.goal) + ")";
-    if (measure.name == "settled") return "it never came to an end";
+    if (measure.name == "settled") return "the run never finished";
     if (measure.name == "applied")
       return "only " + value + " of " + number_words(board.jobs) + " " + noun + "s " +
              (value == "1" ? "was" : "were") + " done";
@@ -196,17 +172,16 @@ std::string doubt_of(const VariantResult& result) {
   return words;
 }
 
-std::string finding_of(const VariantResult& result, const Variant& variant, std::uint64_t seed,
-                       const BoardFilm& film) {
+std::string finding_of(const VariantResult& result, const Board& board) {
   if (!doubt_of(result).empty()) return "This run proves nothing yet";
-  const std::string cause = cause_words(result, variant, seed),
-                    outcome = outcome_words(result, variant.board);
+  const std::string cause = hit_words(result, board), outcome = outcome_words(result, board);
   if (!cause.empty()) {
     // "only after 41 s after one crash" would be hard to read.
     const bool has_after = outcome.find(" after ") != std::string::npos;
     return has_after ? "With " + cause + ", " + outcome : capitalized(outcome) + " after " + cause;
   }
-  return film.came_back == 0 ? capitalized(outcome) : "Without any fault, " + outcome;
+  return value_of(result.report, "redeliveries").value_or(0) == 0 ? capitalized(outcome)
+                                                                  : "Without any fault, " + outcome;
 }
 
 std::string fault_noun(const Fault& fault) { return words_of_fault(fault).first; }
@@ -237,12 +212,12 @@ constexpr std::array<KeyParam, 8> kKeyParams{{
      "A later response counts as a failure, even if the work was done."},
     {"max_renewal", "until the worker stops renewing a lease", "",
      "After that, the broker can redeliver a message that is still being handled."},
-    {"tries", "tries for each message", "", "This is the maximum number of delivery attempts."},
-    {"lease", "until the broker hands a message out again", "",
+    {"tries", "delivery attempts for each message", "", "This is the maximum number of delivery attempts."},
+    {"lease", "until the broker redelivers a message", "",
      "This is the visibility timeout: the broker waits this long for an acknowledgment."},
-    {"confirm_timeout", "until the users publish again", "",
+    {"confirm_timeout", "until the producer publishes again", "",
      "The producer waits this long for the broker to confirm a message."},
-    {"prefetch", "deliveries that the consumer holds at a time", "",
+    {"prefetch", "deliveries in flight at the consumer", "",
      "This is the prefetch limit on unacknowledged messages."},
 }};
 

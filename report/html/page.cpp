@@ -55,6 +55,21 @@ std::string filled_template(std::string_view text, const Parts& parts) {
   }
 }
 
+// A sentence of a story, its steps in another type.
+std::string sentence_html(const std::string& sentence) {
+  std::string html;
+  bool is_code = false;
+  for (const char each : html_text(sentence)) {
+    if (each == '`') {
+      html += is_code ? "</code>" : "<code>";
+      is_code = !is_code;
+    } else {
+      html += each;
+    }
+  }
+  return is_code ? html + "</code>" : html;
+}
+
 // ---- the boards and their story ----
 
 // The variant whose story is told, and the one that it is compared with.
@@ -142,7 +157,7 @@ std::string steps_html(const std::vector<Step>& steps) {
             "><input type=\"radio\" name=\"step\" id=\"" + id + "\"" +
             (at == telling_step(steps) ? " checked" : "") + " aria-describedby=\"" + id +
             "d\"><label for=\"" + id + "\">" + html_text(steps[at].title) + "</label><p id=\"" + id + "d\">" +
-            html_text(steps[at].text) + "</p></li>\n";
+            sentence_html(steps[at].text) + "</p></li>\n";
   }
   return html;
 }
@@ -330,21 +345,6 @@ Demo demo_of(const RunScenario& run, const PageOptions& options) {
   return demo;
 }
 
-// A sentence of a story, its steps in another type.
-std::string sentence_html(const std::string& sentence) {
-  std::string html;
-  bool is_code = false;
-  for (const char each : html_text(sentence)) {
-    if (each == '`') {
-      html += is_code ? "</code>" : "<code>";
-      is_code = !is_code;
-    } else {
-      html += each;
-    }
-  }
-  return is_code ? html + "</code>" : html;
-}
-
 // Names the part that does the work on a board without a worker.
 std::string consumer_note(const Board& board) {
   for (const Link& link : board.links) {
@@ -373,12 +373,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const Boards boards(scenario, result);
   const Pair pair = boards.pair;
   const Board& board = scenario.variants[pair.told].board;
-  const BoardFilm no_film;
-  const bool has_films = !boards.films().empty();
-  const BoardFilm& told = has_films ? boards.told() : no_film;
 
-  const std::string finding =
-      finding_of(result.variants[pair.told], scenario.variants[pair.told], scenario.seed, told);
+  const std::string finding = finding_of(result.variants[pair.told], board);
   std::string lead = paragraph_of(scenario.summary);
   if (const std::string doubt = doubt_of(result.variants[pair.told]); !doubt.empty())
     lead += (lead.empty() ? "" : " ") + doubt;
@@ -412,7 +408,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   Json data = Json::object();
   for (const char* name : {"boards", "picker", "steps", "rules", "marks", "others", "sentence"})
     parts[name] = "";
-  if (has_films) {
+  if (!boards.films().empty()) {
+    const BoardFilm& told = boards.told();
     const StoryClock clock(boards.films());
     const std::vector<BoardPicture> pictures = pictures_of(boards.films(), boards.variants(), clock);
     const std::vector<Step> steps = boards.steps(clock);

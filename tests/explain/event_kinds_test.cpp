@@ -24,7 +24,7 @@ std::string timeline_words(const Recording& recording, EntryId id) {
 std::string page_title(const Recording& recording, EntryId id) {
   BoardFilm film;
   film.end = recording.end();
-  tell_film(film, recording.board(), recording.trace());
+  tell_film(film, Chronicle(recording.board(), recording.trace()));
   for (const FilmStep& step : film.story) {
     if (step.at.entry == id) return step.title;
   }

@@ -38,6 +38,19 @@ TEST_CASE("a page names a stale entity, a claim, and an acknowledgment that came
   CHECK_FALSE(contains(renewal, "acknowledgment lost"));
 }
 
+TEST_CASE("a page does not call a job lost while the broker still has its message", "[page]") {
+  const TemporaryFolder folder;
+  const std::string file =
+      std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/incidents/job-that-kills-its-worker.json";
+  REQUIRE(
+      ackboard_says({"page", file, "--variant", "ack-last", "--single", folder.file("page.html")}).status ==
+      0);
+  const std::string page = file_text(folder.file("page.html"));
+  CHECK(contains(page, "Payment 1 is still held by the broker"));
+  CHECK(contains(page, ">Charge is never done<"));
+  CHECK_FALSE(contains(page, "Payment 1 is lost"));
+}
+
 TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
   const TemporaryFolder folder;
   const auto page_of = [&](const std::string& name, const std::string& setting) {
@@ -50,14 +63,16 @@ TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
   CHECK(contains(prefetched, "1 card was charged twice after one lost acknowledgment"));
   CHECK(contains(
       prefetched,
-      "The 13 deliveries are 10 first deliveries and 3 redeliveries. A lost acknowledgment closed its "
-      "connection, so the broker redelivered all that was unacknowledged on it: payments 4, 5 and 6. "
-      "The consumer had prefetched payments 5 and 6, but had not started the work."));
+      "The 13 deliveries are 10 first deliveries and 3 redeliveries. Payment 4 was redelivered because its "
+      "acknowledgment was lost with its connection. Each of payments 5 and 6 was redelivered because its "
+      "connection was lost with the acknowledgment of payment 4, while this one was in its buffer.</p>"));
   CHECK(contains(prefetched, "Completion time runs from the start until every payment"));
-  CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"), "unacknowledged on it: payment 4.</p>"));
+  CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"),
+                 "1 redelivery. Payment 4 was redelivered because its acknowledgment was lost with its "
+                 "connection.</p>"));
   CHECK(contains(page_of("idempotent-consumer", "board.users.jobs=100"),
-                 "The 110 deliveries are 100 first deliveries and 10 redeliveries. The broker redelivered 10 "
-                 "payments when a lease (visibility timeout) ended.</p>"));
+                 "The 110 deliveries are 100 first deliveries and 10 redeliveries. Each of 10 payments was "
+                 "redelivered because its acknowledgment was lost, so its lease expired.</p>"));
 }
 
 }  // namespace ackboard::testing::page_designs_test

@@ -90,14 +90,14 @@ TEST_CASE("the story on a page tells a freeze, a pause and a delayed return", "[
   const std::string paused = page_of(InboxScenario{
       .file =
           R"("faults": [{"kind": "slow", "part": "worker", "before": "commit", "by": "3 s", "job": 1}],)"});
-  CHECK(contains(paused, "before the step “commit”"));
+  CHECK(contains(paused, "before step <code>commit</code>"));
 
   const std::string returned = page_of(
       InboxScenario{.queue = R"("redelivery": "lease", "lease": "5 s", "returns_after": "1 min",)",
                     .file = R"("faults": [{"kind": "fail", "part": "worker", "step": "effect", "job": 1}],)",
                     .protocol = "http2"});
-  CHECK(contains(returned, "given it back with a delay"));
-  CHECK_FALSE(contains(returned, "within the lease"));
+  CHECK(contains(returned, "and <code>returns_after</code> hid it until "));
+  CHECK_FALSE(contains(returned, "lease expired"));
 }
 
 TEST_CASE("a duplicate of another effect does not count as a third charge", "[page]") {

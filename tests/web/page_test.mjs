@@ -125,7 +125,7 @@ test('the keyboard is enough', () => visit('mini/?at=0', {}, async (page) => {
   await page.keyboard.press('ArrowRight');
   await page.locator('.steps :checked').focus();
   await page.keyboard.press('ArrowDown');
-  assert.match(await page.locator('#scrub').getAttribute('aria-valuetext'), /The acknowledgment is lost|sent again/);
+  assert.match(await page.locator('#scrub').getAttribute('aria-valuetext'), /The acknowledgment is lost|redelivered/);
   await page.locator('#check').focus();
   await page.keyboard.press('Space');
   assert.equal(await page.locator('.out .on').isVisible(), true);
@@ -141,7 +141,7 @@ test('a tap runs the engine anew', () => visit('mini/', {}, async (page) => {
   await page.locator('.switch').click();
   await page.locator('.which').getByRole('radio', {name: '10'}).check();
   await page.getByText('11 deliveries, 10 payments applied, 1 charged twice').waitFor();
-  assert.match(await page.locator('.out .off').innerText(), /Payment 10 was.*11 deliveries are 10 first deliveries and 1 redelivery\..*: payment 10\.$/s);
+  assert.match(await page.locator('.out .off').innerText(), /Payment 10 was.*11 deliveries are 10 first deliveries and 1 redelivery\. Payment 10 was redelivered because its acknowledgment was lost/s);
 }));
 
 test('a page that is one file runs the engine too', () => visit('single.html', {}, async (page) => {
