@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "explain/film/board_film.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"

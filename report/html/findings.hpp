@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "explain/film/board_film.hpp"
 #include "verdict/run/scenario_run.hpp"
 
 namespace ackboard {

@@ -33,6 +33,20 @@ std::string html_text(std::string_view text) {
   return html;
 }
 
+std::string sentence_html(const std::string& sentence) {
+  std::string html;
+  bool is_code = false;
+  for (const char each : html_text(sentence)) {
+    if (each == '`') {
+      html += is_code ? "</code>" : "<code>";
+      is_code = !is_code;
+    } else {
+      html += each;
+    }
+  }
+  return is_code ? html + "</code>" : html;
+}
+
 std::string headline_html(std::string_view text) {
   std::string html = html_text(text);
   for (std::size_t at = html.find(' '); at != std::string::npos; at = html.find(' ', at + 1)) {

@@ -15,6 +15,9 @@ std::string html_text(std::string_view text);
 // The same for a large one: a number and its unit stay on one line.
 std::string headline_html(std::string_view text);
 
+// A sentence of a story. What it has between backticks becomes code.
+std::string sentence_html(const std::string& sentence);
+
 // For a <script type="application/json">: valid JSON in which no element ends or begins.
 std::string html_json(const Json& document);
 

@@ -55,21 +55,6 @@ std::string filled_template(std::string_view text, const Parts& parts) {
   }
 }
 
-// A sentence of a story, its steps in another type.
-std::string sentence_html(const std::string& sentence) {
-  std::string html;
-  bool is_code = false;
-  for (const char each : html_text(sentence)) {
-    if (each == '`') {
-      html += is_code ? "</code>" : "<code>";
-      is_code = !is_code;
-    } else {
-      html += each;
-    }
-  }
-  return is_code ? html + "</code>" : html;
-}
-
 // ---- the boards and their story ----
 
 // The variant whose story is told, and the one that it is compared with.

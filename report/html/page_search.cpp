@@ -4,23 +4,21 @@
 #include <filesystem>
 #include <optional>
 
-#include "explain/story/story.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/values/goal_text.hpp"
 #include "report/html/html.hpp"
-#include "report/text/search_text.hpp"
 #include "verdict/enough_jobs.hpp"
-#include "verdict/search_verdict.hpp"
+#include "verdict/search/scenario_search.hpp"
+#include "verdict/search/search_words.hpp"
 
 namespace ackboard {
 namespace {
 
 constexpr std::size_t kMostVariantsSearched = 8;
 constexpr std::uint64_t kMostFaultsTimesJobs = 100'000;
-// Races and margins cannot be counted beforehand, but each of their runs polls SearchOptions::stop.
+// Races and margins cannot be counted beforehand, but each of their runs polls Context::spent.
 constexpr std::uint64_t kMostPollsTimesJobs = 400'000;
 constexpr std::uint64_t kLeastJobsOfAPoll = 10;  // a long outage makes a long run even with one job
 
@@ -30,21 +28,12 @@ bool is_quick_to_search(const Board& board, const SearchOptions& options) {
   return count_single_faults(board, options).value_or(0) * board.jobs <= kMostFaultsTimesJobs;
 }
 
-// Returns nothing if the board is too large. Precondition: `variant` comes from variant_to_search().
-std::optional<JudgedSearch> bounded_search(const Variant& variant, SearchOptions options) {
+// The number of jobs that each poll counts for. Returns nothing if the board is too large.
+std::optional<std::uint64_t> jobs_of_a_poll(const Variant& variant, const SearchOptions& options) {
   if (!is_quick_to_search(variant.board, options)) return std::nullopt;
-  std::uint64_t jobs = std::max<std::uint64_t>(variant.board.jobs, kLeastJobsOfAPoll);
-  if (const std::optional<Variant> burst = with_enough_jobs(variant, options.seed)) {
-    if (!is_quick_to_search(burst->board, options)) return std::nullopt;
-    jobs = std::max<std::uint64_t>(jobs, burst->board.jobs);
-  }
-  std::uint64_t work = 0;
-  options.stop = [&work, jobs] { return (work += jobs) > kMostPollsTimesJobs; };
-  JudgedSearch judged = judge_search(variant, options);
-  // A search that was stopped can have doubts that a complete one would not have.
-  if (work > kMostPollsTimesJobs && judged.result.breaks.empty()) judged.doubts.clear();
-  if (work > kMostPollsTimesJobs) judged.result.exhausted = false;
-  return judged;
+  const std::optional<Variant> burst = with_enough_jobs(variant, options.seed);
+  if (burst && !is_quick_to_search(burst->board, options)) return std::nullopt;
+  return std::max<std::uint64_t>({kLeastJobsOfAPoll, variant.board.jobs, burst ? burst->board.jobs : 0});
 }
 
 std::string search_paragraph(const std::string& text) { return "<p>" + html_text(text) + "</p>"; }
@@ -82,25 +71,15 @@ std::string passed_search_html(const JudgedSearch& judged, const Assumptions& as
          length(assumed.retry_within) + " and redrives within " + length(assumed.redrive_within) + ".</p>";
 }
 
-std::string failed_search_html(const JudgedSearch& judged, const Variant& variant) {
-  const Variant& searched = searched_variant(judged, variant);
-  const Break& found = judged.result.breaks.front();
-  std::string what = "keeps the run from finishing";
-  for (std::size_t at = 0; at < searched.goals.size(); ++at) {
-    const Goal& goal = searched.goals[at];
-    if (found.bit == MissedGoals{1} << at)
-      what = "violates the goal “" + std::string(goal.measure->label) + ": " + goal_phrase(goal) + "”";
-  }
-  std::string text = (found.faults.empty() ? "the run without any fault " : "a single fault ") + what;
-  if (found.faults.empty() && found.bit == kUnsettled) text = "the run without any fault never finishes";
-  if (&searched != &variant) text += ", with " + std::to_string(searched.board.jobs) + " jobs at once";
-  std::vector<std::string> faults;
-  faults.reserve(found.faults.size());
-  for (const Injection& fault : found.faults) faults.push_back(fault_words(searched.board, fault));
-  return search_verdict_html("fail", text + (faults.size() > 1 ? ", in this timing:"
-                                             : faults.empty()  ? "."
-                                                               : ":")) +
-         search_list(faults);
+std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
+  const BrokenGoal& broken = searched.broken.front();
+  const Board& board = searched.variant->board;
+  std::string text = missed_words(broken, board, whole);
+  if (searched.variant != searched.stated.get())
+    text = "with " + std::to_string(board.jobs) + " jobs at once, " + text;
+  std::string html = search_verdict_html("fail", text) + search_list(broken.faults);
+  for (const std::string& cause : broken.causes) html += "<p>" + sentence_html(printable(cause)) + "</p>";
+  return html;
 }
 
 std::string unsearched_html(const std::string& why, const std::string& command) {
@@ -109,24 +88,29 @@ std::string unsearched_html(const std::string& why, const std::string& command) 
 
 std::string variant_search_html(const Variant& stated, std::uint64_t seed, const std::string& command) {
   if (has_open_values(stated)) return search_paragraph("No search ran, because values are still open.");
-  const Variant variant = variant_to_search(stated, false);
-  if (std::all_of(variant.goals.begin(), variant.goals.end(),
-                  [](const Goal& goal) { return goal.is_implied; }))
+  Scenario alone;
+  alone.seed = seed;
+  alone.variants = {stated};
+  ScenarioSearch search = plan_search(alone, {.most_faults = 1, .takes_all_variants = true}, {});
+  if (!search.problems.empty())
     return search_paragraph("No search ran, because the scenario gives it no goal to check.");
-  SearchOptions options = options_for(variant, {});
-  options.seed = seed;
-  options.most_faults = 1;
-  options.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
-  const std::optional<JudgedSearch> judged = bounded_search(variant, options);
-  if (!judged)
+  const VariantSearch& searched = search.variants.front();
+  const SearchOptions options = options_for(*searched.stated, search.options);
+  const std::optional<std::uint64_t> jobs = jobs_of_a_poll(*searched.stated, options);
+  if (!jobs)
     return unsearched_html("No search ran, because this board is too large to search for a page.", command);
-  switch (conclusion_of(*judged)) {
+  std::uint64_t work = 0;
+  run_search(search,
+             {.spent = [&](std::int64_t /*percent*/) { return (work += *jobs) > kMostPollsTimesJobs; }});
+  // A search that was stopped can have doubts that a complete one would not have.
+  const bool is_stopped = work > kMostPollsTimesJobs && searched.broken.empty();
+  switch (is_stopped ? Conclusion::incomplete : conclusion_of(searched)) {
     case Conclusion::pass:
-      return passed_search_html(*judged, options.assumed(variant.board));
+      return passed_search_html(searched, options.assumed(searched.stated->board));
     case Conclusion::fail:
-      return failed_search_html(*judged, variant);
+      return failed_search_html(searched, search);
     case Conclusion::inconclusive:
-      return search_paragraph("The search is inconclusive, because:") + search_list(judged->doubts);
+      return search_paragraph("The search is inconclusive, because:") + search_list(searched.doubts);
     case Conclusion::incomplete:
     case Conclusion::error:
       break;

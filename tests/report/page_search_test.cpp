@@ -38,7 +38,8 @@ TEST_CASE("a page lists the margins of a variant that passes its search", "[page
 
 TEST_CASE("a page names the fault that breaks a variant whose run passes", "[page]") {
   const std::string section = search_section(page_of(InboxScenario{.keys_kept_for = "1 min"}));
-  CHECK(contains(section, "fail</span>: a single fault violates the goal “Duplicates: none”"));
+  CHECK(contains(section, "fail</span>: Duplicates: 1 (goal: none) after one fault:"));
+  CHECK(contains(section, "its client retried it at "));
   CHECK(contains(section, "<li>ask for job 1 again after 61 s</li>"));
   CHECK_FALSE(contains(section, "Safe while"));
 }
@@ -52,7 +53,7 @@ TEST_CASE("the search of a page uses the scenario's assumptions", "[page]") {
 TEST_CASE("a page says when the search fails only with more jobs", "[page]") {
   const std::string page =
       page_of(InboxScenario{.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"});
-  CHECK(contains(search_section(page), "“Order kept: yes”, with 2 jobs at once"));
+  CHECK(contains(search_section(page), "with 2 jobs at once, Order kept: no (goal: yes)"));
 }
 
 TEST_CASE("a page does not search a large board, and gives the command", "[page]") {
