@@ -5,6 +5,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "cli/report_files.hpp"
 #include "levels/level/level.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/html/html_report.hpp"
@@ -82,7 +83,7 @@ Findings report_with_margin(int seconds) {
                                     [](const Margin& each) { return !each.limit.faults.empty(); });
   REQUIRE(limited != margins.end());
   ExplainedMargin margin = *limited;
-  margin.assumption = Assumption::outage;
+  margin.assumption = &Assumptions::outage;
   margin.where = "bank";
   margin.safe_up_to = std::chrono::seconds(seconds);
   margins = {margin};
