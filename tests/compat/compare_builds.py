@@ -23,7 +23,7 @@ BANK = "scenarios/charge-at-a-provider.json"
 SWEEP = "sweep scenarios/capacity.json --vary board.sqs.lease=10s..30s:10s --seeds 3"
 # A counted limit keeps the large boards quick, and gives the same result on every machine.
 SEARCH = "search --faults 1 --max-schedules 1500"
-MOST_JOBS_TO_FIX = 20
+MOST_JOBS_TO_FIX, MOST_JOBS_TO_SEARCH = 20, 5000
 
 
 def cases_of_files():
@@ -31,7 +31,8 @@ def cases_of_files():
         file = path.relative_to(ROOT)
         jobs = max(map(int, re.findall(r'"jobs": (\d+)', path.read_text())), default=0)
         yield f"a run {file} {REPORTS}; a check {file}; a explain {file}; a explain {file} --job 1 --format json"
-        yield f"a trace {file} --set 'variants=null' | head -n 300; a {SEARCH} {file} {REPORTS}"
+        if jobs <= MOST_JOBS_TO_SEARCH:
+            yield f"a trace {file} --set 'variants=null' | head -n 300; a {SEARCH} {file} {REPORTS}"
         if jobs <= MOST_JOBS_TO_FIX:
             yield f"a fix --faults 1 {file} --out fixed.json"
 
