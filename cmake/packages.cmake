@@ -1,4 +1,4 @@
-# Finds what Ackboard is built with. Sets ackboard_has_player, and defines the target ackboard_headers.
+# Finds what Ackboard is built with. Sets ackboard_has_player and ackboard_has_try.
 #
 # All that is missing is collected, so that one run of CMake names all of it.
 include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
@@ -110,7 +110,7 @@ elseif(player_missing_names)
   message(STATUS "The player is left out: not found: ${player_missing_names}. `./dev setup play` installs them.")
 endif()
 
-# What `ackboard try` needs besides: Boost's headers, coroutines that they know how to use, and OpenSSL for signatures and TLS.
+# What `ackboard try` needs besides: Boost's headers, a compiler whose coroutines they support, and OpenSSL for signatures and TLS.
 set(ackboard_has_try OFF)
 if(NOT ACKBOARD_TRY STREQUAL "OFF")
   include(CheckCXXSourceCompiles)
@@ -139,7 +139,7 @@ if(NOT ACKBOARD_TRY STREQUAL "OFF")
   elseif(Boost_FOUND AND ackboard_has_asio_coroutines AND OPENSSL_FOUND)
     set(ackboard_has_try ON)
   else()
-    message(STATUS "The command `try` is left out: it needs Boost.Asio, a compiler whose coroutines that knows (g++), and "
+    message(STATUS "The command `try` is left out: it needs Boost.Asio, a compiler whose coroutines Asio supports (g++), and "
                    "OpenSSL. `./dev setup try` installs them.")
   endif()
 endif()
