@@ -32,8 +32,10 @@ def cases_of_files():
         jobs = max(map(int, re.findall(r'"jobs": (\d+)', path.read_text())), default=0)
         yield f"a run {file} {REPORTS}; a check {file}; a explain {file}; a explain {file} --job 1 --format json"
         if jobs <= MOST_JOBS_TO_SEARCH:
-            yield f"a trace {file} --set 'variants=null' | head -n 300; a {SEARCH} {file} {REPORTS}"
+            yield f"a {SEARCH} {file} {REPORTS}"
         if jobs <= MOST_JOBS_TO_FIX:
+            first = re.findall(r'"variants": {\s*"([^"]+)"', path.read_text())
+            yield f"a trace {file} {'--variant ' + first[0] if first else ''}"
             yield f"a fix --faults 1 {file} --out fixed.json"
 
 
@@ -53,7 +55,7 @@ def cases_of_commands():
     yield f"a sweep {MINI} --vary board.payments.prefetch=1,2 --vary seed=1,2 --report html=- --minimize dupes"
     yield f"a sweep {MINI} --vary board.payments.prefetch=1,2 --vary seed=1,2 --report html=- --report csv=r.csv"
     changes = ["goals.duplicates=any", "board.users.jobs=3", "faults=[]", "search.assume.outage=100ms",
-               "board.payments.handler=effect-then-ack", "variants=null", "goals=null"]
+               "board.payments.prefetch=1", "variants={}", "variants.id-check.expect=miss"]
     for command in ("run", "search --faults 1"):
         for change in changes:
             yield (f"a {command} {MINI} --report json=b; a {command} {MINI} --baseline b --set '{change}' {REPORTS};"
@@ -70,7 +72,10 @@ def cases_of_commands():
     for level in range(1, 28):
         yield (f"a levels show {level} --solution --format json; a levels show {level} --scenario >b.json;"
                f"a levels check --level {level} --board b.json; a levels code --level {level} b.json --format json")
-    yield "a levels show 2 --solution --format json | grep -o 'AB1_[^\"]*' | xargs -n 1 \"$A\" levels check --board"
+    for level in (2, 5, 25):
+        yield (f"a levels show {level} --solution --format json | python3 -c 'import json, sys;"
+               f"print(json.dumps(json.load(sys.stdin)[\"solution\"]))' >b.json; a levels check --level {level} "
+               f"--board b.json; a levels check --format json --board $(a levels code --level {level} b.json)")
     for consumer in ("naive", "mended"):
         yield (f"SHOP_DB=/dev/shm/shop$$.db a try --webhook /webhook --jobs 1 {REPORTS} --write-board b.json -- "
                f"python3 examples/webhook_{consumer}.py; rm -f /dev/shm/shop$$.db*")
