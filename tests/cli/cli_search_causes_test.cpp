@@ -40,7 +40,7 @@ std::string words_for(Question question) {
   if (is_of_link(question)) return "lost";
   if (question == Question::working || question == Question::pausing) return "was slow";
   if (question == Question::answering) return "error";
-  return question == Question::asking_again ? "asked for it again" : "crashed";
+  return question == Question::asking_again ? "its client retried it" : "crashed";
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ TEST_CASE("the rule on layers rejects an include that points back") {
   CHECK(is_allowed("io", "#include <vector>"));
   CHECK_FALSE(is_allowed("io", "#include \"levels/level/lesson.hpp\""));
   CHECK_FALSE(is_allowed("io", "#include \"io/../levels/level/lesson.hpp\""));
-  CHECK_FALSE(is_allowed("gui", "#include \"verdict/run/scenario_run.hpp\""));
+  CHECK_FALSE(is_allowed("gui", "#include \"cli/console.hpp\""));
   CHECK_FALSE(is_allowed("try", "#include \"explain/story/story.hpp\""));
 }
 
