@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "sim/catalog.hpp"
+#include "sim/queues/queue_kind.hpp"
+#include "sim/search/run_judge.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -43,6 +45,7 @@ class PlainSearch {
       : board_(board),
         goals_(goals),
         options_(options),
+        run_options_(RunJudge(board, goals, options).run_options()),
         breaks_(goals.size() + 1),
         telling_(goals.size() + 1) {}
 
@@ -65,7 +68,7 @@ class PlainSearch {
   void try_schedule(const Faults& schedule, std::vector<Faults>& next) {
     Simulation simulation(board_);
     Points asked;
-    simulation.reset({.seed = options_.seed, .event_limit = options_.event_limit});
+    simulation.reset(run_options_);
     simulation.inject(schedule);
     simulation.watch(&asked);
     while (simulation.step()) {
@@ -100,9 +103,23 @@ class PlainSearch {
             count_of({find_fault_kind("crash")}) == 1);
   }
 
+  [[nodiscard]] bool is_offset_commit(const FaultPoint& point) const {
+    if (is_of_link(point.question))
+      return Crossing{point.what} == Crossing::acknowledgment && board_.links[point.place].has_positions;
+    return point.question == Question::event_handled && Handled{point.what} == Handled::acknowledgment &&
+           board_.parts[point.place].queue_kind->has_positions;
+  }
+
   void note_points(const Faults& schedule, const Points& asked) {
     const Points all = sorted(asked);
-    if (std::adjacent_find(all.begin(), all.end()) != all.end()) result_.each_point_once = false;
+    for (std::size_t at = 1; at < all.size(); ++at) {
+      if (all[at] != all[at - 1]) continue;
+      if (is_offset_commit(all[at])) {
+        result_.repeats_a_commit = true;
+      } else {
+        result_.each_point_once = false;
+      }
+    }
     if (!tried_.insert(sorted(schedule)).second) result_.each_set_once = false;
   }
 
@@ -159,6 +176,7 @@ class PlainSearch {
   const Board& board_;
   const std::vector<Goal>& goals_;
   const SearchOptions& options_;
+  RunOptions run_options_;
   std::vector<Break> breaks_;              // by bit
   std::vector<std::vector<int>> telling_;  // of the faults of each
   std::set<Faults, FaultsBefore> tried_;
