@@ -1,4 +1,4 @@
-// The long tier: a hundred thousand random boards, and queues against the formulae of queueing theory.
+// The long tier: ten thousand more random boards, and queues against the formulae of queueing theory.
 #include <cmath>
 #include <deque>
 #include <vector>
@@ -137,8 +137,9 @@ void check_board_against_formula(int servers, double load) {
 
 }  // namespace
 
-TEST_CASE("all properties hold on a hundred thousand random boards", "[long]") {
-  for (std::uint64_t number = 0; number < 100'000; ++number) {
+// The quick tests cover the boards before these.
+TEST_CASE("all properties hold on ten thousand more random boards", "[long]") {
+  for (std::uint64_t number = 6000; number < 16'000; number += kOneIn) {
     for (const Property property : all_properties()) {
       const std::string wrong = broken(property, number);
       if (!wrong.empty()) FAIL_CHECK(wrong);

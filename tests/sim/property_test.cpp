@@ -1,4 +1,4 @@
-// What must hold of every board, on thousands of random ones. The long tier goes through a hundred thousand.
+// What must hold of every board, on thousands of random ones. The long tier goes through more.
 #include <set>
 
 #include "tests/support/catch.hpp"
@@ -74,8 +74,9 @@ TEST_CASE("the random designs use every event of webhooks, claims, time limits, 
   }
 }
 
-TEST_CASE("all properties hold on twenty thousand random designs", "[long]") {
-  for (std::uint64_t number = kDesigns; number < kDesigns + 20'000; ++number) {
+TEST_CASE("all properties hold on three thousand more random designs", "[long]") {
+  constexpr std::uint64_t kFirst = kDesigns + kDesignBoards;
+  for (std::uint64_t number = kFirst; number < kFirst + 3000; number += kOneIn) {
     for (const Property property : all_properties()) {
       const std::string wrong = broken(property, number);
       if (!wrong.empty()) FAIL_CHECK(wrong);

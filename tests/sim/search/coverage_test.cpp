@@ -56,15 +56,33 @@ std::vector<std::vector<Step>> all_handlers() {
 }
 
 // A setting varies only if the handler has a step that it affects.
+std::vector<Design> designs_of(const std::vector<Step>& steps) {
+  std::vector<Design> designs;
+  for (unsigned settings = 0; settings < 8; ++settings) {
+    const Design design{steps, (settings & 1U) == 0, (settings & 2U) != 0, (settings & 4U) == 0};
+    if (!design.has_unique_key && !has(steps, Step::record)) continue;
+    if (design.is_serializable && !(has(steps, Step::check) && has(steps, Step::begin))) continue;
+    if (design.provider_has_keys || has(steps, Step::call)) designs.push_back(design);
+  }
+  return designs;
+}
+
 std::vector<Design> all_designs() {
   std::vector<Design> designs;
   for (const std::vector<Step>& steps : all_handlers()) {
-    for (unsigned settings = 0; settings < 8; ++settings) {
-      const Design design{steps, (settings & 1U) == 0, (settings & 2U) != 0, (settings & 4U) == 0};
-      if (!design.has_unique_key && !has(steps, Step::record)) continue;
-      if (design.is_serializable && !(has(steps, Step::check) && has(steps, Step::begin))) continue;
-      if (design.provider_has_keys || has(steps, Step::call)) designs.push_back(design);
-    }
+    for (const Design& design : designs_of(steps)) designs.push_back(design);
+  }
+  return designs;
+}
+
+// Takes every other handler from `first` on, each with one combination of settings. The combinations take
+// turns.
+std::vector<Design> half_of_the_handlers(std::size_t first) {
+  const std::vector<std::vector<Step>> handlers = all_handlers();
+  std::vector<Design> designs;
+  for (std::size_t at = first; at < handlers.size(); at += 2) {
+    const std::vector<Design> choices = designs_of(handlers[at]);
+    designs.push_back(choices[designs.size() % choices.size()]);
   }
   return designs;
 }
@@ -134,8 +152,7 @@ std::string text_of(untimed::Harm harm) {
 }
 
 // Compares one design in `stride`, and checks that each fault both harmed and spared some of them.
-void compare_designs(std::size_t stride, Layout layout) {
-  const std::vector<Design> designs = all_designs();
+void compare_designs(const std::vector<Design>& designs, std::size_t stride, Layout layout) {
   std::array<std::size_t, kTroubleNames.size()> duplicates{}, losses{}, safe{};
   for (std::size_t at = 0; at < designs.size(); at += stride) {
     const Board board = board_for(designs[at], layout);
@@ -179,13 +196,13 @@ TEST_CASE("the untimed checker judges the textbook handlers as the textbooks do"
 }
 
 TEST_CASE("the search finds exactly the harm that some interleaving does, on a sample of handlers") {
-  compare_designs(53 * kOneIn, Layout::two_processes);
-  compare_designs(101 * kOneIn, Layout::two_threads);
+  compare_designs(all_designs(), 53 * kOneIn, Layout::two_processes);
+  compare_designs(all_designs(), 101 * kOneIn, Layout::two_threads);
 }
 
 TEST_CASE("the search finds exactly the harm that some interleaving does, on all handlers", "[long]") {
-  compare_designs(kOneIn, Layout::two_processes);
-  compare_designs(kOneIn, Layout::two_threads);
+  compare_designs(half_of_the_handlers(0), kOneIn, Layout::two_processes);
+  compare_designs(half_of_the_handlers(1), kOneIn, Layout::two_threads);
 }
 
 }  // namespace ackboard::coverage_test

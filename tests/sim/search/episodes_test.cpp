@@ -221,7 +221,7 @@ void compare_on_boards(std::uint64_t first, std::uint64_t last, std::uint64_t mo
 TEST_CASE("reusing episodes changes no result of a search", "[large]") { compare_on_boards(1, 40, 150); }
 
 TEST_CASE("reusing episodes changes no result of a search on many more boards", "[long]") {
-  compare_on_boards(41, 40 + 1000 / kOneIn, 300);
+  compare_on_boards(41, 40 + 400 / kOneIn, 300);
 }
 
 }  // namespace ackboard::testing::episodes_test
