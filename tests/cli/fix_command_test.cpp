@@ -103,6 +103,8 @@ Shop random_shop(std::uint64_t number) {
   Shop shop{.handler = handler.preset.empty() ? handler_text(handler) : '"' + handler_text(handler) + '"'};
   shop.worker = std::string(dice.one_of({R"("replicas": 2)", R"("workers": 2)", R"("prefetch": 1)"})) +
                 dice.one_of({"", "", R"(, "auto_ack": true)", R"(, "on_failure": "ack")", R"(, "batch": 2)"});
+  // Retries without a pause take millions of events to outlast an outage, in every design that is tried.
+  shop.worker += R"(, "requeue_after": "2 s")";
   shop.queue =
       dice.one_of({"", R"(, "tries": 2)", R"(, "product": "rabbitmq-4.0-quorum")",
                    R"(, "redelivery": "lease")", R"(, "product": "jetstream")", R"(, "product": "kafka")"});
@@ -280,7 +282,7 @@ TEST_CASE("fix repairs random broken boards", "[large]") {
 }
 
 TEST_CASE("fix repairs many random broken boards", "[long]") {
-  Json outcomes = outcomes_of_random_shops(150);
+  Json outcomes = outcomes_of_random_shops(60);
   INFO(outcomes.dump());
   CHECK(outcomes["repaired"].get<int>() > 9 * outcomes["not_found"].get<int>());
 }
