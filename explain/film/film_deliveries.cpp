@@ -97,9 +97,12 @@ std::string explain_deliveries(const Chronicle& chronicle, const Counters& count
                      count_of_things(all - untold, "first delivery", "first deliveries") + " and " +
                      count_of_things(untold, "redelivery", "redeliveries") + ".";
   std::vector<RedeliveryGroup> groups;
-  for (std::uint32_t job = 0; job < chronicle.board().jobs; ++job) {
+  // An explanation can scan much of the trace, so only so many are made.
+  std::size_t explanations_left = 1'000;
+  for (std::uint32_t job = 0; job < chronicle.board().jobs && explanations_left > 0; ++job) {
     for (const MessageTrack& message : chronicle.track(JobId{job}).messages) {
-      for (std::size_t next = 1; next < message.deliveries.size(); ++next)
+      for (std::size_t next = 1; next < message.deliveries.size() && explanations_left > 0;
+           ++next, --explanations_left)
         add_redelivery(groups, chronicle, message.deliveries[next - 1]);
     }
   }

@@ -60,7 +60,7 @@ Caption fixed_caption(What what) {
       return {"A message about {1} is in the outbox",
               "It is committed with the work, so both are saved or neither."};
     case What::stored:
-      return {"{1} reaches {2}", "It keeps a copy until it receives the <ack>."};
+      return {"{1} reaches {2}", "Until it receives the <ack>, it may deliver the message again."};
     case What::asked_again:
       return {"The client retries", "It sends {1} a second time."};
     case What::refused:
@@ -155,8 +155,7 @@ class FilmTeller {
         return of_effect(id);
       case What::suppressed:
         if (has_effect_at(id))
-          return {"{2} finds the key of {1}", "It skips the duplicate, and sends the <ack> again.",
-                  Weight::saved};
+          return {"{2} finds the key of {1}", "It skips the duplicate, and sends the <ack>.", Weight::saved};
         return {"{2} finds the key of {1}", "It skips the delivery, although the work has not been done.",
                 is_lost_ ? Weight::bad : Weight::usual};
       case What::crashed:

@@ -60,11 +60,28 @@ constexpr std::array<Harm, 7> kHarms{{
     {"dead_lettered", "1 @ was dead-lettered", "% @s were dead-lettered", "no @ was dead-lettered"},
 }};
 
-// "one lost acknowledgment", "2 crashes and 3 delays"; empty if no fault hit.
-std::string hit_words(const VariantResult& result, const Board& board) {
+// Whether the run without this fault has the same harm, redeliveries and verdict.
+bool makes_no_difference(const VariantResult& result, const Variant& variant, std::uint64_t seed,
+                         std::size_t fault) {
+  Board board = variant.board;
+  board.faults.erase(board.faults.begin() + static_cast<std::ptrdiff_t>(fault));
+  const RunReport without = run_and_judge(board, seed, variant.goals);
+  const auto is_same = [&](std::string_view measure) {
+    return value_of(without, measure) == value_of(result.report, measure);
+  };
+  return without.met == result.report.met && is_same("redeliveries") && is_same("error_rate") &&
+         std::all_of(kHarms.begin(), kHarms.end(), [&](const Harm& harm) { return is_same(harm.measure); });
+}
+
+// "one lost acknowledgment", "2 crashes and 3 delays"; empty if no fault hit. Of several, only those that
+// matter.
+std::string hit_words(const VariantResult& result, const Variant& variant, std::uint64_t seed) {
+  const Board& board = variant.board;
   std::map<std::pair<std::string, std::string>, std::uint64_t> hits;
   for (std::size_t at = 0; at < board.faults.size() && at < result.report.faults.size(); ++at) {
-    if (result.report.faults[at] > 0) hits[words_of_fault(board.faults[at])] += result.report.faults[at];
+    if (result.report.faults[at] > 0 &&
+        (board.faults.size() == 1 || !makes_no_difference(result, variant, seed, at)))
+      hits[words_of_fault(board.faults[at])] += result.report.faults[at];
   }
   std::vector<std::string> all;
   all.reserve(hits.size());
@@ -173,16 +190,17 @@ std::string doubt_of(const VariantResult& result) {
   return words;
 }
 
-std::string finding_of(const VariantResult& result, const Board& board) {
+std::string finding_of(const VariantResult& result, const Variant& variant, std::uint64_t seed) {
   if (!doubt_of(result).empty()) return "This run proves nothing yet";
-  const std::string cause = hit_words(result, board), outcome = outcome_words(result, board);
+  const std::string cause = hit_words(result, variant, seed), outcome = outcome_words(result, variant.board);
   if (!cause.empty()) {
     // "only after 41 s after one crash" would be hard to read.
     const bool has_after = outcome.find(" after ") != std::string::npos;
     return has_after ? "With " + cause + ", " + outcome : capitalized(outcome) + " after " + cause;
   }
-  return value_of(result.report, "redeliveries").value_or(0) == 0 ? capitalized(outcome)
-                                                                  : "Without any fault, " + outcome;
+  const bool is_by_itself =
+      value_of(result.report, "redeliveries").value_or(0) > 0 && variant.board.faults.empty();
+  return is_by_itself ? "Without any fault, " + outcome : capitalized(outcome);
 }
 
 std::string fault_noun(const Fault& fault) { return words_of_fault(fault).first; }

@@ -10,7 +10,7 @@
 namespace ackboard {
 
 // "1 card was charged twice after one lost acknowledgment".
-std::string finding_of(const VariantResult& result, const Board& board);
+std::string finding_of(const VariantResult& result, const Variant& variant, std::uint64_t seed);
 // Returns what people call one occurrence of the fault: "lost acknowledgment".
 std::string fault_noun(const Fault& fault);
 // Why meeting its goals proves nothing, as a sentence; empty: it does prove something, or misses one.

@@ -359,7 +359,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const Pair pair = boards.pair;
   const Board& board = scenario.variants[pair.told].board;
 
-  const std::string finding = finding_of(result.variants[pair.told], board);
+  const std::string finding =
+      finding_of(result.variants[pair.told], scenario.variants[pair.told], result.seed);
   std::string lead = paragraph_of(scenario.summary);
   if (const std::string doubt = doubt_of(result.variants[pair.told]); !doubt.empty())
     lead += (lead.empty() ? "" : " ") + doubt;

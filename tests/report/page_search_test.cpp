@@ -101,6 +101,17 @@ TEST_CASE("the story on a page tells a freeze, a pause and a delayed return", "[
   CHECK_FALSE(contains(returned, "lease expired"));
 }
 
+TEST_CASE("the title of a page does not blame a fault that made no difference", "[page]") {
+  const std::string page = page_of("-", R"({"version": 1, "name": "a-harmless-delay",
+    "board": {"shop": {"kind": "users", "jobs": 2}, "queue": {"kind": "broker"},
+              "worker": {"kind": "worker", "handler": ["call", "ack"]}, "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [{"kind": "slow", "part": "worker", "before": "call", "by": "5 ms", "job": 1},
+               {"kind": "crash", "part": "worker", "after": "call", "job": 2}], "goals": {"duplicates": "none"}})");
+  CHECK(contains(page, "1 card was charged twice after one crash</title>"));
+}
+
 TEST_CASE("a duplicate of another effect does not count as a third charge", "[page]") {
   const std::string page = page_of("-", R"({"version": 1, "name": "two-effects",
     "board": {"shop": {"kind": "users", "jobs": 1, "arrivals": "at once"}, "queue": {"kind": "broker"},
