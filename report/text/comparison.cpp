@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "io/values/goal_text.hpp"
-#include "report/text/measure_terms.hpp"
+#include "report/text/result_text.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {

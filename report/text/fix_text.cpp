@@ -6,7 +6,6 @@
 #include "io/text/shell_words.hpp"
 #include "io/values/goal_text.hpp"
 #include "report/text/result_text.hpp"
-#include "report/text/search_margins.hpp"
 #include "report/text/search_text.hpp"
 #include "verdict/repair/verified_fix.hpp"
 

@@ -1,6 +1,10 @@
 #include "report/text/result_text.hpp"
 
+#include <algorithm>
+#include <array>
+
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 
@@ -30,6 +34,52 @@ std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& s
 std::string variant_title(const VariantHead& variant) {
   if (variant.label.empty() || variant.label == variant.name) return printable(variant.name);
   return printable(variant.name) + " (\"" + printable(variant.label) + "\")";
+}
+
+std::string margins_text(const std::vector<ExplainedMargin>& margins, const Style& style) {
+  constexpr std::size_t kWidestAlignedHead = 48;
+  if (margins.empty()) return {};
+  const auto head_of = [](const ExplainedMargin& margin) {
+    return printable(margin_condition(margin)) + " " + exact_text(margin.safe_up_to);
+  };
+  std::size_t width = 0;
+  for (const ExplainedMargin& margin : margins) width = std::max(width, display_width(head_of(margin)));
+  std::string text = "\nIt stays safe while\n";
+  for (const ExplainedMargin& margin : margins) {
+    const std::string head = head_of(margin), beyond = printable(margin_beyond(margin));
+    text += width > kWidestAlignedHead || width + 24 > style.columns
+                ? paragraph("  - ", std::string(head).append("; ").append(beyond), style.columns)
+                : paragraph("  " + head + std::string(width - display_width(head) + 2, ' '), beyond,
+                            style.columns);
+  }
+  return text;
+}
+
+namespace {
+
+constexpr std::array<std::string_view, 10> kSelfExplanatoryMeasures{
+    "duplicates", "jobs_charged_twice", "completion_time", "lost_writes",  "dead_lettered",
+    "error_rate", "monthly_cost",       "deliveries",      "redeliveries", "throughput"};
+
+std::string definition_of_measure(const MeasureKind& measure) {
+  const std::string label(measure.label);
+  if (!measure.effect.empty()) {
+    const std::string_view of_all = measure.label.substr(0, measure.label.rfind(" of "));
+    return label + ": counts only the effect " + in_quotes(measure.effect) + ". " + in_quotes(of_all) +
+           " counts every effect.";
+  }
+  const bool is_clear = measure.name.starts_with("latency") ||
+                        std::find(kSelfExplanatoryMeasures.begin(), kSelfExplanatoryMeasures.end(),
+                                  measure.name) != kSelfExplanatoryMeasures.end();
+  return is_clear ? std::string() : label + ": " + std::string(measure.meaning);
+}
+
+}  // namespace
+
+std::vector<std::string> measure_definitions(const std::vector<const MeasureKind*>& measures) {
+  std::vector<std::string> definitions;
+  for (const MeasureKind* measure : measures) add_once(definitions, definition_of_measure(*measure));
+  return definitions;
 }
 
 }  // namespace ackboard

@@ -9,6 +9,7 @@
 #include "io/scenario/scenario.hpp"
 #include "io/text/layout.hpp"
 #include "verdict/exit_status.hpp"
+#include "verdict/margin_words.hpp"
 #include "verdict/repair/verified_fix.hpp"
 #include "verdict/run/run_words.hpp"
 
@@ -25,5 +26,11 @@ std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& s
 
 // The name of the variant, followed by its label in quotes if it has one.
 std::string variant_title(const VariantHead& variant);
+
+// The margins of a pass as a table. Empty if there are none.
+std::string margins_text(const std::vector<ExplainedMargin>& margins, const Style& style);
+
+// One "Label: meaning." for each of these measures that needs one, without repeats.
+std::vector<std::string> measure_definitions(const std::vector<const MeasureKind*>& measures);
 
 }  // namespace ackboard

@@ -6,7 +6,7 @@
 
 #include "explain/product_terms.hpp"
 #include "io/scenario/scenario.hpp"
-#include "report/text/measure_terms.hpp"
+#include "report/text/result_text.hpp"
 #include "sim/queues/products.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"

@@ -22,12 +22,6 @@ void move_to_end(Handler& handler, std::string_view name) {
   handler.steps.push_back(extract_step(handler, name));
 }
 
-void key_every_call(Handler& handler) {
-  for (HandlerStep& step : handler.steps) {
-    if (step.kind->role == StepRole::calls) step.key = KeyOf::business_id;
-  }
-}
-
 void deduplicate_in_transaction(Handler& handler, const std::string& database) {
   HandlerStep begin = extract_step(handler, "begin"), record = extract_step(handler, "record");
   HandlerStep commit = extract_step(handler, "commit");

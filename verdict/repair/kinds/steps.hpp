@@ -16,8 +16,6 @@ HandlerStep extract_step(Handler& handler, std::string_view name);
 // Moves the step to the end of the handler, or adds it there.
 void move_to_end(Handler& handler, std::string_view name);
 
-void key_every_call(Handler& handler);
-
 // Puts all steps into one transaction, which a deduplication record opens, and acknowledges after it.
 // `database` is the `to` of the transaction; it is empty unless the consumer has several databases.
 void deduplicate_in_transaction(Handler& handler, const std::string& database);
