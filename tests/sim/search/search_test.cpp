@@ -1,4 +1,6 @@
 // What a search of the mini board must show: which order of steps survives which fault, and why not.
+#include "sim/search/search.hpp"
+
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -6,7 +8,6 @@
 
 #include "explain/story/story.hpp"
 #include "io/scenario/scenario.hpp"
-#include "sim/search/search.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/texts.hpp"
