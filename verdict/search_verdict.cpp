@@ -128,21 +128,6 @@ const Variant& searched_variant(const JudgedSearch& search, const Variant& varia
              : variant;  // NOLINT(bugprone-return-const-ref-from-parameter): the caller keeps it alive
 }
 
-JudgedSearch judge_search_with_and_without_faults(const Variant& variant, SearchOptions options) {
-  JudgedSearch judged = judge_search(variant, options);
-  if (variant.board.faults.empty() || conclusion_of(judged) != Conclusion::pass) return judged;
-  options.progress = nullptr;
-  Variant plain = variant;
-  remove_faults(plain);
-  const JudgedSearch without = judge_search(plain, options);
-  judged.doubts = without.doubts;
-  judged.margins = without.margins;
-  if (conclusion_of(without) != Conclusion::pass && judged.doubts.empty())
-    judged.doubts.emplace_back(
-        "the search does not pass without the scenario's own faults; remove them to see why");
-  return judged;
-}
-
 Conclusion conclusion_of(const JudgedSearch& search) {
   const SearchResult& result = search.result;
   if (!result.fault.empty() || result.out_of_memory) return Conclusion::error;

@@ -35,10 +35,6 @@ SearchOptions options_for(const Variant& variant, SearchOptions options);
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& options);
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant);
 
-// Searches with the variant's own faults, and passes only if it also passes without them. The player injects
-// on top of the faults that it shows, but must not pass what the command, which removes them, does not.
-JudgedSearch judge_search_with_and_without_faults(const Variant& variant, SearchOptions options);
-
 Conclusion conclusion_of(const JudgedSearch& search);
 
 }  // namespace ackboard

@@ -24,7 +24,7 @@ enum class SearchFor : std::uint8_t { verdict, star };
 
 inline JudgedSearch search_for(SearchFor purpose, const Variant& variant, const SearchOptions& options) {
   if (purpose == SearchFor::star) return {search(variant.board, variant.goals, options)};
-  return judge_search_with_and_without_faults(variant, options);
+  return judge_search(variant, options);
 }
 
 class BackgroundSearch {

@@ -13,22 +13,6 @@ namespace {
 constexpr std::string_view kVariants = "variants";
 constexpr std::string_view kFaults = "faults";
 
-Node faults_of(const Node& document, std::string_view variant) {
-  const Node seen = seen_by(document, variant);
-  const Node* faults = seen.find(kFaults);
-  return faults != nullptr && faults->kind == Node::Kind::array ? *faults : empty_node(Node::Kind::array);
-}
-
-// Where the list stands that the variant sees.
-Node with_faults(Node document, std::string_view variant, Node faults) {
-  const Node* variants = document.find(kVariants);
-  const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
-  if (patch != nullptr && patch->find(kFaults) != nullptr)
-    return with_value(std::move(document), variant, {std::string(kFaults)}, std::move(faults));
-  object_at(document, std::string(kFaults)) = std::move(faults);
-  return document;
-}
-
 }  // namespace
 
 std::vector<std::string> variant_names(const Node& document) {
@@ -68,11 +52,19 @@ Node with_value(Node document, std::string_view variant, const std::vector<std::
   return document;
 }
 
-Node with_fault(const Node& document, std::string_view variant, Node fault, bool alone) {
-  Node faults = faults_of(document, variant);
-  faults.items.push_back(std::move(fault));
-  if (alone) return with_value(document, variant, {std::string(kFaults)}, std::move(faults));
-  return with_faults(document, variant, std::move(faults));
+Node faults_of(const Node& document, std::string_view variant) {
+  const Node seen = seen_by(document, variant);
+  const Node* faults = seen.find(kFaults);
+  return faults != nullptr && faults->kind == Node::Kind::array ? *faults : empty_node(Node::Kind::array);
+}
+
+Node with_faults(Node document, std::string_view variant, Node faults, bool alone) {
+  const Node* variants = document.find(kVariants);
+  const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
+  if (alone || (patch != nullptr && patch->find(kFaults) != nullptr))
+    return with_value(std::move(document), variant, {std::string(kFaults)}, std::move(faults));
+  object_at(document, std::string(kFaults)) = std::move(faults);
+  return document;
 }
 
 Node without_fault(const Node& document, std::string_view variant, std::size_t fault) {

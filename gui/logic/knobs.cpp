@@ -53,7 +53,7 @@ const KnobWords* knob_words(std::string_view parameter) {
       {"confirm_timeout", later("publisher timeout"), later("the shop publishes again after")},
       {"renew_every", later("heartbeat interval"), later("ask for more time every")},
       {"ack_every", later("offset commit interval"), later("messages between two commits")},
-      {"drops_repeats_for", later("deduplication window"), later("the queue drops a repeat within")},
+      {"drops_repeats_for", later("deduplication window"), later("the queue drops a duplicate within")},
       {"unique_record", later("unique constraint"), later("no ID can be inserted twice")},
       {"timeout", later("function timeout"), later("a batch is killed after")},
       {"redrive_every", later("redrive interval"), later("resend failed deliveries every")},

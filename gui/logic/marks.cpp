@@ -85,7 +85,7 @@ const char* name_of(MarkKind kind) {
     case MarkKind::set_aside:
       break;
   }
-  return later("set aside");
+  return later("dead letter");
 }
 
 }  // namespace ackboard

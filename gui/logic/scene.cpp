@@ -65,8 +65,7 @@ void Scene::find_known(Held& attempt) {
   attempt.is_known = true;
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
   for (auto at = static_cast<std::size_t>(attempt.done + 1); at < steps.size(); ++at) {
-    const StepRole role = steps[at].role;
-    if (role != StepRole::records && role != StepRole::looks_up && role != StepRole::custom) continue;
+    if (!deduplicates(steps[at].role)) continue;
     attempt.done = static_cast<int>(at);
     return;
   }

@@ -140,6 +140,8 @@ int step_with(const std::vector<Step>& steps, StepRole role) {
   }
   return -1;
 }
+// Whether the step reads or writes a deduplication key in the worker's own table or cache.
+constexpr bool deduplicates(StepRole role) { return has_key(role) && !has_effect(role); }
 // The worker on the stage: the part that broker links deliver to.
 PartId worker_of(const Board& board);
 // Whether the part is a replica of that worker.

@@ -1,5 +1,7 @@
 #include "gui/logic/search_words.hpp"
 
+#include <algorithm>
+
 #include "gui/logic/texts.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -17,21 +19,24 @@ std::string failure_summary(const SearchResult& result) {
   const auto count = [](std::uint64_t number) {
     return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
   };
+  const auto needs_no_fault = [](const Break& broken) { return broken.fault_count() == 0; };
+  if (std::any_of(result.breaks.begin(), result.breaks.end(), needs_no_fault))
+    return say("A goal is violated even without a fault.");
   if (fails_only_by_timing(result)) {
-    return say("A single fault breaks a goal in {1} of {2} races and other timings. The first for each goal:",
-               {count(result.timings.broken), count(result.timings.safe + result.timings.broken)});
+    return say(
+        "A single fault violates a goal in {1} of {2} races and other timings. The first for each goal:",
+        {count(result.timings.broken), count(result.timings.safe + result.timings.broken)});
   }
-  return say(
-      "{1} of {2} single faults break a goal. The first for each goal:",
-      {count(result.depths.size() > 1 ? result.depths[1].broken : 0), count(single_faults_tried(result))});
+  return say("{1} of {2} single faults violate a goal. The first for each goal:",
+             {count(result.depths[1].broken), count(single_faults_tried(result))});
 }
 
 std::string star_summary(const SearchResult& result) {
   const std::uint64_t tried = single_faults_tried(result);
   if (fails_only_by_timing(result))
-    return say("A fault breaks a goal if its timing is unlucky. Choose the red square to see it.");
+    return say("A fault violates a goal if its timing is unlucky. Choose the red square to see it.");
   if (tried > 0 && result.depths[1].broken > 0)
-    return say("{1} of {2} faults break a goal. Choose a red square to see one.",
+    return say("{1} of {2} faults violate a goal. Choose a red square to see one.",
                {result.depths[1].broken, tried});
   if (!result.exhausted) return say("One run never ends, so not every fault could be tried.");
   if (result.timings.safe == 0) return say("{1} faults tried, no harm", {tried});

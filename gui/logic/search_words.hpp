@@ -10,10 +10,10 @@ namespace ackboard {
 // Whether a goal is violated, but only by a race or another timing of a fault.
 bool fails_only_by_timing(const SearchResult& result);
 
-// For the workbench: "70 of 141 single faults break a goal." Precondition: the search has a counterexample.
+// For the workbench: "70 of 141 single faults violate a goal." Precondition: the search has a counterexample.
 std::string failure_summary(const SearchResult& result);
 
-// For a level's second star: "120 mishaps and 80 other timings tried, no harm".
+// For a level's second star: "120 faults and 80 other timings tried, no harm".
 std::string star_summary(const SearchResult& result);
 
 // How many single faults were tried in their usual timing.

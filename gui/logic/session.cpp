@@ -97,18 +97,24 @@ void Session::set_value(const std::vector<std::string>& path, Node value, std::s
   change(with_value(edits_->document(), variant(), path, std::move(value)), std::move(name));
 }
 
-void Session::add_fault(Node fault, std::string name) { add_faults({std::move(fault)}, std::move(name)); }
+void Session::add_fault(Node fault, std::string name) {
+  Node faults = faults_of(edits_->document(), variant());
+  faults.items.push_back(std::move(fault));
+  change_faults(edits_->document(), faults, std::move(name));
+}
 
-void Session::add_faults(const std::vector<Node>& faults, std::string name) {
-  const auto with_all = [&](bool alone) {
-    Node document = edits_->document();
-    for (const Node& fault : faults) document = with_fault(document, variant(), fault, alone);
-    return document;
-  };
-  Node shared = with_all(false);
+void Session::replace_faults(const Node& faults, std::string name) {
+  Node document = edits_->document();
+  if (!variants_.empty())
+    set_member(object_at(object_at(document, "variants"), variant()), "more_faults", {});
+  change_faults(document, faults, std::move(name));
+}
+
+void Session::change_faults(const Node& document, const Node& faults, std::string name) {
+  Node shared = with_faults(document, variant(), faults);
   // Another variant may not have the part.
   const bool fits = read_scenario_or_level(document_text(shared), {}).problems.empty();
-  change(fits ? std::move(shared) : with_all(true), std::move(name));
+  change(fits ? std::move(shared) : with_faults(document, variant(), faults, true), std::move(name));
 }
 
 void Session::remove_fault(std::size_t fault, std::string name) {

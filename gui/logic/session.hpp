@@ -39,7 +39,7 @@ class Session {
   [[nodiscard]] const Node& seen() const { return seen_; }
   void set_value(const std::vector<std::string>& path, Node value, std::string name);
   void add_fault(Node fault, std::string name);
-  void add_faults(const std::vector<Node>& faults, std::string name);  // as one step of undo
+  void replace_faults(const Node& faults, std::string name);
   void remove_fault(std::size_t fault, std::string name);
   void change(Node document, std::string name);
   // The variant in hand for the functions of board_edit.hpp, and the way to store their result.
@@ -105,6 +105,7 @@ class Session {
   [[nodiscard]] std::uint64_t seed() const { return seed_; }
 
  private:
+  void change_faults(const Node& document, const Node& faults, std::string name);
   void document_changed();
   void run();
   [[nodiscard]] std::optional<Variant> other_variant(const Scenario& scenario) const;

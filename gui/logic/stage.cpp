@@ -90,8 +90,8 @@ void Stage::end() {
   now_ = film_->lasts();
   last_scene_ = scene();
   last_is_over_ = true;
-  outcome_ = tell_outcome(*run_, *last_scene_);
-  why_ = tell_why(*run_, *last_scene_);
+  outcome_ = tell_outcome(*run_);
+  why_ = tell_why(*run_);
   set_act(Act::verdict);
 }
 

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "gui/logic/film.hpp"
 #include "gui/logic/scene.hpp"
@@ -73,7 +74,7 @@ class Stage {
 
   // What the run came to, and why; told once it has ended.
   [[nodiscard]] const Saying& outcome() const { return outcome_; }
-  [[nodiscard]] const Telling& why() const { return why_; }
+  [[nodiscard]] const std::vector<Telling>& why() const { return why_; }
 
   // In the arrival: the message that is to be lost now; nullptr before it is there, and afterwards.
   [[nodiscard]] const Travel* to_lose() const;
@@ -106,7 +107,7 @@ class Stage {
   std::size_t shown_ = 0;  // entries in scene_
   bool last_is_over_ = false;
   Saying outcome_;
-  Telling why_;
+  std::vector<Telling> why_;
 };
 
 }  // namespace ackboard

@@ -34,7 +34,7 @@ StepLine effect_line(const Node& step) {
   if (step.find("only_if") != nullptr)
     return line_with(later("conditional write"), say("set the {1}, unless it is newer", {what}));
   if (member_text(step, "does") == "set")
-    return line_with(later("upsert"), say("set the {1}; a repeat adds no row", {what}));
+    return line_with(later("upsert"), say("set the {1}; a duplicate adds no row", {what}));
   return line_with(later("insert"), say("add a row: {1}", {what}));
 }
 

@@ -1,50 +1,31 @@
 #include "gui/logic/suggested_fix.hpp"
 
 #include <chrono>
-#include <utility>
 
 #include "gui/logic/session.hpp"
 #include "gui/logic/step_words.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/text/say.hpp"
 #include "io/values/goal_text.hpp"
-#include "verdict/repair/repair.hpp"
+#include "verdict/repair/scenario_fix.hpp"
 
 namespace ackboard {
-namespace {
 
-std::optional<QuickRepair> repair_within(std::chrono::seconds time, const Variant& variant,
-                                         std::uint64_t seed, bool (*allows)(const Remedy&)) {
-  ScreenOptions options;
-  options.search.seed = seed;
-  options.search.threads = 1;
-  options.search.most_faults = 1;
-  options.search.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
-  options.search.stop = [end = std::chrono::steady_clock::now() + time] {
-    return std::chrono::steady_clock::now() > end;
-  };
-  return quick_repair(variant, std::move(options), allows, 300);
-}
-
-}  // namespace
-
-std::optional<SuggestedFix> suggest_fix(const Session& session, std::chrono::seconds time) {
+std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_faults,
+                                        std::chrono::milliseconds budget) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return std::nullopt;
-  const auto unfixed = [](const std::optional<QuickRepair>& found) {
-    return found ? found->repair.screening.violated.size() : SIZE_MAX;
-  };
-  std::optional<QuickRepair> found = repair_within(time / 2, *variant, session.seed(), nullptr);
-  if (unfixed(found) > 0) {
-    std::optional<QuickRepair> wider =
-        repair_within(time / 2, *variant, session.seed(), [](const Remedy&) { return true; });
-    if (unfixed(wider) < unfixed(found)) found = std::move(wider);
-  }
+  const Context context{.spent = [budget, start = std::chrono::steady_clock::now()](std::int64_t percent) {
+    return std::chrono::steady_clock::now() - start >= budget * percent / 100;
+  }};
+  const std::optional<Repair> found =
+      best_change(for_own_faults ? *variant : variant_to_search(*variant, false), session.seed(),
+                  {.most_faults = 1}, context);
   if (!found) return std::nullopt;
   SuggestedFix fix{session.scenario(), {}, {}, {}};
   for (const char* section : {"board", "links"})
-    set_member(fix.scenario, section, node_at(found->repair.design.variant.document, section));
-  for (const Remedy& change : found->repair.changes) {
+    set_member(fix.scenario, section, node_at(found->design.variant.document, section));
+  for (const Remedy& change : found->changes) {
     if (!change.is_foreign) {
       fix.changes.push_back(change.reason);
       continue;
@@ -54,8 +35,8 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, std::chrono::sec
           say("{1} This fix sets its “{2}” to {3}. Check that the real system can do that.",
               {change.reason, with_words(setting.name), setting.value}));
   }
-  for (const MeasureKind* measure : found->repair.screening.violated)
-    fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never settles"));
+  for (const MeasureKind* measure : found->screening.violated)
+    fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never finishes"));
   return fix;
 }
 

@@ -19,8 +19,9 @@ struct SuggestedFix {
   std::vector<std::string> unfixed;      // the labels of the goals that stay violated
 };
 
-// Blocks for about `time` at most. The result has passed only a screening, so search it before trusting it.
-// It changes an external system only if that fixes more goals.
-std::optional<SuggestedFix> suggest_fix(const Session& session, std::chrono::seconds time);
+// Runs `ackboard fix --faults 1`, and blocks for about `budget` at most. It leaves out the scenario's own
+// faults, as a search does, unless they are what the fix is for.
+std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_faults,
+                                        std::chrono::milliseconds budget);
 
 }  // namespace ackboard

@@ -2,28 +2,37 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
+#include <set>
 
 #include "explain/film/board_film.hpp"
+#include "explain/product_terms.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
-#include "io/text/decimal_text.hpp"
-#include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/judge.hpp"
+#include "verdict/run_doubts.hpp"
 
 namespace ackboard {
 namespace {
 
-std::vector<JobId> customers_charged(const BoardRun& run, const Scene& scene, bool twice) {
-  const std::uint8_t money = money_of(run.playback.board());
-  std::vector<JobId> found;
-  for (std::uint32_t job = 0; job < scene.customers.size(); ++job) {
-    const Customer& customer = scene.customers[job];
-    const std::size_t times = customer.times(money);
-    if (twice ? times > 1 : times == 0 && !customer.set_aside) found.push_back(JobId{job});
-  }
-  return found;
+// How often the engine counted the job's charge by the end of the run.
+std::size_t charges_of(const BoardRun& run, JobId job) {
+  const Board& board = run.playback.board();
+  return run.playback.last_state().effects[index(job) * board.most_effects + money_of(board)].effects;
+}
+
+bool is_dead_lettered(const BoardRun& run, JobId job) {
+  return std::any_of(run.stories.begin(), run.stories.end(), [job](const Story& story) {
+    return story.kind == StoryKind::dead_lettered && story.job == job;
+  });
+}
+
+// A webhook sender has no queue.
+std::string dead_letter_words(const Board& board, std::uint64_t count) {
+  return board.parts[index(broker_of(board))].queue_kind->is_sender
+             ? say_count(count, "The sender gave up on {1} webhook.", "The sender gave up on {1} webhooks.")
+             : say_count(count, "{1} message is in the dead-letter queue.",
+                         "{1} messages are in the dead-letter queue.");
 }
 
 std::string free_words(const std::vector<JobId>& free) {
@@ -50,7 +59,6 @@ bool misses(const BoardRun& run, std::initializer_list<std::string_view> measure
            std::find(measures.begin(), measures.end(), goal.goal.measure->name) != measures.end();
   });
 }
-bool misses_by_duplicates(const BoardRun& run) { return misses(run, {"duplicates", "jobs_charged_twice"}); }
 bool misses_by_losses(const BoardRun& run) {
   return misses(run, {"lost_writes", "applied", "effects", "half_done"});
 }
@@ -59,12 +67,9 @@ bool is_same_delivery(const Entry& one, const Entry& other) {
   return one.message == other.message && one.delivery == other.delivery;
 }
 
-// The first entry of that kind about the same delivery, and about the same job.
+// The first entry of that kind about the same delivery.
 EntryId in_delivery(const BoardRun& run, What what, const Entry& of) {
   return first_of(run, what, [&](const Entry& entry) { return is_same_delivery(entry, of); });
-}
-EntryId in_job(const BoardRun& run, What what, JobId job) {
-  return first_of(run, what, [&](const Entry& entry) { return entry.job == job; });
 }
 
 // When the job first had that effect.
@@ -77,94 +82,6 @@ EntryId applied_at(const BoardRun& run, JobId job, std::uint8_t effect) {
 Telling telling_of(const BoardRun& run, EntryId id, const char* sentence, std::string_view more = {}) {
   const JobId job = run.playback.entry(id).job;
   return {say(sentence, {job_number(job), customer_name(job), more}), id};
-}
-
-// Which payments the broker gave up on, and which of those no handler ever started.
-Telling tell_given_up(const BoardRun& run, const Scene& scene) {
-  Telling told;
-  std::string bystanders;
-  std::uint32_t id = 0;
-  for (const Entry& entry : run.playback.trace()) {
-    ++id;
-    const bool is_kept = entry.what == What::dead_lettered && scene.customers[index(entry.job)].set_aside;
-    if (!is_kept && entry.what != What::dropped) continue;
-    if (in_job(run, What::attempt_started, entry.job) == kNoEntry &&
-        in_job(run, What::discarded, entry.job) != kNoEntry) {
-      bystanders.append(bystanders.empty() ? "" : ", ") += std::to_string(job_number(entry.job));
-    } else if (told.moment == kNoEntry) {
-      told = telling_of(
-          run, EntryId{id},
-          is_kept ? later("Payment {1} failed, and went to the dead-letter queue.")
-                  : later("Payment {1} failed, and was thrown away: there is no dead-letter queue."));
-    }
-  }
-  if (!bystanders.empty())
-    told.sentence +=
-        (told.sentence.empty() ? "" : " ") + say("These payments never started, and used up their deliveries "
-                                                 "in the prefetch buffer of a failing worker: {1}.",
-                                                 {bystanders});
-  return told;
-}
-
-// Why a payment was acknowledged although it lacks an effect.
-Telling tell_lost(const BoardRun& run, const Scene& scene) {
-  const Board& board = run.playback.board();
-  std::uint32_t id = 0;
-  for (const Entry& entry : run.playback.trace()) {
-    ++id;
-    if (entry.what != What::settled || entry.part != broker_of(board)) continue;
-    const std::vector<Effect>& effects = board.effects_of(entry.job);
-    std::uint8_t missing = 0;
-    while (missing < effects.size() && scene.customers[index(entry.job)].times(missing) > 0) ++missing;
-    if (missing == effects.size()) continue;
-    const std::string what = missing == money_of(board) ? say("charge") : with_words(effects[missing].name);
-    std::uint32_t earlier = 0;
-    for (const Entry& each : run.playback.trace().first(id)) {
-      ++earlier;
-      if (!is_same_delivery(each, entry)) continue;
-      if (finds_key(each.what))
-        return telling_of(
-            run, EntryId{earlier},
-            later(
-                "The ID of payment {1} was recorded, so the worker skipped to ack. But {2} had no {3} yet."),
-            what);
-      if (name_of(each.what) == "claim_busy")
-        return telling_of(
-            run, EntryId{earlier},
-            later("Payment {1} was still claimed, so the worker skipped to ack. But {2} had no {3} yet."),
-            what);
-    }
-    return telling_of(run, EntryId{id},
-                      later("Payment {1} was acknowledged before {2} had the {3}, so it never came again."),
-                      what);
-  }
-  return {};
-}
-
-// Why an effect stands there twice: what the trace says of the two attempts that had it.
-Telling tell_twice(const BoardRun& run) {
-  const EntryId second = first_of(run, What::applied_again, [](const Entry&) { return true; });
-  if (second == kNoEntry) return {};
-  const Entry& again = run.playback.entry(second);
-  const Board& board = run.playback.board();
-  if (again.detail != money_of(board))
-    return telling_of(run, second, later("For payment {1} the same thing was done twice: {3}."),
-                      with_words(board.effects_of(again.job)[again.detail].name));
-  const EntryId first = applied_at(run, again.job, again.detail);
-  const Entry& original = run.playback.entry(first);
-  if (is_same_delivery(original, again))
-    return telling_of(run, second, later("The worker charged {2} twice within one delivery of payment {1}."));
-  const EntryId expired = in_delivery(run, What::lease_ended, original);
-  if (expired != kNoEntry && expired < first && run.playback.entry(expired).detail == 0 &&
-      original.message == again.message)
-    return telling_of(run, expired,
-                      later("The visibility timeout of payment {1} ran out before its charge was done. It "
-                            "was redelivered, and {2} was charged again."));
-  if (in_delivery(run, What::attempt_started, again) < first)
-    return telling_of(
-        run, second,
-        later("A race condition: a second attempt at payment {1} started before the first had charged {2}."));
-  return telling_of(run, second, later("Payment {1} came again after {2} had paid, and nothing stopped it."));
 }
 
 // A way in which a board avoids harm, and the event that shows it at work.
@@ -185,12 +102,11 @@ constexpr Protection kProtections[] = {
      later("When the worker sent payment {1} again, the bank knew the idempotency key and did not charge "
            "twice."),
      Protection::after_charge},
-    {What::ignored, later("The queue dropped a repeat of payment {1} within its deduplication window.")},
+    {What::ignored, later("The queue dropped a duplicate of payment {1} within its deduplication window.")},
     {What::renewed, later("Heartbeats extended the visibility timeout of payment {1}.")},
     {What::dead_lettered, later("Payment {1} went to the dead-letter queue, where you can inspect it.")},
     {What::rolled_back,
-     later(
-         "The transaction of payment {1} was rolled back. The payment came again, and {2} was charged once."),
+     later("The transaction of payment {1} was rolled back. It was redelivered, and {2} was charged once."),
      Protection::before_charge},
     {What::returned, later("Payment {1} had no ack, so it was redelivered, and then {2} was charged."),
      Protection::before_charge},
@@ -198,14 +114,12 @@ constexpr Protection kProtections[] = {
      Protection::before_charge},
 };
 
-// Whether the event kept its payment from harm. `now` includes the event, and `end` the whole run.
-bool has_protected(const BoardRun& run, EntryId id, const Protection& protection, const Scene& now,
-                   const Scene& end) {
+// Whether the event kept its payment from harm. `now` includes the event.
+bool has_protected(const BoardRun& run, EntryId id, const Protection& protection, const Scene& now) {
   const Entry& entry = run.playback.entry(id);
-  const Customer& customer = end.customers[index(entry.job)];
   const std::uint8_t money = money_of(run.playback.board());
-  if (entry.what == What::dead_lettered) return customer.set_aside;
-  if (customer.times(money) != 1) return false;
+  if (entry.what == What::dead_lettered) return is_dead_lettered(run, entry.job);
+  if (charges_of(run, entry.job) != 1) return false;
   const EntryId charged = applied_at(run, entry.job, money);
   if (protection.counts == Protection::after_charge) return charged < id;
   if (protection.counts == Protection::before_charge)
@@ -218,7 +132,7 @@ bool has_protected(const BoardRun& run, EntryId id, const Protection& protection
                       [&](const Note& note) { return note.by == attempt->key; });
 }
 
-Telling tell_protection(const BoardRun& run, const Scene& end) {
+Telling tell_protection(const BoardRun& run) {
   Telling told;
   const Protection* best = std::end(kProtections);
   Scene now(run.playback.board());
@@ -235,7 +149,7 @@ Telling tell_protection(const BoardRun& run, const Scene& end) {
             : "";
     const Protection* found = std::find_if(std::begin(kProtections), best,
                                            [&](const Protection& each) { return each.what == what; });
-    if (found != best && has_protected(run, id, *found, now, end)) {
+    if (found != best && has_protected(run, id, *found, now)) {
       best = found;
       told = telling_of(run, id, found->sentence, step);
       if (attempt != nullptr && in_delivery(run, What::waiting_for_key, entry) != kNoEntry)
@@ -251,48 +165,63 @@ Telling tell_protection(const BoardRun& run, const Scene& end) {
   return told;
 }
 
-// "43,260.006 s" is for who looks it up in a trace: here "12.0 h".
-std::string with_round_times(const std::string& sentence) {
-  std::string text;
-  for (std::size_t at = 0; at < sentence.size();) {
-    std::size_t end = at;
-    std::string digits;
-    for (; end < sentence.size() &&
-           (is_digit(sentence[end]) || (end > at && (sentence[end] == ',' || sentence[end] == '.')));
-         ++end)
-      if (sentence[end] != ',') digits += sentence[end];
-    const auto time = parse_duration(digits + " s");
-    const bool is_word =
-        end + 2 < sentence.size() && std::isalpha(static_cast<unsigned char>(sentence[end + 2]));
-    const bool is_time = !digits.empty() && sentence.compare(end, 2, " s") == 0 && !is_word && time;
-    text += is_time ? rounded_text(*time.value) : sentence.substr(at, std::max<std::size_t>(end - at, 1));
-    at = is_time ? end + 2 : std::max(end, at + 1);
+// The story that a missed goal counts, or else the cause that decided its measure.
+Cause cause_of_miss(const BoardRun& run, const MeasureKind& measure) {
+  for (const Story& story : run.stories) {
+    if (story.kind == kind_of_story(measure)) return {story.sentence, story.entries, story.entry};
   }
-  return text;
+  return tell_cause(run.playback.board(), run.playback.trace(), measure.told_by,
+                    run.playback.report().outcome.ending == Ending::event_limit);
 }
 
-// A sentence of the engine in the words of the stage.
-std::string on_the_stage(std::string sentence) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kNames{
-      {{"the broker", "the queue"}, {"The broker", "The queue"}, {"its handler", "the worker"}}};
-  for (const auto& [of_the_engine, here] : kNames) {
-    for (std::size_t at = sentence.find(of_the_engine); at != std::string::npos;
-         at = sentence.find(of_the_engine, at))
-      sentence.replace(at, of_the_engine.size(), here);
-  }
-  std::erase(sentence, '`');
-  return with_noun(with_round_times(sentence), "payment");
-}
+// Chooses among the sentences of `ackboard explain`: the cause of each missed goal, and then other causes of
+// the same kinds of damage. Stories with the same pattern are counted instead of repeated.
+class MissTeller {
+ public:
+  explicit MissTeller(const BoardRun& run) : run_(run) {}
 
-// Of the goals that no story is about, the first that is missed.
-Telling tell_missed(const BoardRun& run) {
-  if (run.missed.empty() || run.missed.front().cause.empty()) return {};
-  const RunReport& report = run.playback.report();
-  const Cause cause = tell_cause(run.playback.board(), run.playback.trace(),
-                                 run.missed.front().goals.front().goal.measure->told_by,
-                                 report.outcome.ending == Ending::event_limit);
-  return {on_the_stage(run.missed.front().cause), cause.decided};
-}
+  std::vector<Telling> tell() && {
+    for (const GoalResult& goal : run_.playback.report().goals) {
+      if (!goal.met) add(cause_of_miss(run_, *goal.goal.measure));
+    }
+    for (const Story& story : run_.stories) {
+      if (kinds_.contains(story.kind)) add(story);
+    }
+    return std::move(told_);
+  }
+
+ private:
+  void add(const Cause& cause) {
+    const auto story = std::find_if(run_.stories.begin(), run_.stories.end(),
+                                    [&](const Story& each) { return each.sentence == cause.sentence; });
+    if (story != run_.stories.end()) return add(*story);
+    if (!cause.sentence.empty() && causes_.insert(cause.sentence).second) add(cause.sentence, cause.decided);
+  }
+
+  void add(const Story& story) {
+    kinds_.insert(story.kind);
+    if (!covered_.emplace(story.kind, story.job).second) return;
+    std::uint64_t others = 0;
+    for (const Story& each : run_.stories) {
+      if (each.pattern == story.pattern && covered_.emplace(each.kind, each.job).second) ++others;
+    }
+    const std::string alike = say_count(others, "The same happened to {1} other customer.",
+                                        "The same happened to {1} other customers.");
+    add(others == 0 ? story.sentence : story.sentence + " " + alike, story.entry);
+  }
+
+  void add(const std::string& sentence, EntryId moment) {
+    constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
+    const char* noun = run_.playback.board().has_entities ? "event" : "payment";
+    if (told_.size() < kMostCauses) told_.push_back({with_noun(sentence, noun), moment});
+  }
+
+  const BoardRun& run_;
+  std::vector<Telling> told_;
+  std::set<std::string> causes_;  // those that are not stories
+  std::set<StoryKind> kinds_;
+  std::set<std::pair<StoryKind, JobId>> covered_;
+};
 
 // Which payments came to a worker more than once, by whatever message.
 std::string repeats_words(const BoardRun& run) {
@@ -334,7 +263,7 @@ std::string measure_words(const MeasureKind& measure, const Board& board) {
       Named{"redeliveries", later("redeliveries")},
       Named{"deliveries", later("deliveries")},
       Named{"told_wrong", later("charged, but told “failed”")},
-      Named{"half_done", later("half-done payments")},
+      Named{"half_done", later("partially applied payments")},
       Named{"applied", later("paid")},
       Named{"error_rate", later("told “failed”")},
       Named{"settled", later("comes to an end")},
@@ -360,7 +289,7 @@ std::size_t fixed_steps(const Level& level) {
 }
 
 bool is_incorrect(const BoardRun& run) {
-  return misses_by_duplicates(run) || misses_by_losses(run) || misses(run, {"stale"});
+  return misses_by_losses(run) || misses(run, {"duplicates", "jobs_charged_twice", "stale"});
 }
 
 std::string par_words(const Level& level) {
@@ -374,11 +303,19 @@ std::string par_words(const Level& level) {
   return words;
 }
 
-Saying tell_outcome(const BoardRun& run, const Scene& scene) {
-  const std::vector<JobId> twice = customers_charged(run, scene, true),
-                           free = customers_charged(run, scene, false);
+Saying tell_outcome(const BoardRun& run) {
+  const Board& board = run.playback.board();
+  std::vector<JobId> twice, free;
+  std::size_t paid = 0;
+  for (std::uint32_t at = 0; at < board.jobs; ++at) {
+    const JobId job{at};
+    const std::size_t charges = charges_of(run, job);
+    if (charges > 0) ++paid;
+    if (charges > 1) twice.push_back(job);
+    if (charges == 0 && !is_dead_lettered(run, job)) free.push_back(job);
+  }
   if (twice.size() == 1) {
-    const std::size_t times = scene.customers[index(twice.front())].times(money_of(run.playback.board()));
+    const std::size_t times = charges_of(run, twice.front());
     const std::string who = customer_name(twice.front());
     return {times == 2 ? say("{1} paid twice.", {who}) : say("{1} paid {2} times.", {who, times}),
             free_words(free)};
@@ -386,46 +323,37 @@ Saying tell_outcome(const BoardRun& run, const Scene& scene) {
   if (twice.size() > 1)
     return {say_count(twice.size(), "{1} customer paid too often.", "{1} customers paid too often."),
             free_words(free)};
-  const RunReport& report = run.playback.report();
   if (!free.empty() && misses_by_losses(run))
     return {free_words(free), say("The shop has not got that money.")};
-  const auto aside =
-      std::count_if(scene.customers.begin(), scene.customers.end(), [&](const Customer& customer) {
-        return customer.set_aside && customer.times(money_of(run.playback.board())) == 0;
-      });
-  const std::string aside_words =
-      say_count(static_cast<std::uint64_t>(aside), "{1} payment is in the dead-letter queue.",
-                "{1} payments are in the dead-letter queue.");
+  const RunReport& report = run.playback.report();
+  const auto dead = static_cast<std::uint64_t>(value_of(report, "dead_lettered").value_or(0));
   for (const GoalResult& goal : report.goals) {
-    if (!goal.met && aside > 0)
-      return {aside_words, capitalized(goal_words(goal, run.playback.board())) + "."};
-    if (!goal.met)
-      return {free.empty() ? say("Everybody paid once, but a goal is missed.")
-                           : say("Nobody paid twice, but a goal is missed."),
-              capitalized(goal_words(goal, run.playback.board())) + "."};
+    if (goal.met) continue;
+    return {dead > 0             ? dead_letter_words(board, dead)
+            : paid == board.jobs ? say("Everybody paid once, but a goal is violated.")
+                                 : say("Nobody paid twice, but a goal is violated."),
+            capitalized(goal_words(goal, board)) + "."};
   }
-  const auto charged = static_cast<std::size_t>(std::count_if(
-      scene.customers.begin(), scene.customers.end(),
-      [&](const Customer& customer) { return customer.times(money_of(run.playback.board())) > 0; }));
-  const std::size_t all = scene.customers.size();
-  if (charged < all)
-    return {say("{1} of {2} customers paid, each once.", {charged, all}),
-            aside > 0 ? aside_words : repeats_words(run)};
-  return {say_count(all, "{1} customer, {1} charge.", "{1} customers, {1} charges."), repeats_words(run)};
+  if (paid < board.jobs)
+    return {say("{1} of {2} customers paid, each once.", {paid, board.jobs}),
+            dead > 0 ? dead_letter_words(board, dead) : repeats_words(run)};
+  return {say_count(paid, "{1} customer, {1} charge.", "{1} customers, {1} charges."), repeats_words(run)};
 }
 
 // Only a missed goal has a cause to tell: a level may allow some losses.
-Telling tell_why(const BoardRun& run, const Scene& scene) {
-  if (run.playback.report().met) return tell_protection(run, scene);
-  Telling told;
-  if (misses_by_duplicates(run)) told = tell_twice(run);
-  if (told.sentence.empty() && misses_by_losses(run)) told = tell_lost(run, scene);
-  if (told.sentence.empty() && (misses_by_losses(run) || misses(run, {"dead_lettered"})))
-    told = tell_given_up(run, scene);
-  const EntryId overwrote = first_of(run, What::overwrote, [](const Entry&) { return true; });
-  if (told.sentence.empty() && overwrote != kNoEntry && misses(run, {"stale"}))
-    told = telling_of(run, overwrote, later("Event {1} came after a newer one, and overwrote it."));
-  return told.sentence.empty() ? tell_missed(run) : told;
+std::vector<Telling> tell_why(const BoardRun& run) {
+  if (!run.playback.report().met) return MissTeller(run).tell();
+  const Telling protection = tell_protection(run);
+  if (protection.sentence.empty()) return {};
+  return {protection};
+}
+
+std::string tell_lease(const BoardRun& run) {
+  const auto has_expired = [](const Entry& entry) { return entry.detail == 0; };
+  if (terms_of(run.playback.board()).lease != ProductTerms{}.lease ||
+      first_of(run, What::lease_ended, has_expired) == kNoEntry)
+    return {};
+  return say("A lease expires when the visibility timeout runs out.");
 }
 
 std::string tell_reach(const Board& board) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "gui/logic/board_run.hpp"
 #include "gui/logic/scene.hpp"
@@ -12,8 +13,8 @@
 
 namespace ackboard {
 
-// The headline at the end. `scene`: as all stands then.
-Saying tell_outcome(const BoardRun& run, const Scene& scene);
+// The headline at the end of a run. Its numbers are the engine's.
+Saying tell_outcome(const BoardRun& run);
 
 // What a measure is called on the stage: "redeliveries".
 std::string measure_words(const MeasureKind& measure, const Board& board);
@@ -37,7 +38,11 @@ struct Telling {
   std::string sentence;
   EntryId moment = kNoEntry;
 };
-Telling tell_why(const BoardRun& run, const Scene& scene);
+// If a goal is missed, these are sentences of `ackboard explain`.
+std::vector<Telling> tell_why(const BoardRun& run);
+
+// Connects an explanation's "lease" with the stage's "visibility timeout"; empty unless a lease expired.
+std::string tell_lease(const BoardRun& run);
 
 // What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);

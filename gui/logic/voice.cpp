@@ -53,7 +53,7 @@ constexpr EventLine kEventLines[] = {
     {"confirm_lost", Weight::lost, later("The publisher confirm for {1} is lost."),
      later("The shop does not know that it arrived, and will publish it again.")},
     {"asked_again", Weight::again, later("{2} clicks “Pay” again.")},
-    {"ignored", Weight::again, later("The queue drops a repeat of {1}."),
+    {"ignored", Weight::again, later("The queue drops a duplicate of {1}."),
      later("It came within the deduplication window.")},
     {"request_lost", Weight::lost, later("The worker’s request is lost.")},
     {"answer_lost", Weight::lost, later("The response is lost."),
@@ -219,11 +219,11 @@ class Teller {
              each.delivery == attempt.key.delivery;
     });
     const bool is_answered = ack >= 0 && attempt.done >= ack && !is_unheard;
-    if (is_answered) return say("Payment {1} is acknowledged, and will not come again.", {number});
+    if (is_answered) return say("Payment {1} is acknowledged, and will not be redelivered.", {number});
     const bool is_kept = std::any_of(scene.queue.begin(), scene.queue.end(),
                                      [&](const Kept& kept) { return kept.message == attempt.key.message; });
     return is_kept ? say("Payment {1} is not acknowledged yet.", {number})
-                   : say("Payment {1} is acknowledged, and will not come again.", {number});
+                   : say("Payment {1} is acknowledged, and will not be redelivered.", {number});
   }
 
   [[nodiscard]] std::optional<Said> tell_crash(const Entry& entry, const Scene& scene) const {

@@ -119,11 +119,11 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
     }
     case Role::broker: {
       std::vector<Line> lines{{say("queue {1}", {number(counts.ready)}), theme.text},
-                              {say("unsettled {1}", {number(counts.unsettled)}), theme.text}};
+                              {say("unacked {1}", {number(counts.unsettled)}), theme.text}};
       if (counts.to_retry > 0)
         lines.push_back({say("to retry {1}", {number(counts.to_retry)}), theme.warning});
       if (counts.dead_lettered > 0)
-        lines.push_back({say("◆ set aside {1}", {number(counts.dead_lettered)}), theme.warning});
+        lines.push_back({say("◆ dead letters {1}", {number(counts.dead_lettered)}), theme.warning});
       if (counts.dropped > 0) lines.push_back({say("■ dropped {1}", {number(counts.dropped)}), theme.bad});
       return lines;
     }
@@ -147,7 +147,7 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
     case Role::called: {
       std::vector<Line> lines{{say(part.kind->effect.done) + " " + number(counts.books.effects), theme.text}};
       if (counts.books.duplicates > 0)
-        lines.push_back({say("▲ again {1}", {number(counts.books.duplicates)}), theme.bad});
+        lines.push_back({say("▲ duplicates {1}", {number(counts.books.duplicates)}), theme.bad});
       if (counts.unbooked > 0)
         lines.push_back({say("✗ not booked {1}", {number(counts.unbooked)}), theme.warning});
       return lines;

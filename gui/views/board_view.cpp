@@ -40,8 +40,8 @@ std::string verdict_beside(const Player& player, const BoardRun& run, float titl
   using Wordings = std::array<std::string, 3>;
   const Conclusion conclusion = conclusion_of(run.judged);
   const Wordings wordings =
-      conclusion == Conclusion::fail   ? Wordings{say("✗ misses a goal"), say("✗ misses"), "✗"}
-      : conclusion == Conclusion::pass ? Wordings{say("✓ meets its goals"), say("✓ meets"), "✓"}
+      conclusion == Conclusion::fail   ? Wordings{say("✗ violates a goal"), say("✗ fails"), "✗"}
+      : conclusion == Conclusion::pass ? Wordings{say("✓ meets its goals"), say("✓ passes"), "✓"}
                                        : Wordings{say("? inconclusive"), "?", "?"};
   const ImFont& font = *player.ui.fonts.body;
   for (const std::string& words : wordings) {

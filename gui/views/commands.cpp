@@ -222,7 +222,7 @@ const std::array kCommands{
                [](Player& p) { change_step(p, 1); }},
     KeyCommand{"Why", "L", later("the log of events"), plain('L'), kNoKey,
                [](Player& p) { p.show(Drawer::log); }},
-    KeyCommand{"Why", "W", later("stories, and the diagram of a job"), plain('W'), kNoKey,
+    KeyCommand{"Why", "W", later("explanations, and the diagram of a job"), plain('W'), kNoKey,
                [](Player& p) { p.show(Drawer::story); }},
     KeyCommand{"Why", "X", later("the faults of the scenario"), plain('X'), kNoKey,
                [](Player& p) { p.show(Drawer::faults); }},

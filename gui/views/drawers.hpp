@@ -13,7 +13,7 @@ void draw_log(Player& player);     // every entry of the trace, or those of one 
 void draw_story(Player& player);   // what went wrong, in sentences, and the diagram of one job
 void draw_faults(Player& player);  // the faults of the scenario
 void draw_search(Player& player);  // every single fault, tried
-// Draws "Suggest a fix" within a search that failed. Returns true when the user has applied one.
-bool draw_fix_offer(Player& player);
+// Draws "Suggest a fix" for a search or a run that failed. Returns true when the user has applied one.
+bool draw_fix_offer(Player& player, bool for_own_faults);
 
 }  // namespace ackboard

@@ -62,9 +62,9 @@ void draw_run_verdict(Player& player) {
   const Ui& ui = player.ui;
   const JudgedRun& run = player.session.board(0).judged;
   const Verdict verdict = verdict_of(run);
-  const bool was_searched = player.found && player.searched_generation == player.session.generation();
+  const bool was_searched = player.is_search_current();
   if (verdict == Verdict::meets && was_searched && conclusion_of(*player.found) == Conclusion::fail) {
-    wrapped(ui.theme.bad, ui.fonts.body, "✗ This run meets its goals, but a fault breaks them.");
+    wrapped(ui.theme.bad, ui.fonts.body, "✗ This run meets its goals, but a fault violates them.");
   } else if (verdict == Verdict::meets) {
     wrapped(ui.theme.good, ui.fonts.body,
             was_searched ? later("✓ This run meets its goals.")

@@ -21,7 +21,7 @@ bool draw_fix(Player& player, const SuggestedFix& fix) {
 
 }  // namespace
 
-bool draw_fix_offer(Player& player) {
+bool draw_fix_offer(Player& player, bool for_own_faults) {
   Ui& ui = player.ui;
   Editor::Advice& advice = player.editor.advice;
   if (player.levels.level() != nullptr || !player.session.problems().empty()) return false;
@@ -29,7 +29,8 @@ bool draw_fix_offer(Player& player) {
     if (button(ui, "Suggest a fix", ButtonLook::accent)) advice = {player.session.revision(), 2, {}};
   } else if (advice.frames_to_wait > 0) {
     wrapped(ui.theme.text, ui.fonts.body, "Looking for a fix…");
-    if (--advice.frames_to_wait == 0) advice.fix = suggest_fix(player.session, player.editor.time_for_fix);
+    if (--advice.frames_to_wait == 0)
+      advice.fix = suggest_fix(player.session, for_own_faults, player.editor.time_for_fix);
   } else if (advice.fix) {
     if (draw_fix(player, *advice.fix)) return true;
   } else {

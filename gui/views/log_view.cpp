@@ -79,7 +79,7 @@ void draw_filter(Player& player) {
   const Parsed<std::int64_t> job = parse_amount(Quantity::count, player.log_filter.data());
   if (!job || *job.value < 1 || *job.value > player.session.board(0).playback.board().jobs) return;
   ImGui::SameLine();
-  if (button(player.ui, "Its story"))
+  if (button(player.ui, "Explain its job"))
     show_story(player, 0, JobId{static_cast<std::uint32_t>(*job.value - 1)}, kNoEntry);
 }
 

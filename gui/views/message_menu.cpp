@@ -45,7 +45,7 @@ const char* crossing_words(Crossing crossing) {
     case Crossing::request:
       return later("Request of job {1}");
     case Crossing::answer:
-      return later("Answer of job {1}");
+      return later("Response to job {1}");
   }
   return "";
 }
@@ -60,7 +60,7 @@ std::string flight_words(const Player& player, const PickedFlight& picked) {
     words = say("{1}, for {2}", {words, step});
   if (flight->number > 0) words = say("{1}, delivery {2}", {words, flight->number});
   if (flight->refused) words = say("{1} (refused)", {words});
-  if (flight->is_repeat()) words = say("{1} (a repeat)", {words});
+  if (flight->is_repeat()) words = say("{1} (duplicate)", {words});
   if (flight->end == FlightEnd::lost) words = say("{1}: lost", {words});
   if (flight->end != FlightEnd::undelivered) return words;
   return lane_of(player, picked).kind == Crossing::acknowledgment

@@ -12,9 +12,11 @@
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_layout.hpp"
 #include "io/counterexample/counterexample.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "verdict/search/scenario_search.hpp"
 
 namespace ackboard {
 namespace {
@@ -139,27 +141,32 @@ void Player::try_every_fault() {
   if (!variant) return tell("This board cannot run yet.", true);
   drawer = Drawer::search;
   found.reset();
-  SearchOptions options;
-  options.seed = session.seed();
-  options.most_faults = 1;
-  if (levels.level() != nullptr) {
-    options = star_search(*levels.level(), {});
-  } else {
-    options.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
+  editor.advice = {};
+  SearchPolicy policy{.most_faults = 1};
+  if (const Level* level = levels.level()) {
+    policy.kinds = level->lesson.fault_kinds;
+    policy.keeps_faults = true;
   }
   session.cursor().clock().pause();
   searched_generation = session.generation();
-  search.start(variant_to_search(*variant, true), options_for(*variant, std::move(options)));
+  search.start(variant_to_search(*variant, policy.keeps_faults),
+               options_for(*variant, search_options_of(session.seed(), policy, {})));
+}
+
+bool Player::is_search_current() const {
+  return found && searched_generation == session.generation() && session.problems().empty();
 }
 
 void Player::load_counterexample(std::size_t which) {
   if (!found || which >= found->result.breaks.size()) return;
   const std::vector<Injection>& schedule = found->result.breaks[which].faults;
   if (schedule.empty() || found->needs_more_jobs()) return;
-  std::vector<Node> faults;
-  for (std::size_t at = 0; at < schedule.size(); ++at)
-    faults.push_back(exact_fault(found->variant.board, found->options, schedule, at));
-  session.add_faults(faults, fault_words(found->variant.board, schedule.front()));
+  // The schedule replays only on top of the faults that the search had.
+  Node file = variant_file(found->variant, "", "", found->options.seed);
+  add_schedule(file, found->variant, found->options, schedule);
+  const bool stays_current = is_search_current() && levels.level() == nullptr;
+  session.replace_faults(node_at(file, "faults"), fault_words(found->variant.board, schedule.front()));
+  if (stays_current) searched_generation = session.generation();
   go_to_break();
 }
 
@@ -171,7 +178,7 @@ void Player::compare(bool both, std::optional<Switch> both_ways) {
 bool Player::go_to_break() {
   on_stage = editor.is_open = false;
   const std::optional<Goal> broken = session.go_to_break();
-  tell(broken ? say("From here on this goal is missed: {1} (needs: {2}).",
+  tell(broken ? say("From here on this goal is violated: {1} (needs: {2}).",
                     {label_text(*broken->measure), goal_phrase(*broken)})
               : say("All goals are met: no event breaks one."));
   return broken.has_value();

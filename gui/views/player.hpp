@@ -107,9 +107,12 @@ class Player {
   void next_variant();
   void next_hint();
   void focus_next_area();
-  // Tries every single fault on the board in hand, in the background.
+  // Runs `ackboard search --faults 1` on the board in hand, in the background. In a level it keeps the faults
+  // and tries only the level's kinds, as the second star does.
   void try_every_fault();
-  // Adds what the search found to the scenario, paused at the event that breaks the goal.
+  // Whether `found` is about the board in hand.
+  [[nodiscard]] bool is_search_current() const;
+  // Makes a counterexample the faults of the scenario, paused at the event that violates the goal.
   void load_counterexample(std::size_t which);
   void open_text(std::string_view text, const std::filesystem::path& file);
   void play_or_pause();

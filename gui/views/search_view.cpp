@@ -39,7 +39,7 @@ std::string broken_words(const Variant& searched, const Break& broken) {
     if (broken.bit == std::uint64_t{1} << at)
       return label_text(*goal.measure) + " (" + say("needs: {1}", {goal_phrase(goal)}) + ")";
   }
-  return say("the run never settles");
+  return say("the run never finishes");
 }
 
 void draw_break(Player& player, const FinishedSearch& found, std::size_t which) {
@@ -48,8 +48,7 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   ImGui::PushID(static_cast<int>(which));
   wrapped(player.ui.theme.bad, player.ui.fonts.bold, "✗ " + broken_words(searched, broken));
   if (broken.faults.empty())
-    wrapped(player.ui.theme.text, player.ui.fonts.body,
-            "Missed without any fault beyond those of the scenario.");
+    wrapped(player.ui.theme.text, player.ui.fonts.body, "It is violated without an injected fault.");
   if (broken.faults.size() > broken.fault_count())
     wrapped(player.ui.theme.faint, player.ui.fonts.small, "One fault, in this timing:");
   for (const Injection& injection : broken.faults) {
@@ -60,12 +59,12 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   if (others > 0)
     wrapped(player.ui.theme.faint, player.ui.fonts.small,
             broken.faults.empty()
-                ? say_count(others, "{1} single fault breaks it too.", "{1} single faults break it too.")
-                : say_count(others, "{1} other single fault breaks it too.",
-                            "{1} other single faults break it too."));
+                ? say_count(others, "{1} single fault violates it too.", "{1} single faults violate it too.")
+                : say_count(others, "{1} other single fault violates it too.",
+                            "{1} other single faults violate it too."));
   if (!broken.faults.empty() && !found.needs_more_jobs() &&
       button(player.ui, "Load it", ButtonLook::accent,
-             later("Adds it to the faults and goes to the event that breaks the goal."),
+             later("Replaces the scenario's faults with it, and goes to the violation."),
              "load break " + std::to_string(which + 1))) {
     player.load_counterexample(which);
     // Where the drawer would hide the board, it gives way.
@@ -77,13 +76,35 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   ImGui::PopID();
 }
 
-void draw_pass(Player& player, const FinishedSearch& found, bool is_old) {
+// A search leaves out the scenario's own faults, so it can pass although the run with them does not.
+bool draw_own_run(Player& player) {
   Ui& ui = player.ui;
-  const std::string tried = count(single_faults_tried(found.result));
-  wrapped(is_old ? ui.theme.faint : ui.theme.good, ui.fonts.bold,
-          is_old ? say("Held under all {1} single faults", {tried})
-                 : say("✓ Holds under all {1} single faults", {tried}));
-  ui.note(is_old ? "held before" : "holds");
+  const Conclusion run = conclusion_of(player.session.board(0).judged);
+  if (run == Conclusion::pass) return false;
+  const bool fails = run == Conclusion::fail;
+  wrapped(fails ? ui.theme.bad : ui.theme.warning, ui.fonts.bold,
+          fails ? later("✗ This run violates a goal. See Goals.")
+                : later("? This run is inconclusive. See Goals."));
+  ui.note("own run");
+  return true;
+}
+
+void draw_pass(Player& player, const FinishedSearch& found) {
+  Ui& ui = player.ui;
+  const bool is_old = !player.is_search_current();
+  const std::string passed =
+      say("No violation in all {1} single faults.", {count(single_faults_tried(found.result))});
+  if (is_old) {
+    wrapped(ui.theme.faint, ui.fonts.bold, passed);
+    ui.note("held before");
+  } else if (draw_own_run(player)) {
+    if (conclusion_of(player.session.board(0).judged) == Conclusion::fail && draw_fix_offer(player, true))
+      return player.try_every_fault();  // which discards `found`
+    wrapped(ui.theme.text, ui.fonts.body, passed);
+  } else {
+    wrapped(ui.theme.good, ui.fonts.bold, say("✓ {1}", {passed}));
+    ui.note("holds");
+  }
   if (found.result.timings.safe > 0)
     wrapped(ui.theme.faint, ui.fonts.body,
             say("The search also tried {1} races and other timings.", {count(found.result.timings.safe)}));
@@ -94,15 +115,12 @@ void draw_pass(Player& player, const FinishedSearch& found, bool is_old) {
 }
 
 void draw_found(Player& player, const FinishedSearch& found) {
-  // Loading a break changes the board too, and the others are still worth a look.
-  const bool is_old =
-      player.session.generation() != player.searched_generation || !player.session.problems().empty();
-  if (is_old)
+  if (!player.is_search_current())
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             "The board was changed since. This is what was found before:");
   const Conclusion conclusion = conclusion_of(found);
   if (conclusion == Conclusion::error) return draw_inconclusive(player, "", {found.result.fault});
-  if (conclusion == Conclusion::pass) return draw_pass(player, found, is_old);
+  if (conclusion == Conclusion::pass) return draw_pass(player, found);
   if (found.needs_more_jobs()) {
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             say("This board's own jobs pass, but they never fill a batch or reuse a counter. This result is "
@@ -116,7 +134,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("No goal was violated by the {1} single faults that were tried.",
                        {count(single_faults_tried(found.result))}));
-  if (draw_fix_offer(player)) return player.try_every_fault();  // which discards `found`
+  if (draw_fix_offer(player, false)) return player.try_every_fault();  // which discards `found`
   wrapped(player.ui.theme.text, player.ui.fonts.body, failure_summary(found.result));
   for (std::size_t at = 0; at < found.result.breaks.size(); ++at) draw_break(player, found, at);
 }
@@ -129,6 +147,10 @@ void draw_search(Player& player) {
     draw_running(player);
   } else if (player.found) {
     draw_found(player, *player.found);
+    if (player.levels.level() == nullptr && player.session.boards() > 0 &&
+        !player.session.board(0).playback.board().faults.empty())
+      wrapped(player.ui.theme.faint, player.ui.fonts.small,
+              "The search leaves out the scenario's own faults.");
     if (button(player.ui, "Try again")) player.try_every_fault();
   } else if (button(player.ui, "Try every fault", ButtonLook::accent)) {
     player.try_every_fault();

@@ -20,7 +20,10 @@ Stage::Run run_of(const Player& player, Variant variant) {
 // The board on the stage with one fault more; nothing if that cannot be.
 std::optional<Variant> with_mishap(const Player& player, const Node& fault) {
   const Variant& now = player.stage.run().playback.variant();
-  Node file = with_fault(variant_file(now, "mishap", "", player.session.seed()), now.name, fault);
+  Node faults = faults_of(now.document, "");
+  faults.items.push_back(fault);
+  const Node file =
+      with_faults(variant_file(now, "mishap", "", player.session.seed()), "", std::move(faults));
   ReadResult read = read_scenario(document_text(file), {});
   if (!read.scenario) return std::nullopt;
   return std::move(read.scenario->variants.front());
@@ -190,7 +193,7 @@ void open_workbench(Player& player) {
     Node document = player.session.edits().document();
     if (const Node* faults = stage.run().playback.variant().document.find("faults"))
       player.session.change(with_value(std::move(document), player.session.variant(), {"faults"}, *faults),
-                            "your mishaps");
+                            "your faults");
   }
   stage.set_playing(false);
   player.on_stage = false;
@@ -209,7 +212,7 @@ void back_to_stage(Player& player) {
   if (player.levels.has_own_faults())
     player.session.change(with_value(player.session.edits().document(), player.session.variant(), {"faults"},
                                      *player.levels.level()->untouched.document.find("faults")),
-                          "without your mishaps");
+                          "without your faults");
   // What was changed there has not been seen to run.
   const bool is_same = player.stage.has_film() && player.stage.shared_run() == player.session.shared_run();
   if (!is_same && player.stage.act() != Act::guess) player.stage.build();

@@ -214,7 +214,7 @@ void draw_crowd(const StageDrawing& drawing, const std::vector<Seen>& all, Box b
   signs.words({box.from.x, y}, 14, theme.text, say("{1} of {2} paid", {paid, all.size()}), true);
   if (!wronged.empty())
     signs.words({box.from.x, y + drawing.px(18)}, 13, theme.bad,
-                say_count(wronged.size(), "{1} was wronged", "{1} were wronged"));
+                say_count(wronged.size(), "{1} was affected", "{1} were affected"));
   for (std::size_t at = 0; at < faces; ++at) {
     const float top = box.to.y - static_cast<float>(faces - at) * (row + gap) + gap;
     draw_row(drawing, *wronged[at], {{box.from.x, top}, {box.to.x, top + row}});

@@ -44,7 +44,7 @@ void RunPainter::draw_queue() {
 }
 
 std::string RunPainter::queue_note(const Kept& kept) const {
-  if (!kept.is_out) return kept.deliveries > 0 ? say("comes back") : std::string();
+  if (!kept.is_out) return kept.deliveries > 0 ? say("requeued") : std::string();
   if (lease_of(board_, kept.deliveries) > Duration{})
     return say("{1} left", {rounded_text(lease_left(kept) / 100ms * Duration{100ms})});
   return kept.deliveries > 1 ? say("redelivered") : say("no ack yet");

@@ -310,23 +310,31 @@ class VerdictPainter {
   }
 
   void draw_why() {
-    const Telling& why = d_.stage.why();
+    const std::vector<Telling>& why = d_.stage.why();
     const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_), has_idea = is_won && !is_small;
     const std::string reach = is_incorrect(run_) ? tell_reach(run_.playback.board()) : "";
-    if (why.sentence.empty() && reach.empty() && !has_idea) return;
+    if (why.empty() && reach.empty() && !has_idea) return;
     y_ += d_.px(6);
     signs_.line({box_.from.x, y_}, {box_.to.x, y_}, theme_.border);
     y_ += d_.px(is_won ? 8 : 16);
     const float left = box_.from.x + d_.px(is_small ? 12 : 24);
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
-    paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why.sentence);
+    for (std::size_t at = 0; at < why.size(); ++at) {
+      paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why[at].sentence);
+      if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);
+      if (!is_won) y_ += d_.px(6 * zoom_);
+    }
+    if (!run_.playback.report().met) paragraph(left, 14, theme_.faint, tell_lease(run_));
     paragraph(left, 14, theme_.faint, reach);
-    if (why.moment == kNoEntry) return;
+  }
+
+  void draw_watch_link(float left, EntryId moment, std::size_t place) {
     const std::string watch = say("Watch that moment");
+    const char* name = place == 0 ? "Watch that moment" : "Watch the other moment";
     const Box link{{left, y_}, {left + signs_.size_of(15, watch, true).x, y_ + d_.px(22)}};
-    const Touched touched = is_measuring() ? Touched{} : touch(d_, "Watch that moment", link);
+    const Touched touched = is_measuring() ? Touched{} : touch(d_, name, link);
     signs_.words(link.from, 15, touched.hovered ? theme_.text : theme_.accent, watch, true);
-    if (touched.pressed) watches_ = d_.stage.film().beat_of(why.moment).from;
+    if (touched.pressed) watches_ = d_.stage.film().beat_of(moment).from;
     y_ = link.to.y;
   }
 

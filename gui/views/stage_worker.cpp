@@ -40,8 +40,8 @@ void RunPainter::draw_lane_names() {
 }
 
 bool RunPainter::has_notes() const {
-  return step_with(steps_, StepRole::records) >= 0 || step_with(steps_, StepRole::looks_up) >= 0 ||
-         step_with(steps_, StepRole::custom) >= 0;
+  return std::any_of(steps_.begin(), steps_.end(),
+                     [](const StepLine& step) { return deduplicates(step.role); });
 }
 
 const Broken* RunPainter::dead_worker() const {

@@ -91,12 +91,13 @@ void draw_list(Player& player) {
     draw_stories_of(player, board);
   }
   if (any) return;
-  wrapped(
-      player.ui.theme.faint, player.ui.fonts.body,
-      told ? say("No duplicate, no lost write, nothing set aside. Click a message or a mark on the timeline "
-                 "for the story of its job.")
-           : say("Nothing went wrong: no duplicate, no lost write, nothing set aside. Click a message or a "
-                 "mark on the timeline for the story of its job."));
+  wrapped(player.ui.theme.faint, player.ui.fonts.body,
+          told ? say("No duplicates, lost writes or dead letters. Click a message or a mark on the timeline "
+                     "to see "
+                     "what happened to its job.")
+               : say("Nothing went wrong: no duplicates, lost writes or dead letters. Click a message or a "
+                     "mark on "
+                     "the timeline to see what happened to its job."));
 }
 
 }  // namespace
@@ -109,7 +110,8 @@ void draw_story(Player& player) {
     draw_list(player);
   } else {
     const BoardRun& run = player.session.board(selection.board);
-    if (button(player.ui, "← All stories", ButtonLook::plain, nullptr, "all stories")) selection.job = kNoJob;
+    if (button(player.ui, "← All explanations", ButtonLook::plain, nullptr, "all stories"))
+      selection.job = kNoJob;
     ImGui::SameLine();
     heading(player.ui, say("Job {1}", {job_number(selection.job)}));
     bool told = false;

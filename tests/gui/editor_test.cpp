@@ -147,7 +147,7 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::pass);
 
   user.search();
-  CHECK(is_on_screen("but a fault breaks them"));
+  CHECK(is_on_screen("but a fault violates them"));
   user.photograph("5-search");
   user.press("load break 1");
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::fail);

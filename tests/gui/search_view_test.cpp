@@ -71,8 +71,8 @@ TEST_CASE("a pass shows its margins, and the fault just beyond each of them repl
 TEST_CASE("a failure that only a timing shows is counted as such, and loads", "[player]") {
   Driver driver;
   const FinishedSearch& found = search_in(driver, {.keys_kept_for = "1 min"});
-  CHECK(failure_summary(found.result).starts_with("A single fault breaks a goal in "));
-  CHECK(star_summary(found.result).starts_with("A fault breaks a goal if its timing is unlucky."));
+  CHECK(failure_summary(found.result).starts_with("A single fault violates a goal in "));
+  CHECK(star_summary(found.result).starts_with("A fault violates a goal if its timing is unlucky."));
   CHECK_FALSE(driver.sees("holds"));
   driver.click("load break 1");
   CHECK_FALSE(passes_its_run(driver));

@@ -72,7 +72,7 @@ void check_result(Driver& driver) {
        {lesson.at_work->term, lesson.at_work->meaning, lesson.idea, lesson.debrief.where})
     check_shows(screen, say(words));
   for (const std::string& line : lesson.at_work->snippet) check_shows(screen, line);
-  check_shows(screen, driver.player.stage.why().sentence);
+  for (const Telling& told : driver.player.stage.why()) check_shows(screen, told.sentence);
   const Widget card = widget_named(driver, "concept card"), result = widget_named(driver, "result");
   const float bar = widget_named(driver, "next").from.y;
   CHECK(card.to.y < bar);

@@ -30,15 +30,11 @@ std::optional<Variant> with_handler(const Level& level, const Variant& board, co
   return read.scenario ? std::optional(std::move(read.scenario->variants.front())) : std::nullopt;
 }
 
-Scene end_of(const BoardRun& run) {
-  Scene scene(run.playback.board());
-  for (const Entry& entry : run.playback.trace()) scene.take(entry);
-  return scene;
-}
-
 std::string why(const Variant& variant) {
-  const BoardRun run(variant, 1);
-  return tell_why(run, end_of(run)).sentence;
+  std::string all;
+  for (const Telling& told : tell_why(BoardRun(variant, 1)))
+    all.append(all.empty() ? "" : "\n") += told.sentence;
+  return all;
 }
 
 std::string why(std::string_view name, const std::string& handler) {
@@ -80,9 +76,6 @@ class Witness {
            (write == nullptr || write->detail != money_of(run_.playback.board())) && charges().size() == 1 &&
            !is_same_delivery(charges()[0]);
   }
-  [[nodiscard]] bool lacks_an_effect() const {
-    return all("applied").size() < run_.playback.board().effects_of(at.job).size();
-  }
 
  private:
   const BoardRun& run_;
@@ -91,17 +84,14 @@ class Witness {
   const Entry& at;
 };
 
-// What a debrief can say, what the trace must then show, and which goals such a cause can explain.
+// What the debrief of a passing run can say, and what the trace must then show.
 struct Claim {
   const char* phrase;
   bool (*is_true)(const Witness&);
-  std::set<std::string_view> explains{};  // empty: the run meets its goals
 };
 
 const std::vector<Claim>& claims() {
   using W = const Witness&;
-  const std::set<std::string_view> twice{"duplicates", "jobs_charged_twice"};
-  const std::set<std::string_view> lost{"lost_writes", "applied", "effects", "half_done", "dead_lettered"};
   static const std::vector<Claim> all{
       {"found its ID and skipped the charge",
        [](W w) { return (w.is("suppressed") || w.is("found_completed")) && w.never_tried_to_charge(); }},
@@ -120,36 +110,18 @@ const std::vector<Claim>& claims() {
       {"conditional write skipped", [](W w) { return w.is("kept_newer"); }},
       {"where you can inspect it",
        [](W w) { return w.all("dead_lettered").size() > w.all("redriven").size(); }},
-      {"nothing stopped it",
-       [](W w) { return w.charges().size() > 1 && w.charges()[0] < w.in_delivery("attempt_started"); },
-       twice},
-      {"A race condition",
-       [](W w) { return w.charges().size() > 1 && w.charges()[0] > w.in_delivery("attempt_started"); },
-       twice},
-      {"within one delivery",
-       [](W w) { return w.charges().size() > 1 && w.is_same_delivery(w.charges()[0]); }, twice},
-      {"ran out before its charge",
-       [](W w) { return w.is("lease_ended") && w.charges().size() > 1 && w.charges()[0] > &w.at; }, twice},
-      {"the same thing was done twice", [](W w) { return w.is("applied_again"); }, twice},
-      {"was recorded, so",
-       [](W w) { return (w.is("suppressed") || w.is("found_completed")) && w.lacks_an_effect(); }, lost},
-      {"was still claimed", [](W w) { return w.is("claim_busy") && w.lacks_an_effect(); }, lost},
-      {"was acknowledged before",
-       [](W w) { return w.is("settled") && w.in_delivery("suppressed") == nullptr && w.lacks_an_effect(); },
-       lost},
-      {"failed, and went to", [](W w) { return w.is("dead_lettered"); }, lost},
-      {"was thrown away", [](W w) { return w.is("dropped"); }, lost},
-      {"overwrote it", [](W w) { return w.is("overwrote"); }, {"stale"}},
   };
   return all;
 }
 
+// The causes of a failing run are those of `ackboard explain`; see same_as_command_test.cpp.
 void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::string>& seen) {
   const BoardRun run(variant, seed);
-  const Telling told = tell_why(run, end_of(run));
-  const RunReport& report = run.playback.report();
+  const std::vector<Telling> why = tell_why(run);
+  if (is_incorrect(run)) CHECK_FALSE(why.empty());
+  if (!run.playback.report().met || why.empty()) return;
+  const Telling& told = why.front();
   INFO(told.sentence);
-  if (is_incorrect(run)) CHECK_FALSE(told.sentence.empty());
   bool is_checked = false;
   for (const Claim& claim : claims()) {
     if (!contains(told.sentence, claim.phrase)) continue;
@@ -161,28 +133,35 @@ void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::str
     std::smatch named;
     REQUIRE(std::regex_search(told.sentence, named, number));
     CHECK(named.str() == std::to_string(job_number(witness.at.job)));
-    const bool explains = std::any_of(report.goals.begin(), report.goals.end(), [&](const GoalResult& goal) {
-      return !goal.met && claim.explains.contains(goal.goal.measure->name);
-    });
-    CHECK((claim.explains.empty() ? report.met : explains));
   }
-  // Any other sentence is the engine's own explanation of a missed goal, which has its own tests.
-  if (!is_checked && !told.sentence.empty()) CHECK_FALSE(run.missed.empty());
+  CHECK(is_checked);
 }
 
 }  // namespace
 
 TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
-  CHECK(why(level_named("delivered-twice").untouched) ==
-        "Payment 4 came again after Dan had paid, and nothing stopped it.");
-  CHECK(why("delivered-twice", R"(["effect", "effect", "ack"])") ==
-        "The worker charged Ana twice within one delivery of payment 1.");
+  CHECK(
+      why(level_named("delivered-twice").untouched)
+          .starts_with("Payment 4 was applied at 4.004 s and again at 5.011 s: its acknowledgment was lost"));
   CHECK(why("delivered-twice", R"(["record", "effect", "check", "ack"])") ==
         "When payment 4 came again, the step “record” found its ID and skipped the charge.");
-  CHECK(why(level_named("two-hands").untouched).starts_with("A race condition"));
-  CHECK(why(level_named("slow-hands").untouched).starts_with("The visibility timeout of payment 1 ran out"));
-  CHECK(why(level_named("the-out-tray").untouched).ends_with("But Cleo had no parcel yet."));
+  CHECK(why(level_named("two-hands").untouched)
+            .ends_with("the first attempt had not recorded it yet. The same happened to 6 other customers."));
+  CHECK(contains(why(level_named("the-out-tray").untouched), "its effect `parcel` is lost"));
   CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease expired"));
+  CHECK(contains(why(level_named("the-older-event-wins").untouched), "the older event 2 overwrote it"));
+  CHECK(contains(why(level_named("the-function-times-out").untouched), "reached its timeout of 3 s"));
+}
+
+TEST_CASE("the debrief of undelivered webhooks names the outage and the lost response", "[player][stage]") {
+  const Level& level = level_named("nobody-retries");
+  CHECK(tell_outcome(BoardRun(level.untouched, level.seed)).headline == "The sender gave up on 4 webhooks.");
+  CHECK(
+      why(level.untouched) ==
+      "Payment 3 was dead-lettered at 20.001 s after its only attempt: worker had crashed at 15 s and was "
+      "unreachable at 20.001 s. The same happened to 2 other customers.\n"
+      "Payment 7 was dead-lettered at 70 s after its only attempt: its 2xx response was lost at 60.001 s, so "
+      "the sender timed out at 70 s, though it had been charged at 60.151 s.");
 }
 
 TEST_CASE("a record that follows the call is not credited with stopping the charge", "[player][stage]") {
@@ -198,11 +177,11 @@ TEST_CASE("payments that a poison message takes along are explained too", "[play
   const Level& level = level_named("poison");
   const auto answer = std::find_if(level.answers.begin(), level.answers.end(),
                                    [](const Variant& each) { return each.name == "tries-and-queue"; });
-  CHECK(why(*answer).starts_with("Payment 3 failed"));
-  CHECK(why(*answer).ends_with("prefetch buffer of a failing worker: 4, 5."));
+  CHECK(why(*answer).starts_with("Payment 3 was dead-lettered"));
+  CHECK(contains(why(*answer), "on payment 3, with this one in its buffer"));
 }
 
-TEST_CASE("the cause that a debrief states is the cause in the trace", "[player][stage]") {
+TEST_CASE("the protection that a debrief credits is at work in the trace", "[player][stage]") {
   std::set<std::string> seen;
   for (const LevelFile& file : level_files()) {
     const Level& level = level_named(file.name);
@@ -226,13 +205,13 @@ TEST_CASE("the cause that a debrief states is the cause in the trace", "[player]
     if (const auto board = with_handler(level, level.solution, handler))
       check_debrief(*board, level.seed, seen);
   } while (std::next_permutation(steps.begin(), steps.end()));
-  CHECK(seen.size() >= 15);
+  CHECK(seen.size() >= 9);
 }
 
 TEST_CASE("counts leave out the second consumer, which the player does not build", "[player][stage]") {
   const Level& level = level_named("the-out-tray");
   const BoardRun run(level.solution, level.seed);
-  CHECK(tell_outcome(run, end_of(run)).sentence == "Payment 3 was delivered again, and did no harm.");
+  CHECK(tell_outcome(run).sentence == "Payment 3 was delivered again, and did no harm.");
   CHECK(fixed_steps(level) == 5);
   CHECK(par_words(level_named("delivered-twice")) == "at most 3 steps");
   CHECK(tell_reach(level_named("slow-hands").solution.board).empty());

@@ -245,9 +245,12 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
     link = await page.evaluate(() => navigator.clipboard.readText());
     await page.waitForURL(link);  // so a reload keeps the board too
     saved = await save(player);
+    // The board has the loaded fault, which both searches leave out.
+    const searched = spawnSync(program, ['search', '-', '--faults', '1', '--threads', '1', '--format', 'json'], {input: saved});
+    assert.equal(searched.status, 0);
+    await player.reads(new RegExp(`all\\s+${JSON.parse(searched.stdout).variants[0].depths[1].schedules}\\b`));
   });
   assert.deepEqual(Object.keys(JSON.parse(saved).board), ['users', 'broker', 'worker', 'database', 'payment_provider', 'mail']);
-  assert.equal(spawnSync(program, ['search', '-', '--faults', '1', '--threads', '1'], {input: saved}).status, 0);
   await play(new URL(link).hash, {}, async player => {
     await player.reads(/mail/i);
     assert.equal(await save(player), saved);
