@@ -23,13 +23,22 @@ const std::vector<Level>& levels() {
   return all;
 }
 
+// The dealer takes the names in a value, such as the target of a step, from a draft.
+BoardDraft parts_of(const Level& level) {
+  std::vector<Problem> problems;
+  const Variant start = variant_with(level, {}, problems).value();
+  BoardDraft draft;
+  for (const Part& part : start.board.parts) draft.parts.push_back({part.drafted, part.kind, part.params});
+  return draft;
+}
+
 // Values that the rules allow, mostly.
-Changes some_changes(Dealer& dealer, const Level& level) {
+Changes some_changes(Dealer& dealer, const Level& level, const BoardDraft& draft) {
   Changes changes;
   for (std::size_t rule = 0; rule < level.lesson.may_change.size(); ++rule) {
     const ChangeRule& allowed = level.lesson.may_change[rule];
     for (int tries = 0; tries < 8; ++tries) {
-      Value value = allowed.one_of.empty() ? dealer.value(*allowed.spec, {})
+      Value value = allowed.one_of.empty() ? dealer.value(*allowed.spec, draft)
                                            : allowed.one_of[dealer.below(allowed.one_of.size())];
       if (!refusal(allowed, value).empty() && !dealer.rarely(50)) continue;
       changes.push_back({rule, canonical(std::move(value))});
@@ -55,7 +64,8 @@ std::string spoiled(Dealer& dealer, const std::string& code) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   Dealer dealer(data, size);
   const Level& level = levels()[dealer.below(levels().size())];
-  Changes changes = some_changes(dealer, level);
+  const BoardDraft draft = parts_of(level);
+  Changes changes = some_changes(dealer, level, draft);
   std::vector<Problem> problems;
   const std::optional<Variant> board = variant_with(level, changes, problems);
   if (board) changes = changes_between(level, board->board);
