@@ -14,6 +14,8 @@ if(NOT ACKBOARD_FAST_BUILD OR EMSCRIPTEN)
 endif()
 if(NOT ACKBOARD_OPTIMIZE_ALL)
   add_compile_options(-Og)
+  # To keep the first build short, g++ collects no garbage below 1 GiB. That saves 7% and does not change the code.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 endif()
 
 # Gives a target the project's include path, warnings and unity batches. The files of a batch are one translation unit,
