@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/console.hpp"
+#include "cli/gate.hpp"
 #include "io/scenario/scenario.hpp"
 #include "verdict/exit_status.hpp"
 
@@ -46,5 +47,12 @@ CLI::Validator not_empty(const std::string& sentence);
 // --variant, --seed and --set, of commands that read a scenario and then run it. `options` must outlive the
 // parsing.
 void add_read_options(CLI::App& app, ReadOptions& options, const std::string& variant_help);
+
+// Adds --report, --baseline, --fail-on and --quiet. `arguments` must outlive the parsing.
+void add_gate_options(CLI::App& app, GateArguments& arguments);
+
+// --report alone, with these of report_formats().
+void add_report_option(CLI::App& app, std::vector<ReportTarget>& targets,
+                       const std::vector<std::string_view>& formats);
 
 }  // namespace ackboard

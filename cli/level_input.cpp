@@ -5,7 +5,6 @@
 #include <system_error>
 #include <utility>
 
-#include "cli/command.hpp"
 #include "cli/input.hpp"
 #include "io/text/quoted_text.hpp"
 #include "levels/level/board_code.hpp"
@@ -13,12 +12,6 @@
 #include "levels/level/retired.hpp"
 
 namespace ackboard {
-
-CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& help) {
-  return app.add_option("--level", level, help)
-      ->type_name("NAME|NUMBER")
-      ->check(not_empty("it names no level"));
-}
 
 std::vector<Level> chosen_levels(const std::string& level, Format format, Console& console) {
   std::vector<Level> levels = levels_known_as(level);

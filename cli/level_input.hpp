@@ -1,7 +1,6 @@
 // The level and the board that a command was asked for, and what is said if there is none.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -12,9 +11,6 @@
 #include "levels/level/level.hpp"
 
 namespace ackboard {
-
-// --level NAME|NUMBER. `level` must outlive the parsing.
-CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& help);
 
 // The levels that `level` may mean, as levels_known_as() gives them. Reports an error if there is none.
 std::vector<Level> chosen_levels(const std::string& level, Format format, Console& console);

@@ -25,6 +25,13 @@
 namespace ackboard {
 namespace {
 
+// --level NAME|NUMBER. `level` must outlive the parsing.
+CLI::Option* add_level(CLI::App& app, std::string& level, const std::string& help) {
+  return app.add_option("--level", level, help)
+      ->type_name("NAME|NUMBER")
+      ->check(not_empty("it names no level"));
+}
+
 // ---- list ----
 
 CommandAction declare_levels_list(CLI::App& app) {

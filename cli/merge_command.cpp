@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/gate_options.hpp"
 #include "cli/search_command.hpp"
 #include "cli/sweep_command.hpp"
 #include "io/files/whole_file.hpp"

@@ -6,7 +6,6 @@
 
 #include "cli/command.hpp"
 #include "cli/gate.hpp"
-#include "cli/gate_options.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/run_text.hpp"

@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "cli/gate_options.hpp"
 #include "cli/input.hpp"
 #include "cli/search_progress.hpp"
 #include "io/text/spelling.hpp"
@@ -97,13 +96,6 @@ void add_budget_option(CLI::App& app, std::optional<Duration>& budget) {
          "--budget", [&budget](const std::string& text) { budget = read_duration("--budget", text); },
          "Stop after this much real time, such as 30s")
       ->type_name("TIME");
-}
-
-SearchPolicy SearchArguments::search_settings() const {
-  SearchPolicy all = settings;
-  all.takes_all_variants = !read.variants.empty();
-  all.needs_all_pairs = baseline.has_value();
-  return all;
 }
 
 namespace {

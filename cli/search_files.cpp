@@ -1,4 +1,6 @@
 // `ackboard search` as a CI check: searches each file, prints its result, and adds it to the reports.
+#include "cli/search_files.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <memory>
@@ -10,7 +12,6 @@
 
 #include "cli/file_conflicts.hpp"
 #include "cli/gate.hpp"
-#include "cli/search_command.hpp"
 #include "cli/search_progress.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -156,6 +157,13 @@ class SearchCheck {
 
 ExitStatus search_files(const SearchArguments& arguments, Console& console) {
   return SearchCheck(arguments, console).run();
+}
+
+SearchPolicy SearchArguments::search_settings() const {
+  SearchPolicy all = settings;
+  all.takes_all_variants = !read.variants.empty();
+  all.needs_all_pairs = baseline.has_value();
+  return all;
 }
 
 }  // namespace ackboard

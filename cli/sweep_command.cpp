@@ -6,7 +6,6 @@
 
 #include "cli/command.hpp"
 #include "cli/file_conflicts.hpp"
-#include "cli/gate_options.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "report/ci/ci_reports.hpp"

@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <span>
@@ -26,3 +27,5 @@
 #include "sim/parts/consumer.hpp"
 #include "sim/search/search.hpp"
 #include "sim/simulation.hpp"
+
+static_assert(sizeof(nlohmann::ordered_json) > 0);  // instantiates the class once for all units

@@ -90,5 +90,5 @@ endfunction()
 add_library(ackboard_headers INTERFACE)
 target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}" "${RANDOM123_INCLUDE_DIR}")
 target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)  # the engine uses none of Random123's SSE types
-target_link_libraries(ackboard_headers INTERFACE Threads::Threads)
+target_link_libraries(ackboard_headers INTERFACE Threads::Threads nlohmann_json::nlohmann_json)
 ackboard_precompile(ackboard_precompiled cmake/precompiled.hpp)

@@ -1,7 +1,6 @@
 #include "io/document/document.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <numeric>
 #include <utility>
 
@@ -9,6 +8,7 @@
 #include "io/document/strict_json.hpp"
 #include "io/document/syntax.hpp"
 #include "io/document/yaml.hpp"
+#include "io/json/json.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/quoted_text.hpp"
 
@@ -126,13 +126,13 @@ class DocumentBuilder {
   bool number_unsigned(std::uint64_t) { return add_number(); }
   bool number_float(double, const std::string&) { return add_number(); }
   bool string(std::string& value);
-  bool binary(nlohmann::json::binary_t&) { return false; }  // never in a text
+  bool binary(Json::binary_t&) { return false; }  // never in a text
   bool start_object(std::size_t) { return open(Node::Kind::object); }
   bool end_object() { return close(); }
   bool start_array(std::size_t) { return open(Node::Kind::array); }
   bool end_array() { return close(); }
   bool key(std::string& name);
-  bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&);
+  bool parse_error(std::size_t, const std::string&, const Json::exception&);
 
  private:
   Node& add(Node::Kind kind);
@@ -228,7 +228,7 @@ bool DocumentBuilder::close() {
   return true;
 }
 
-bool DocumentBuilder::parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) {
+bool DocumentBuilder::parse_error(std::size_t, const std::string&, const Json::exception&) {
   SyntaxFault fault = explain_syntax(cursor_, last_, open_.empty() ? nullptr : open_.back());
   if (last_string_ && cursor_.behind() == '"' && fault.place == cursor_.place())
     fault = curly_closing_quote(*last_string_).value_or(fault);
@@ -273,7 +273,7 @@ ParsedDocument build_document(std::string_view text) {
   const std::string small = with_small_numbers(strict_json(text));
   constexpr bool strict = true;
   constexpr bool ignore_comments = true;
-  nlohmann::json::sax_parse(small, &builder, nlohmann::json::input_format_t::json, strict, ignore_comments);
+  Json::sax_parse(small, &builder, Json::input_format_t::json, strict, ignore_comments);
   return builder.take();
 }
 
@@ -341,9 +341,7 @@ namespace {
 constexpr std::size_t kColumns = 100;
 constexpr std::size_t kIndent = 2;
 
-std::string quoted(const std::string& text) {
-  return escaped_json(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-}
+std::string quoted(const std::string& text) { return escaped_json(json_line(text)); }
 
 std::string line_text(const Node& node);
 

@@ -13,6 +13,14 @@ std::string json_text(const Json& document) {
   return escaped_json(document.dump(2, ' ', false, Json::error_handler_t::replace)) + "\n";
 }
 
+std::string json_line(const Json& document, bool only_ascii) {
+  return document.dump(-1, ' ', only_ascii, Json::error_handler_t::replace);
+}
+
+Json parsed_json(std::string_view text, bool allows_comments) {
+  return Json::parse(text, nullptr, false, allows_comments);
+}
+
 void write_json(std::ostream& out, const Json& document) { out << json_text(document); }
 
 void write_json_of_files(std::ostream& out, const std::vector<Json>& documents, std::size_t files) {
@@ -68,7 +76,7 @@ Json json_of(const Node& node) {
       return node.boolean;
     case Node::Kind::integer:
     case Node::Kind::decimal:
-      return Json::parse(node.text);  // the digits are exact where `integer` and `decimal` are not
+      return parsed_json(node.text);  // the digits are exact where `integer` and `decimal` are not
     case Node::Kind::string:
       return node.text;
     case Node::Kind::array:

@@ -31,6 +31,11 @@ void write_json(std::ostream& out, const Json& document);
 
 std::string json_text(const Json& document);
 
+// Use these two instead of Json::dump() and Json::parse(), which take seconds to compile in each unit.
+// The line has no line break at its end. The result of parsing is_discarded() if the text is not JSON.
+std::string json_line(const Json& document, bool only_ascii = false);
+Json parsed_json(std::string_view text, bool allows_comments = false);
+
 // One file gives a document, several an array of them.
 void write_json_of_files(std::ostream& out, const std::vector<Json>& documents, std::size_t files);
 

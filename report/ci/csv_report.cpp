@@ -18,7 +18,7 @@ std::string row(std::initializer_list<std::string> fields) {
   return text + "\n";
 }
 
-std::string csv_number(const Json& number) { return number.is_null() ? "" : number.dump(); }
+std::string csv_number(const Json& number) { return number.is_null() ? "" : json_line(number); }
 
 std::string measure_row(const FileFindings& file, const Subject& variant, const MeasureResult& result) {
   const auto& goals = variant.goals;
@@ -53,8 +53,8 @@ std::string search_rows(const FileFindings& file, const Subject& variant) {
                  check == variant.checks.end() ? "" : csv_field(counterexample_of(*check))});
   }
   for (const ExplainedMargin& margin : variant.margins) {
-    text += row({start, csv_field(margin_name(margin)), duration_json(margin.safe_up_to).dump(), "s", "", "",
-                 csv_field(margin_sentence(margin))});
+    text += row({start, csv_field(margin_name(margin)), json_line(duration_json(margin.safe_up_to)), "s", "",
+                 "", csv_field(margin_sentence(margin))});
   }
   return text;
 }
@@ -72,7 +72,7 @@ std::string search_csv(const Findings& report) {
 }
 
 std::string csv_interval(const std::optional<RateInterval>& interval) {
-  return interval ? "," + Json(interval->low).dump() + "," + Json(interval->high).dump() : ",,";
+  return interval ? "," + json_line(interval->low) + "," + json_line(interval->high) : ",,";
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ std::string headline_html(std::string_view text) {
 
 std::string html_json(const Json& document) {
   std::string html;
-  for (const char byte : escaped_json(document.dump(-1, ' ', false, Json::error_handler_t::replace))) {
+  for (const char byte : escaped_json(json_line(document))) {
     if (byte == '<') {
       html += "\\u003c";  // outside of strings JSON has none
     } else {

@@ -188,7 +188,7 @@ std::string picker_html(const Boards& boards) {
 
 Json clock_json(const StoryClock& clock, const std::vector<Step>& steps) {
   Json json = {{"length", clock.length()}, {"corners", Json::array()}, {"steps", Json::array()}};
-  const auto rounded = [](double number) { return Json::parse(short_number(number)); };
+  const auto rounded = [](double number) { return parsed_json(short_number(number)); };
   for (const auto& [page, simulated] : clock.corners()) json["corners"].push_back({rounded(page), simulated});
   json["length"] = rounded(clock.length());
   for (const Step& step : steps) json["steps"].push_back({rounded(step.at), rounded(step.shows)});

@@ -128,7 +128,7 @@ std::string description_of(const CatalogParam& param) {
 Json default_json(const ParamSpec& spec) {
   const std::string text = value_text(spec, spec.standard);
   const bool may_be_number = spec.type != ParamType::choice && spec.type != ParamType::name;
-  Json json = may_be_number ? Json::parse(text, nullptr, false) : Json(text);
+  Json json = may_be_number ? parsed_json(text) : Json(text);
   return json.is_discarded() ? Json(text) : json;
 }
 

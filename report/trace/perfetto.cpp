@@ -57,8 +57,7 @@ class EventWriter {
   static double microseconds(Time at) { return static_cast<double>(at.time_since_epoch().count()) / 1e3; }
 
   void add(const Json& event) {
-    out_ << (is_first_ ? "\n" : ",\n")
-         << escaped_json(event.dump(-1, ' ', false, Json::error_handler_t::replace));
+    out_ << (is_first_ ? "\n" : ",\n") << escaped_json(json_line(event));
     is_first_ = false;
   }
 

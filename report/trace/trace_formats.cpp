@@ -51,7 +51,7 @@ void write_jsonl(const Recording& recording, JobId job, std::ostream& out) {
     if (job != kNoJob && entry.job != job) continue;
     Json json = entry_json(recording.board(), entry, EntryId{at + 1});
     json["cause"] = entry.cause == kNoEntry ? Json() : Json(static_cast<std::uint32_t>(entry.cause));
-    out << escaped_json(json.dump(-1, ' ', false, Json::error_handler_t::replace)) << "\n";
+    out << escaped_json(json_line(json)) << "\n";
   }
 }
 

@@ -36,8 +36,8 @@ std::string value_words(const MeasureKind& measure, const Json& value) {
 std::string change_words(const MeasureKind& measure, const Json& before, const Json& now) {
   std::string old_text = value_words(measure, before), new_text = value_words(measure, now);
   if (old_text == new_text) {  // they differ in what tables leave out
-    old_text = before.dump();
-    new_text = now.dump();
+    old_text = json_line(before);
+    new_text = json_line(now);
   }
   return std::string(measure.label) + " " + old_text + ", now " + new_text;
 }
@@ -192,7 +192,7 @@ class Comparing {
       regress(check, check.fault_count ? "the baseline has no counterexample for this goal"
                                        : "the baseline met the goal with " + value_words(measure, old_value));
     } else if (size.is_number() && old_size.is_number() && size < old_size) {
-      regress(check, "the baseline needed " + old_size.dump() + " faults" + " for that");
+      regress(check, "the baseline needed " + json_line(old_size) + " faults" + " for that");
     } else if (size == old_size &&
                is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));
@@ -257,7 +257,7 @@ Baseline read_baseline(const std::string& file, std::string_view command) {
     baseline.fault = "the baseline " + in_quotes(file) + " cannot be read";
     return baseline;
   }
-  baseline.report = Json::parse(strict_json(as_utf8(*text)), nullptr, false, true);
+  baseline.report = parsed_json(strict_json(as_utf8(*text)), true);
   const Json& report = baseline.report;
   const std::string wanted = "`ackboard " + std::string(command) + "`";
   if (has_text(report, "engine") && report.value("schema_version", Json()) != kSchemaVersion) {

@@ -148,7 +148,8 @@ std::vector<std::string> how_search_is_weaker(const Json& before, const SearchOp
   std::vector<std::string> weaker;
   const Json &old_faults = member_of(before, "faults"), faults = now.most_faults;
   if (faults < old_faults)
-    weaker.push_back("the search was weakened from --faults " + old_faults.dump() + " to " + faults.dump());
+    weaker.push_back("the search was weakened from --faults " + json_line(old_faults) + " to " +
+                     json_line(faults));
   const std::vector<std::string> untried = dropped_kinds(member_of(before, "kinds"), now.kinds);
   if (!untried.empty()) weaker.push_back("the search no longer tries " + listed(untried));
   std::vector<std::string> uncombined = dropped_kinds(member_of(before, "kinds_together"), now.kinds_of(2));

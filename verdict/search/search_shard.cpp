@@ -93,7 +93,7 @@ std::string part_text(const SearchRequest& request, const ScenarioSearch& search
                      {"parts", parts.parts},
                      {"search", arguments_json(request)},
                      {"variants", std::move(variants)}};
-  const std::string all = head.dump(-1, ' ', true, Json::error_handler_t::replace) + "\n" + states;
+  const std::string all = json_line(head, true) + "\n" + states;
   return all + std::string(kEnd) + hash_of_text(all) + "\n";
 }
 
@@ -101,7 +101,7 @@ void read_part_file(std::string_view text, PartFile& parts) {
   const std::size_t end = text.rfind(kEnd);
   const bool is_whole = end != std::string_view::npos && text.ends_with('\n') &&
                         text.substr(end + kEnd.size()) == hash_of_text(text.substr(0, end)) + "\n";
-  Json head = Json::parse(text.substr(0, std::min(text.find('\n'), text.size())), nullptr, false);
+  Json head = parsed_json(text.substr(0, std::min(text.find('\n'), text.size())));
   if (!head.is_object() || !head.contains("ackboard_search_part")) {
     parts.fault = "is not a shard file; ackboard search --shard writes one";
   } else if (!is_whole) {

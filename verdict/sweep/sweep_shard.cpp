@@ -123,8 +123,7 @@ Json sweep_row_json(const SweepRow& row) {
 std::string sweep_shard_text(const SweepPlan& plan, const SweepRows& rows) {
   Json list = Json::array();
   for (const std::optional<SweepRow>& row : rows) list.push_back(row ? sweep_row_json(*row) : Json());
-  const std::string line = Json{{"sweep_shard", plan_json(plan)}, {"rows", std::move(list)}}.dump(
-      -1, ' ', true, Json::error_handler_t::replace);
+  const std::string line = json_line(Json{{"sweep_shard", plan_json(plan)}, {"rows", std::move(list)}}, true);
   return line + '\n' + shard_checksum(line) + '\n';
 }
 
@@ -135,7 +134,7 @@ std::string read_sweep_shard(std::string_view text, SweepPlan& plan, SweepRows& 
   const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
   if (text.find(shard_checksum(line), line.size()) == std::string_view::npos)
     return "is incomplete or damaged; run that shard again";
-  const Json shard = Json::parse(line);
+  const Json shard = parsed_json(line);
   const Json &its_plan = shard.at("sweep_shard"), &its_rows = shard.at("rows");
   if (its_plan.at("engine") != kEngine) return "comes from another version of Ackboard";
   if (rows.empty()) {
