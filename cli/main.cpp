@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/command_line.hpp"
+#include "cli/commands/command_line.hpp"
 #include "cli/log_guard.hpp"
 
 int main(int count, char** words) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/command_line.hpp"
+#include "cli/commands/command_line.hpp"
 #include "tests/support/source_files.hpp"
 
 namespace ackboard::testing {

@@ -3,7 +3,7 @@
 #include <memory>
 #include <ostream>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/json/json.hpp"
 #include "io/scenario/open_values.hpp"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/command.hpp"
-#include "cli/search_command.hpp"
-#include "cli/sweep_command.hpp"
+#include "cli/commands/command.hpp"
+#include "cli/commands/search_command.hpp"
+#include "cli/commands/sweep_command.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
 #include "verdict/search/search_shard.hpp"

@@ -1,5 +1,5 @@
 // ackboard search: every fault, every pair of faults, and what they break.
-#include "cli/search_command.hpp"
+#include "cli/commands/search_command.hpp"
 
 #include <algorithm>
 #include <CLI/CLI.hpp>
@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/search_progress.hpp"
 #include "io/text/spelling.hpp"

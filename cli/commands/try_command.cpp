@@ -10,7 +10,7 @@
 #include <set>
 #include <stdexcept>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"

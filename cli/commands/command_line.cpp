@@ -1,4 +1,4 @@
-#include "cli/command_line.hpp"
+#include "cli/commands/command_line.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/json/json.hpp"
 #include "io/text/nearest.hpp"

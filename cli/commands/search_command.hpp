@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/search_files.hpp"
 
 namespace ackboard {

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <string>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "io/scenario/open_values.hpp"

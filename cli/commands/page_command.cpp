@@ -6,7 +6,7 @@
 #include <string>
 #include <system_error>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "cli/site.hpp"

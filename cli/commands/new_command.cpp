@@ -10,7 +10,7 @@
 #include <system_error>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/embedded.hpp"

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <system_error>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/whole_file.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/gate.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"

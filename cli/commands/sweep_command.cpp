@@ -1,10 +1,10 @@
 // ackboard sweep: runs a scenario for each combination of parameter values.
-#include "cli/sweep_command.hpp"
+#include "cli/commands/sweep_command.hpp"
 
 #include <algorithm>
 #include <memory>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"

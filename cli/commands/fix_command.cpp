@@ -3,10 +3,10 @@
 #include <memory>
 #include <utility>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
+#include "cli/commands/search_command.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
-#include "cli/search_command.hpp"
 #include "io/files/whole_file.hpp"
 #include "report/json/fix_json.hpp"
 #include "report/text/fix_text.hpp"

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <string>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/json/json.hpp"
 #include "io/text/layout.hpp"

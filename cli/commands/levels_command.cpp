@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/level_input.hpp"
 #include "cli/progress.hpp"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/command.hpp"
+#include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "explain/playback/recording.hpp"
 #include "explain/story/moments.hpp"
