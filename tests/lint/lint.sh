@@ -25,7 +25,7 @@ check() {
 # Files with the same name here are read as one unit, so their private names must differ.
 unit_of() {
   case $1 in
-    cli/try_* | report/trial/*) echo trials ;;
+    cli/try_* | cli/commands/try_* | report/trial/*) echo trials ;;
     tests/package/*) tr / - <<<"$1" ;; # each has a main()
     tests/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     *) echo "${1%%/*}" ;;
