@@ -99,7 +99,8 @@ WatchedWork::WatchedWork(const Console& console, Context context, Text text)
   context_.on_progress = [this](const WorkDone& work) {
     const std::lock_guard lock(mutex_);
     // Threads may report out of order, and the line never goes back.
-    if (work.step != work_.step || work.done > work_.done || work_.done == 0) work_ = work;
+    if (work.step != work_.step || work.stage != nullptr || work.done > work_.done || work_.done == 0)
+      work_ = work;
   };
 }
 

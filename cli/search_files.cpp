@@ -162,7 +162,8 @@ ExitStatus search_files(const SearchArguments& arguments, Console& console) {
 SearchPolicy SearchArguments::search_settings() const {
   SearchPolicy all = settings;
   all.takes_all_variants = !read.variants.empty();
-  all.needs_all_pairs = baseline.has_value();
+  // A report has a result for each goal, and may become a baseline.
+  all.needs_every_goal = baseline || !reports.empty();
   return all;
 }
 

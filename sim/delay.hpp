@@ -42,6 +42,7 @@ struct DrawKey {
   std::uint64_t job = 0;
   std::uint32_t attempt = 0;
   std::uint16_t use = 0;
+  friend bool operator==(const DrawKey&, const DrawKey&) = default;
 };
 
 // Returns a duration of that distribution, and adds the random numbers that it used to `draws`.

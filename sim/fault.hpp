@@ -101,6 +101,7 @@ struct Injection {
   // With Question::moment, the time of the fault; point.what is then its Signal, and point.after makes a
   // disconnect silent. With other questions, the fault hits every delivery of the job until this time.
   Time at = kNever;
+  friend bool operator==(const Injection&, const Injection&) = default;
 
   // A fault at a moment covers all replicas of its place if point.copy is kAllReplicas.
   static constexpr std::uint32_t kAllReplicas = 1;

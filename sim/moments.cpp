@@ -20,8 +20,8 @@ void Simulation::schedule_moments() {
   }
 }
 
-void Simulation::schedule_injected_moments() {
-  for (std::size_t at = 0; at < injections_.size(); ++at) {
+void Simulation::schedule_injected_moments(std::size_t first) {
+  for (std::size_t at = first; at < injections_.size(); ++at) {
     const Injection& injection = injections_[at];
     has_long_faults_ = has_long_faults_ || injection.amount > kLongFault;
     if (injection.point.question != Question::moment) continue;

@@ -87,6 +87,7 @@ void Simulation::reset(const RunOptions& options) {
 void Simulation::seed(std::uint64_t seed) {
   seed_ = seed;
   seeded_ = true;
+  std::fill(drawn_.begin(), drawn_.end(), Drawn{});
   for (std::size_t at = 0; at < board_.parts.size(); ++at) {
     const bool asks = board_.parts[at].role == Role::publisher;
     streams_[at] = Stream(seed, board_.parts[at].drafted_hash, asks ? Purpose::arrival : Purpose::handling);
@@ -94,6 +95,20 @@ void Simulation::seed(std::uint64_t seed) {
   for (std::size_t at = 0; at < board_.faults.size(); ++at) {
     fault_streams_[at] = Stream(seed, board_.faults[at].name_hash, Purpose::fault);
   }
+}
+
+Duration Simulation::draw_from(const Delay& delay, const Stream& stream, DrawKey key) {
+  if (drawn_.empty()) return draw_delay(delay, stream, key, state_.counters.draws);
+  // The address only chooses a row, so no result depends on it.
+  const std::uint64_t mixed =
+      reinterpret_cast<std::uintptr_t>(&delay) * 31 + key.job + key.attempt * 4099ULL + key.use * 521ULL;
+  Drawn& row = drawn_[(mixed * 0x9E3779B97F4A7C15U >> 54U) % kRememberedDraws];
+  if (row.delay != &delay || !(row.key == key)) {
+    row = {&delay, key};
+    row.value = draw_delay(delay, stream, key, row.draws);
+  }
+  state_.counters.draws += row.draws;
+  return row.value;
 }
 
 const Tally& Simulation::run(const RunOptions& options) {

@@ -119,6 +119,7 @@ class Simulation {
     friend bool operator==(const StateHash&, const StateHash&) = default;
   };
   [[nodiscard]] StateHash state_hash() const { return hash_of(StateHasher::Kind::state, 0); }
+  [[nodiscard]] StateHash situation_hash() const { return hash_of(StateHasher::Kind::situation, 0); }
   // Of the state but for how late it is and what only counts: if it is the same at two moments, and nothing
   // was drawn between them, what happened between them happens again and again. Only of a board without
   // faults of its own and without `until`, after all injections were hit. Looks at the deliveries from
@@ -140,7 +141,9 @@ class Simulation {
   // Faults at exactly these points, besides those of the board, until reset(). The span must outlive the run.
   // Faults at a moment must be injected once. After the first event, call schedule_injected_moments() too.
   void inject(std::span<const Injection> injections);
-  void schedule_injected_moments();
+  void schedule_injected_moments(std::size_t first = 0);
+  // From now on, a latency that many runs share is computed once.
+  void remember_draws() { drawn_.resize(kRememberedDraws); }
   // Appends every point of these questions that the run comes to, until reset() or watch(nullptr).
   void watch(std::vector<FaultPoint>* points, Questions questions = kAllQuestions);
   // How many of the injections were hit since inject().
@@ -271,7 +274,7 @@ class Simulation {
     return stream.exponential(job, attempt, 0, state_.counters.draws);
   }
   [[nodiscard]] Duration draw(const Delay& delay, PartId part, DrawKey key) {
-    return draw_delay(delay, streams_[index(part)], key, state_.counters.draws);
+    return delay.is_fixed() ? delay.mean : draw_from(delay, streams_[index(part)], key);
   }
   [[nodiscard]] const Stream& stream(PartId part) const { return streams_[index(part)]; }
 
@@ -289,6 +292,7 @@ class Simulation {
  private:
   friend class StateHasher;
   [[nodiscard]] StateHash hash_of(StateHasher::Kind kind, std::size_t first_delivery) const;
+  Duration draw_from(const Delay& delay, const Stream& stream, DrawKey key);
   bool take_a_step();
   void handle(const Event& event) {
     if (event.signal < Signal::connected) {
@@ -389,6 +393,14 @@ class Simulation {
   std::vector<FaultPoint>* watched_ = nullptr;
   std::vector<Stream> streams_;  // by part: arrivals of users, handling of consumers
   std::vector<Stream> fault_streams_;
+  struct Drawn {
+    const Delay* delay = nullptr;  // each has one stream
+    DrawKey key;
+    Duration value{};
+    std::uint64_t draws = 0;
+  };
+  static constexpr std::size_t kRememberedDraws = 1024;
+  std::vector<Drawn> drawn_;
   std::uint64_t seed_ = 1;
   std::uint64_t event_limit_ = 0;
   Time deadline_ = kNever;  // what would happen then or later does not: the board's `until`

@@ -35,7 +35,8 @@ struct JobRow {
   bool told_failed = false;     // the same
   bool is_alike = false;        // its content is that of all others whose users say so
   void hash(StateHasher& to) const {
-    to.add_exact(first_published, place, attempts, publishes, stored, accepted, told_failed);
+    to.add_exact(first_published, place, to.history(attempts), to.history(publishes), stored, accepted,
+                 told_failed);
   }
 };
 static_assert(sizeof(JobRow) == 32);
@@ -118,7 +119,7 @@ struct MessageRow {
   std::uint32_t copy = 1;    // which stored publish of the job
   void hash(StateHasher& to) const {
     to.add(submission, state, queue, to.limits_tries(broker) ? deliveries - spared : 0U);
-    to.add_exact(place, deliveries, spared, since, renamed);
+    to.add_exact(place, to.history(deliveries), to.history(spared), since, renamed);
   }
 };
 static_assert(sizeof(MessageRow) == 56);
@@ -162,7 +163,7 @@ struct DeliveryRow {
     if (to.has_tag_keys()) to.add_exact(is_live() ? tag : 0U);
     if (!is_live()) return;
     to.add_delivery(*this);
-    to.add(link, session, broker_side, client_side, is_delayed);
+    to.add(link, to.history(session), broker_side, client_side, is_delayed);
     to.add_exact(lease_end, in_batch);
     if (received != kStart) to.add(received);
     if (client_side == ClientSide::buffered) to.add_delivery(next_buffered);
@@ -241,7 +242,7 @@ struct AttemptRow {  // one for each worker
     if (!is_active()) return to.add(phase);
     to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect);
     to.add_delivery(delivery);
-    to.add_exact(started, number, failure);
+    to.add_exact(started, to.history(number), failure);
     if (!to.is_exact()) return;
     to.add_call(call);
     to.add_batch(batch);
@@ -329,7 +330,7 @@ struct CallRow {  // a request to a database or a called part; it outlives the a
   void hash(StateHasher& to) const {
     to.add(attempt, step, request, rolls_back);
     to.add_delivery(delivery);
-    to.add_exact(session, takes);
+    to.add_exact(to.history(session), to.history(takes));
   }
 };
 static_assert(sizeof(CallRow) == 40);
@@ -351,7 +352,7 @@ struct LinkRow {  // the connection of a link, as each end knows it
   bool loses_all = false;
   Time to_client{}, to_server{};  // nothing arrives earlier: one connection keeps the order
   void hash(StateHasher& to) const {
-    to.add(client_session, server_session, client_up, server_up, outstanding);
+    to.add(to.history(client_session), client_session - server_session, client_up, server_up, outstanding);
     to.add_exact(cuts, loses_all, to.has_tag_keys() ? tags : 0U, outstanding == 0 ? kStart : ticks_from);
     if (to.counts_heartbeats()) to.add_exact(connected_at);
     for (const Time until : {silent_until, to_client, to_server}) to.add_exact(std::max(until, to.now()));
@@ -367,7 +368,7 @@ struct PartRow {
   std::uint32_t record_rows = 0;  // in its deduplication table
   Time frozen_until{};
   void hash(StateHasher& to) const {
-    to.add(up, crashes, sent, std::max(frozen_until, to.now()));
+    to.add(up, to.history(crashes), sent, std::max(frozen_until, to.now()));
     to.add_exact(record_rows);
   }
 };

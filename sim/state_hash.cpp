@@ -3,6 +3,7 @@
 #include <xxhash.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "sim/simulation.hpp"
 
@@ -13,9 +14,12 @@ bool is_before(const PendingEvent& a, const PendingEvent& b) {
   return a.at != b.at ? a.at < b.at : a.sequence < b.sequence;
 }
 
-void hash_event(const PendingEvent& pending, StateHasher& hash) {
+void hash_event(const PendingEvent& pending, const State& state, StateHasher& hash) {
   const auto& [part, signal, aux, link, session, subject, number, cause] = pending.event;
-  hash.add(pending.at, part, signal, aux, link, session, number);
+  const bool is_current = signal == Signal::work_done
+                              ? session == state.parts[index(part)].crashes
+                              : link != kNoLink && session == state.links[index(link)].client_session;
+  hash.add(pending.at, part, signal, aux, link, is_current, hash.history(session), hash.history(number));
   if (signal == Signal::delivery_arrives || signal == Signal::acknowledgment_arrives ||
       signal == Signal::response_overdue || signal == Signal::retry_due)
     return hash.add_delivery(subject);
@@ -37,6 +41,11 @@ void hash_tables(StateHasher& hash, const Tables&... tables) {
 
 }  // namespace
 
+std::uint64_t magnitude_of(Duration duration) {
+  const auto units = static_cast<std::uint64_t>(std::max<std::int64_t>(duration.count(), 0)) >> 23U;
+  return static_cast<std::uint64_t>(64 - std::countl_zero(units));
+}
+
 StateHasher::StateHasher(const Simulation& simulation, Kind kind)
     : simulation_(simulation),
       words_(simulation.hashed_words_),
@@ -47,8 +56,9 @@ StateHasher::StateHasher(const Simulation& simulation, Kind kind)
 
 // A delivery's number grows without end, so the recurrence hash counts back from the message's last delivery.
 void StateHasher::add_delivery(const DeliveryRow& row) {
-  add(row.message,
-      is_exact() ? row.number : simulation_.state().messages[index(row.message)].deliveries - row.number);
+  add(row.message, kind_ == Kind::state
+                       ? row.number
+                       : simulation_.state().messages[index(row.message)].deliveries - row.number);
 }
 
 void StateHasher::add_delivery(std::uint32_t delivery) {
@@ -94,11 +104,11 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   std::sort(hashed_events_.begin(), hashed_events_.end(), is_before);
 
   StateHasher hash(*this, kind);
-  hash.add_exact(now - kStart, skipped, failed_check != nullptr);
+  hash.add_exact(hash.history(now - kStart), skipped, failed_check != nullptr);
   hash_tables(hash, jobs, submissions, effects, relayed, outbox, messages, attempts, transactions, waiting,
               keys, kept, store_rows, staged, partitions, members, positions, links, parts,
               std::span(deliveries).subspan(first_delivery));
-  for (const PendingEvent& pending : hashed_events_) hash_event(pending, hash);
+  for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
   for (const Time first : known) hash.add_exact(first);
   for (const Time until : load) hash.add(std::max(until, now));
   for (const std::uint32_t value : record) hash.add(value);
@@ -108,7 +118,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   }
   for (std::size_t at = 0; at < parts.size(); ++at)
     board_.parts[at].kind->hash_state(part_bytes.data() + part_at_[at], hash);
-  counters.hash(hash);
+  if (kind != StateHasher::Kind::situation) counters.hash(hash);
   const XXH128_hash_t result = XXH3_128bits(hashed_words_.data(), hash.size_ * sizeof(std::uint64_t));
   return {result.low64, result.high64};
 }

@@ -1,8 +1,11 @@
-// Collects the fields of a run's state for one of its two hashes.
+// Collects the fields of a run's state for one of its hashes.
 //
 // The *state hash* is equal for two runs only if their futures and results are equal; a search merges such
 // runs. The *recurrence hash* also ignores the clock and counters that only grow; it detects a run that
 // loops. Neither includes trace entries, event queue slots, or values that follow from hashed fields.
+//
+// The *situation hash* ignores the past, and rounds each future time to a power of two from now. It decides
+// no verdict: timed pairs use it to choose where a second fault is worth trying.
 //
 // Each row declares its fields in a member `hash(StateHasher&)`. An omitted field can cause a false pass, so
 // a static_assert on the row's size follows it, and tests/sim/hashed_fields_test.cpp changes every field.
@@ -19,12 +22,15 @@ namespace ackboard {
 class Simulation;
 struct DeliveryRow;
 
+// The number of bits of a duration in units of about 8 ms. It is 0 for a negative one.
+std::uint64_t magnitude_of(Duration duration);
+
 class StateHasher {
  public:
-  enum class Kind : std::uint8_t { state, recurrence };
+  enum class Kind : std::uint8_t { state, recurrence, situation };
   StateHasher(const Simulation& simulation, Kind kind);
 
-  // Adds integers, enums, durations and times to both hashes. A time counts from now.
+  // Adds integers, enums, durations and times to all hashes. A time counts from now.
   template <class... Values>
   void add(Values... values) {
     if (words_.size() - size_ < sizeof...(values)) words_.resize(2 * words_.size() + 64);
@@ -32,10 +38,15 @@ class StateHasher {
     ((*next++ = word(values)), ...);
     size_ += sizeof...(values);
   }
-  // Adds values to the state hash only. Use it for what differs between two rounds of the same loop.
+  // Leaves values out of the recurrence hash. Use it for what differs between two rounds of the same loop.
   template <class... Values>
   void add_exact(Values... values) {
     if (is_exact()) add(values...);
+  }
+  // Returns a value that only counts past events, such as a session number, or 0 for the situation hash.
+  template <class Value>
+  [[nodiscard]] Value history(Value value) const {
+    return kind_ == Kind::situation ? Value{} : value;
   }
   // Add a row of State::deliveries or State::calls, or kNone, by identity. The index only reflects history.
   void add_delivery(std::uint32_t delivery);
@@ -46,7 +57,7 @@ class StateHasher {
   // Adds when the lease ends, and its order among the events of that instant.
   void add_lease(const DeliveryRow& delivery);
 
-  [[nodiscard]] bool is_exact() const { return kind_ == Kind::state; }
+  [[nodiscard]] bool is_exact() const { return kind_ != Kind::recurrence; }
   [[nodiscard]] Time now() const { return now_; }
   [[nodiscard]] bool limits_tries(PartId broker) const;
   // A client can fall silent: it blocks its connection, or a fault strikes at a set time.
@@ -62,7 +73,9 @@ class StateHasher {
     return static_cast<std::uint64_t>(number);
   }
   static std::uint64_t word(Duration duration) { return word(duration.count()); }
-  [[nodiscard]] std::uint64_t word(Time at) const { return word(at - now_); }
+  [[nodiscard]] std::uint64_t word(Time at) const {
+    return kind_ == Kind::situation ? magnitude_of(at - now_) : word(at - now_);
+  }
 
   const Simulation& simulation_;
   std::vector<std::uint64_t>& words_;  // reused between hashes; only the first size_ count

@@ -69,9 +69,7 @@ Duration Simulation::way_of(const Link& link, const Passage& passage) {
   if (!link.spread || link.way == Duration::zero()) return link.way;
   const DrawKey key{(std::uint64_t{passage.copy} << 32U) | index(passage.job),
                     (passage.number << 8U) | passage.request, passage.step};
-  return draw_delay(*link.spread, Stream(seed_, link.name_hash, Purpose::latency), key,
-                    state_.counters.draws) /
-         2;
+  return draw_from(*link.spread, Stream(seed_, link.name_hash, Purpose::latency), key) / 2;
 }
 
 void Simulation::tell_server(Event event) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/search/search.hpp"
+#include "verdict/search/scopes.hpp"
 
 namespace ackboard {
 
@@ -17,6 +18,8 @@ struct BrokenGoal {
   std::vector<std::string> causes;    // sentences that explain the violation
   std::optional<std::int64_t> value;  // of the measure; empty if the run has no such value
   bool is_counted = true;             // false if options.stop ended the replay before the value was known
+  Scope scope{};                      // the traffic of a search's counterexample
+  const Variant* variant = nullptr;   // has that traffic; the search owns it
 };
 
 // Replays the schedule of `broken`, and fills in its value and its causes.

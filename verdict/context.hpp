@@ -12,6 +12,7 @@ struct WorkDone {
   std::uint64_t done = 0,
                 all = 0;  // jobs of the current run, runs of a sweep, or fault schedules; all 0: unknown
   std::size_t step = 0;   // the number of finished steps
+  const char* stage = nullptr;  // of a search; `done` and `all` start again with each
 };
 
 // Each function is optional, and any thread may call it.

@@ -2,18 +2,26 @@
 
 #include <algorithm>
 
-#include "io/counterexample/counterexample.hpp"
-#include "io/document/patch.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/search/search.hpp"
+#include "verdict/search/chosen_jobs.hpp"
 
 namespace ackboard {
 namespace {
 
 bool is_order_goal(const Goal& goal) {
   return goal.measure->told_by == ToldBy::out_of_order && !goal.is_any();
+}
+
+// An overflow would be the added jobs' own doing.
+std::uint32_t within_length_limits(const Board& board, std::int64_t jobs) {
+  for (const Part& part : board.parts) {
+    if (const auto* broker = std::any_cast<BrokerParams>(&part.params))
+      jobs = std::min(jobs, broker->length_limit.value_or(jobs));
+  }
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(jobs, 1, kMostAddedJobs));
 }
 
 std::uint32_t jobs_needed_at_once(const Variant& variant) {
@@ -38,18 +46,7 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
     needed =
         std::max({needed, batches, consumer.ack_every, board.has_tag_keys || shares_offset ? second : 1});
   }
-  // An overflow would be the added jobs' own doing.
-  for (const Part& part : board.parts) {
-    if (const auto* broker = std::any_cast<BrokerParams>(&part.params))
-      needed = std::min(needed, broker->length_limit.value_or(needed));
-  }
-  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(needed, 1, kMostAddedJobs));
-}
-
-std::size_t batch_size(const State& state, const AttemptRow& row) {
-  std::size_t size = 0;
-  for (std::uint32_t at = row.batch; at != kNone; at = state.deliveries[at].next_buffered) ++size;
-  return size;
+  return within_length_limits(board, needed);
 }
 
 // Whether the variant's own traffic has that many jobs in the broker at once, fills a batch of each consumer,
@@ -84,43 +81,34 @@ bool is_burst_of(const Part& part, std::uint32_t jobs) {
          (part.jobs == jobs && part.entities <= 1 && users->arrivals.shape == Arrivals::Shape::at_once);
 }
 
-void append_member(Node& object, const std::string& name, const std::string& text) {
-  std::erase_if(object.members.own(), [&name](const Member& each) { return each.name == name; });
-  object.members.own().push_back({name, {}, value_from_text(text)});
-}
-
-// Keeps the goals on harm and order. A goal on `applied` that allows fewer than all jobs becomes "any".
-void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
-  for (const Goal& goal : variant.goals) {
-    if (goal.is_implied || goal.is_any() || counts_harm(*goal.measure) || is_order_goal(goal)) continue;
-    const std::string name(goal.measure->name);
-    std::erase_if(goals.members.own(), [&name](const Member& each) { return each.name == name; });
-    if (name.starts_with("effects") && goal.most) append_member(goals, "duplicates" + name.substr(7), "none");
-    if (name == "applied" && goal.met_by(variant.board.jobs - 1)) append_member(goals, name, "any");
-  }
-}
-
 }  // namespace
 
-std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed) {
+std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_t seed) {
   const std::uint32_t needed = jobs_needed_at_once(variant);
   if (needed == 1 || !variant.board.faults.empty()) return std::nullopt;
   const std::vector<Part>& all = variant.board.parts;
   if (std::all_of(all.begin(), all.end(), [needed](const Part& part) { return is_burst_of(part, needed); }) ||
       has_enough_jobs(variant.board, seed, needed))
     return std::nullopt;
-  Variant burst = variant;
-  Node* parts = burst.document.find("board");
-  for (const Part& part : variant.board.parts) {
-    Node* users = part.role == Role::publisher && parts != nullptr ? parts->find(part.drafted) : nullptr;
-    if (users == nullptr) continue;
-    append_member(*users, "jobs", std::to_string(needed));
-    append_member(*users, "arrivals", "at once");
-    if (part.entities > 0) append_member(*users, "entities", "1");
+  return Scope{Scope::Traffic::at_once, needed};
+}
+
+std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed) {
+  const std::optional<Scope> scope = scope_with_enough_jobs(variant, seed);
+  return scope ? variant_in(variant, *scope) : std::nullopt;
+}
+
+std::optional<Scope> scope_of_two_jobs(const Variant& variant) {
+  const Board& board = variant.board;
+  if (!board.faults.empty() || (jobs_needed_at_once(variant) == 1 && board.positions == 0))
+    return std::nullopt;
+  std::size_t lanes = 1;  // that take turns
+  for (const BrokerQueue& queue : board.queues) {
+    const bool is_topic = board.parts[index(queue.broker)].queue_kind->has_positions;
+    if (!board.has_entities)
+      lanes = std::max<std::size_t>(lanes, is_topic ? queue.partitions : queue.consumers.size());
   }
-  if (Node* goals = burst.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
-  std::erase_if(burst.document.members.own(), [](const Member& each) { return each.name == "until"; });
-  return reread(std::move(burst));
+  return Scope{Scope::Traffic::at_once, within_length_limits(board, static_cast<std::int64_t>(lanes) + 1)};
 }
 
 }  // namespace ackboard

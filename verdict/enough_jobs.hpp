@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "io/scenario/scenario.hpp"
+#include "verdict/search/scopes.hpp"
 
 namespace ackboard {
 
@@ -14,5 +14,10 @@ inline constexpr std::uint32_t kMostAddedJobs = 1000;
 // without the goals that depend on the traffic. Nothing if the variant's own traffic does that already, or if
 // it has faults of its own.
 std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed);
+std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_t seed);
+
+// The smallest burst whose first and last job share an entity, a partition or a consumer. Nothing if the
+// board's jobs have nothing in common, or if it has faults of its own.
+std::optional<Scope> scope_of_two_jobs(const Variant& variant);
 
 }  // namespace ackboard

@@ -118,6 +118,24 @@ std::string margin_sentence(const ExplainedMargin& margin) {
              {margin_condition(margin), exact_text(margin.safe_up_to), margin_beyond(margin)});
 }
 
+std::string unlimited_margins_sentence(const std::vector<ExplainedMargin>& margins) {
+  const auto unlimited = std::count_if(margins.begin(), margins.end(), has_no_limit);
+  if (unlimited == 0) return {};
+  return say(unlimited == std::ssize(margins)
+                 ? later("No outage, pause or delay that was tried has a limit below {1}.")
+                 : later("No other outage, pause or delay that was tried has a limit below {1}."),
+             {exact_text(kLongestMargin)});
+}
+
+std::vector<std::string> margin_sentences(const std::vector<ExplainedMargin>& margins) {
+  std::vector<std::string> sentences;
+  for (const ExplainedMargin& margin : margins) {
+    if (!has_no_limit(margin)) sentences.push_back(margin_sentence(margin));
+  }
+  if (sentences.size() < margins.size()) sentences.push_back(unlimited_margins_sentence(margins));
+  return sentences;
+}
+
 std::string margin_name(const Margin& margin) {
   return "margin for " + std::string(assumption_name(margin.assumption)) +
          (margin.where.empty() ? "" : " of " + margin.where);

@@ -75,17 +75,8 @@ std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant) {
   return goals;
 }
 
-std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchOptions options) {
-  const std::vector<Goal> goals = goals_on_uncovered_duplicates(variant);
-  if (goals.empty()) return {};
-  options.given = nullptr;
-  options.learned = nullptr;
-  options.progress = nullptr;
-  options.most_schedules = UINT64_MAX;  // as many as the search that passed
-  const std::uint32_t most_faults = std::exchange(options.most_faults, 1);
-  SearchResult result = search(variant.board, goals, options);
-  options.most_faults = most_faults;
-  if (result.breaks.empty() && most_faults > 1) result = search(variant.board, goals, options);
+std::vector<std::string> doubts_about_duplicates(const Variant& variant, const std::vector<Goal>& goals,
+                                                 const SearchResult& result) {
   std::vector<std::string> doubts;
   for (const Break& found : result.breaks) {
     if (found.bit == kUnsettled) continue;

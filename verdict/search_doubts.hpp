@@ -19,7 +19,8 @@ std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOp
 // These are the goals that the variant lacks for that.
 std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant);
 
-// Searches with those goals, and returns a doubt for each one that is violated.
-std::vector<std::string> doubts_about_duplicates(const Variant& variant, SearchOptions options);
+// A doubt for each counterexample of a search in which only those goals, of all `goals`, were violated.
+std::vector<std::string> doubts_about_duplicates(const Variant& variant, const std::vector<Goal>& goals,
+                                                 const SearchResult& result);
 
 }  // namespace ackboard

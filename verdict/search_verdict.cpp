@@ -1,11 +1,15 @@
 #include "verdict/search_verdict.hpp"
 
+#include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/scenario/open_values.hpp"
+#include "sim/search/timed_pairs.hpp"
 #include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
+#include "verdict/search/chosen_jobs.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -17,64 +21,52 @@ Variant variant_to_search(Variant variant, bool keeps_faults) {
 
 SearchOptions options_for(const Variant& variant, SearchOptions options) {
   options.assume = variant.assume;
+  // The default pause is chosen to outlast the board's timers, and says nothing about its speed.
+  options.excuses_pauses = !variant.assume.pause;
   options.timings = Timings::all;
   return options;
 }
 
 namespace {
 
-struct WideResult {
-  SearchResult result;
-  bool covers_duplicates = false;
-};
+// The limits on the work of timed pairs, in simulated events.
+constexpr std::uint64_t kEventsOfOneJob = 20'000'000, kEventsOfTwoJobs = 3'000'000;
 
-// Saves a second search for uncovered duplicates by adding their goals to the first. A failure is searched
-// again, since its counts must be those of the variant's own goals.
-WideResult search_with_duplicates(const Variant& variant, const SearchOptions& options) {
+using Searcher = std::function<SearchResult(const Board&, const std::vector<Goal>&, const SearchOptions&)>;
+
+// Also looks for duplicates that no goal covers, by adding their goals. If there are any, it searches again,
+// since the counts must be those of the variant's own goals.
+JudgedSearch search_with_duplicates(const Variant& variant, const SearchOptions& options,
+                                    const Searcher& searcher) {
   std::vector<Goal> goals = goals_on_uncovered_duplicates(variant);
-  const bool is_whole = options.learned == nullptr && options.given == nullptr && options.parts == 1;
-  if (goals.empty() || !is_whole || goals.size() + variant.goals.size() > kMostSearchedGoals)
-    return {search(variant.board, variant.goals, options)};
-  const MissedGoals added = ((MissedGoals{1} << goals.size()) - 1) << variant.goals.size();
-  goals.insert(goals.begin(), variant.goals.begin(), variant.goals.end());
-  const auto is_stopped = [&options](const SearchResult& result) {
-    return !result.exhausted && options.stop && options.stop();
-  };
-  // Most failures show with a plain single fault.
-  SearchOptions singles = options;
-  singles.most_faults = std::min(options.most_faults, 1U);
-  singles.timings = Timings::none;
-  singles.progress = nullptr;
-  SearchResult wide = search(variant.board, goals, singles);
-  if (wide.breaks.empty() && !is_stopped(wide)) wide = search(variant.board, goals, options);
-  if (wide.breaks.empty()) return {std::move(wide), true};
-  std::erase_if(wide.breaks, [added](const Break& found) { return (found.bit & added) != 0; });
-  wide.exhausted = false;
-  if (options.ends_at_violation && !wide.breaks.empty()) return {std::move(wide)};
-  SearchResult own = search(variant.board, variant.goals, options);
-  if (!own.breaks.empty() || !is_stopped(own)) return {std::move(own)};
+  if (goals.empty() || options.parts > 1) return {searcher(variant.board, variant.goals, options)};
+  const bool is_joint =
+      options.learned == nullptr && goals.size() + variant.goals.size() <= kMostSearchedGoals;
+  if (is_joint) goals.insert(goals.begin(), variant.goals.begin(), variant.goals.end());
+  SearchOptions to_first = options;
+  to_first.given = nullptr;
+  to_first.learned = nullptr;
+  to_first.ends_at_violation = true;
+  SearchResult wide = searcher(variant.board, goals, to_first);
+  if (is_joint && wide.breaks.empty()) return {std::move(wide)};
+  JudgedSearch own{searcher(variant.board, variant.goals, options)};
+  if (!own.result.breaks.empty()) return own;
+  if (own.result.exhausted) {
+    own.doubts = doubts_about_duplicates(variant, goals, wide);
+    own.result.exhausted = wide.exhausted || !own.doubts.empty();
+    return own;
+  }
   // A stop must not lose a counterexample.
-  return {wide.breaks.empty() ? std::move(own) : std::move(wide)};
+  std::erase_if(wide.breaks, [&](const Break& found) {
+    return found.bit != kUnsettled && (!is_joint || found.bit >> variant.goals.size() != 0);
+  });
+  wide.exhausted = false;
+  return wide.breaks.empty() ? std::move(own) : JudgedSearch{std::move(wide)};
 }
 
-JudgedSearch judge_as_it_is(const Variant& variant, const SearchOptions& options) {
-  auto [result, covers_duplicates] = search_with_duplicates(variant, options);
-  JudgedSearch judged{std::move(result)};
-  if (judged.result.endless && judged.result.breaks.empty())
-    judged.doubts.emplace_back(
-        "one run never finishes, so not all of its injection points were tried; add \"until\"");
-  if (!judged.result.exhausted || !judged.result.breaks.empty() || options.parts > 1) return judged;
-  const RunReport report = run_and_judge(variant.board, options.seed, variant.goals);
-  judged.draws = report.draws;
-  judged.doubts = doubts_of(variant, report);
-  for (std::string& each : doubts_of_search(variant, options, judged.result))
-    judged.doubts.push_back(std::move(each));
-  if (covers_duplicates) return judged;
-  for (std::string& each : doubts_about_duplicates(variant, options))
-    judged.doubts.push_back(std::move(each));
-  // A stop may have cut short the search for duplicates that no goal covers.
-  if (judged.doubts.empty() && options.stop && options.stop()) judged.result.exhausted = false;
-  return judged;
+SearchOptions with_faults_up_to(std::uint32_t faults, SearchOptions options) {
+  options.most_faults = std::min(options.most_faults, faults);
+  return options;
 }
 
 // No fault is worth trying on a board whose values are only stand-ins.
@@ -87,45 +79,235 @@ JudgedSearch judge_open(const Variant& variant, SearchOptions options) {
   return judged;
 }
 
-// Pairs of faults are costly in a burst, so they are only tried in a small one whose single faults pass.
-JudgedSearch judge_burst(const Variant& burst, SearchOptions options) {
-  constexpr std::uint32_t kMostJobsWithPairs = 16;
-  options.given = nullptr;
-  options.learned = nullptr;
-  SearchOptions singles = options;
-  singles.most_faults = std::min(options.most_faults, 1U);
-  JudgedSearch judged = judge_as_it_is(burst, singles);
-  if (options.most_faults < 2 || burst.board.jobs > kMostJobsWithPairs ||
-      conclusion_of(judged) != Conclusion::pass)
-    return judged;
-  return judge_as_it_is(burst, options);
-}
+class StagedSearch {
+ public:
+  StagedSearch(const Variant& variant, SearchOptions options)
+      : file_(variant), options_(std::move(options)), size_(size_of_search(variant, options_)) {
+    if (!options_.tries_all_jobs) options_.most_pairs = kMostSchedulesInFull;
+    options_.always_counts_work |= size_.chooses_jobs;
+    judged_.result.exhausted = true;
+  }
+
+  JudgedSearch run() {
+    size_.is_large ? search_large_file() : search_file();
+    if (options_.parts > 1) return std::move(judged_);  // the merge runs the other stages
+    options_.given = nullptr;
+    options_.learned = nullptr;
+    if (passes()) add_doubts(file_);
+    if (passes()) search_burst();
+    if (passes() && options_.most_faults >= 2) search_pairs_in_time();
+    if (passes()) add_margins();
+    judged_.coverage = coverage_;
+    return std::move(judged_);
+  }
+
+ private:
+  // A board to search. `variant` is null if the scope is of no use.
+  struct Stage {
+    Scope scope;
+    std::shared_ptr<const Variant> variant;
+  };
+
+  [[nodiscard]] bool passes() const { return conclusion_of(judged_) == Conclusion::pass; }
+  [[nodiscard]] bool goes_on() const {
+    return passes() || (options_.needs_every_goal && judged_.result.exhausted);
+  }
+  [[nodiscard]] Stage file() const { return {{}, {std::shared_ptr<void>(), &file_}}; }
+
+  // Fewer jobs may fail without any fault, as when a batch never fills. That says nothing about the file.
+  [[nodiscard]] Stage small(Scope scope) const {
+    std::optional<Variant> variant = variant_in(file_, scope);
+    if (!variant || judge_schedule(variant->board, variant->goals, options_, {}) != 0 ||
+        size_of_search(*variant, options_).chooses_jobs)
+      return {};
+    return {scope, std::make_shared<const Variant>(std::move(*variant))};
+  }
+
+  // The first stage that does not pass decides the result, but a counterexample outweighs a doubt.
+  SearchResult judge(const Stage& stage, const SearchOptions& options, const Searcher& searcher = search) {
+    JudgedSearch found = search_with_duplicates(*stage.variant, options, searcher);
+    SearchResult result = found.result;
+    if (result.endless && result.breaks.empty())
+      found.doubts.emplace_back(
+          "one run never finishes, so not all of its injection points were tried; add \"until\"");
+    if (conclusion_of(found) == Conclusion::pass) return result;
+    found.scope = stage.scope;
+    if (!stage.scope.is_file()) found.in_scope = stage.variant;
+    found.draws = judged_.draws;
+    if (judged_.result.breaks.empty()) {
+      judged_ = std::move(found);
+    } else {
+      judged_.result.exhausted = result.exhausted || result.endless;
+      judged_.later_failures.push_back(std::move(found));
+    }
+    return result;
+  }
+
+  void search_file() {
+    SearchResult whole = judge(file(), options_);
+    if (whole.skipped_pairs && goes_on()) add_sets(whole, search_first_jobs());
+    coverage_.stopped_early = whole.skipped_pairs && !goes_on();
+    if (passes()) judged_.result = std::move(whole);
+  }
+
+  // The smallest boards go first, so that a counterexample comes early and has few jobs.
+  void search_large_file() {
+    judge(file(), with_faults_up_to(0, options_));
+    for (std::uint32_t faults = 1; faults <= std::min(options_.most_faults, 2U); ++faults) {
+      for (std::uint32_t jobs = 1; jobs <= 2 && passes(); ++jobs) {
+        if (const Stage stage = small(scope_of_first(file_.board, jobs)); stage.variant != nullptr)
+          judge(stage, with_faults_up_to(faults, options_));
+      }
+    }
+    const SearchResult first = goes_on() ? search_first_jobs() : SearchResult{};
+    SearchResult whole = goes_on() ? search_traffic(file(), size_, options_) : SearchResult{};
+    coverage_.stopped_early = !goes_on() && (size_.chooses_jobs || whole.depths.empty());
+    if (!passes()) return;
+    if (size_.chooses_jobs) whole.timings += first.timings;
+    if (size_.chooses_jobs || whole.skipped_pairs) add_sets(whole, first);
+    judged_.result = std::move(whole);
+  }
+
+  SearchResult search_first_jobs() {
+    first_ = small(size_.first);
+    if (first_.variant == nullptr) return {};
+    coverage_.first_jobs = first_.variant->board.jobs;
+    return judge(first_, options_);
+  }
+
+  // The pairs and larger sets of the first jobs stand for those of the file.
+  void add_sets(SearchResult& whole, const SearchResult& first) {
+    if (first_.variant == nullptr && passes())
+      judged_.doubts.emplace_back(
+          "the traffic is too long to search in full, and its first jobs cannot stand for it; use fewer jobs "
+          "or --all-jobs");
+    whole.skipped_pairs = options_.most_faults >= 2 && first.depths.size() <= 2;
+    for (std::size_t faults = 2; faults < first.depths.size(); ++faults)
+      whole.depths.emplace_back(first.depths[faults]).total.reset();
+    if (judged_.result.depths.empty()) judged_.result = whole;
+  }
+
+  SearchResult search_traffic(const Stage& stage, const SearchSize& size, const SearchOptions& options) {
+    if (!size.chooses_jobs) return judge(stage, options);
+    const std::vector<JobId> jobs = choose_jobs(stage.variant->board, options.seed, size);
+    if (stage.scope.is_file()) coverage_.chosen_jobs = static_cast<std::uint32_t>(jobs.size());
+    return judge(stage, options,
+                 [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+                   SearchResult result = search_at_jobs(board, goals, with, jobs);
+                   if (result.depths.size() > 1) result.depths[1].total = size.single_faults;
+                   return result;
+                 });
+  }
+
+  void add_doubts(const Variant& variant) {
+    const RunReport report = run_and_judge(variant.board, options_.seed, variant.goals);
+    judged_.draws += report.draws;
+    judged_.doubts = doubts_of(variant, report);
+    for (std::string& each : doubts_of_search(variant, options_, judged_.result))
+      judged_.doubts.push_back(std::move(each));
+  }
+
+  // Pairs of faults are costly in a burst, so they are only tried in a small one whose single faults pass.
+  void search_burst() {
+    constexpr std::uint32_t kMostJobsWithPairs = 16;
+    const std::optional<Scope> scope =
+        scope_with_enough_jobs(first_.variant != nullptr ? *first_.variant : file_, options_.seed);
+    std::optional<Variant> variant = scope ? variant_in(file_, *scope) : std::nullopt;
+    if (!variant) return;
+    const Stage burst{*scope, std::make_shared<const Variant>(std::move(*variant))};
+    coverage_.jobs_at_once = burst.variant->board.jobs;
+    const SearchOptions singles = with_faults_up_to(1, options_);
+    search_traffic(burst, size_of_search(*burst.variant, singles), singles);
+    SearchOptions pairs = options_;
+    pairs.timings = Timings::none;
+    if (passes() && options_.most_faults >= 2 && coverage_.jobs_at_once <= kMostJobsWithPairs)
+      judge(burst, pairs);
+    if (passes()) add_doubts(*burst.variant);
+  }
+
+  void search_pairs_in_time() {
+    Stage one = small(scope_of_first(file_.board, 1));
+    if (one.variant == nullptr) one = first_.variant != nullptr ? first_ : file();
+    time_pairs(one, kEventsOfOneJob);
+    const std::optional<Scope> scope = passes() ? scope_of_two_jobs(file_) : std::nullopt;
+    if (const Stage two = scope ? small(*scope) : Stage{}; two.variant != nullptr)
+      time_pairs(two, kEventsOfTwoJobs);
+  }
+
+  void time_pairs(const Stage& stage, std::uint64_t most_events) {
+    coverage_.timed_jobs = stage.variant->board.jobs;
+    const SearchResult before = judged_.result;
+    judged_.result = judge(
+        stage, options_, [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+          SearchResult result =
+              search_timed_pairs(board, goals, with, with.tries_all_timings ? UINT64_MAX : most_events);
+          result.depths = before.depths;
+          result.timings += before.timings;
+          result.timed_pairs += before.timed_pairs;
+          result.has_more_timed_pairs |= before.has_more_timed_pairs;
+          result.skipped_pairs = before.skipped_pairs;
+          return result;
+        });
+  }
+
+  void add_margins() {
+    const bool starts_small = size_.is_large && first_.variant != nullptr;
+    const Stage stage = starts_small ? first_ : file();
+    lower_margins(stage, margin_plan(stage.variant->board, options_));
+    if (starts_small && passes())
+      lower_margins(file(), margin_plan_of_traffic(file_.board, options_,
+                                                   {judged_.margins.begin(), judged_.margins.end()}));
+    if (!passes()) judged_.margins.clear();
+    std::stable_sort(
+        judged_.margins.begin(), judged_.margins.end(),
+        [](const Margin& one, const Margin& other) { return one.safe_up_to < other.safe_up_to; });
+  }
+
+  void lower_margins(const Stage& stage, const MarginPlan& plan) {
+    const Variant& variant = *stage.variant;
+    const std::optional<std::vector<Margin>> margins =
+        find_margins(variant.board, variant.goals, options_, plan);
+    judged_.result.exhausted = margins.has_value();
+    if (!margins) return;
+    judged_.margins.resize(margins->size());
+    for (std::size_t at = 0; at < margins->size(); ++at) {
+      const Margin& margin = (*margins)[at];
+      ExplainedMargin& explained = judged_.margins[at];
+      explained.safe_up_to = margin.safe_up_to;
+      if (at < plan.known.size() && margin.limit.faults == plan.known[at].limit.faults) continue;
+      explained = explain_margin(variant, options_.seed, margin);
+      if (!stage.scope.is_file()) explained.in_scope = stage.variant;
+      // Margins try faults that the other stages do not. One that fails within the assumptions is a
+      // counterexample.
+      const Schedule& faults = margin.limit.faults;
+      if (faults.empty() || faults.back().amount > options_.assumed(variant.board).*margin.assumption ||
+          (judge_schedule(variant.board, variant.goals, options_, faults) & margin.limit.bit) == 0)
+        continue;
+      judged_.result.add(margin.limit);
+      ++judged_.result.timings.broken;
+      judged_.scope = stage.scope;
+      judged_.in_scope = explained.in_scope;
+    }
+  }
+
+  const Variant& file_;
+  SearchOptions options_;
+  SearchSize size_;
+  Stage first_;  // set once the first jobs have been searched
+  Coverage coverage_;
+  JudgedSearch judged_;
+};
 
 }  // namespace
 
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
   const SearchOptions options = options_for(variant, given);
-  if (has_open_values(variant)) return judge_open(variant, options);
-  JudgedSearch judged = judge_as_it_is(variant, options);
-  if (conclusion_of(judged) != Conclusion::pass || options.parts > 1) return judged;
-  if (std::optional<Variant> burst = with_enough_jobs(variant, options.seed)) {
-    JudgedSearch again = judge_burst(*burst, options);
-    const bool passes = conclusion_of(again) == Conclusion::pass;
-    if (!passes) judged = std::move(again);
-    judged.with_more_jobs = std::make_shared<const Variant>(std::move(*burst));
-    if (!passes) return judged;
-  }
-  const std::optional<std::vector<Margin>> margins = find_margins(variant.board, variant.goals, options);
-  judged.result.exhausted = margins.has_value();
-  for (const Margin& margin : margins.value_or(std::vector<Margin>()))
-    judged.margins.push_back(explain_margin(variant, options.seed, margin));
-  return judged;
+  return has_open_values(variant) ? judge_open(variant, options) : StagedSearch(variant, options).run();
 }
 
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {
-  return search.with_more_jobs != nullptr && conclusion_of(search) != Conclusion::pass
-             ? *search.with_more_jobs
-             : variant;  // NOLINT(bugprone-return-const-ref-from-parameter): the caller keeps it alive
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the caller keeps it alive
+  return search.in_scope != nullptr ? *search.in_scope : variant;
 }
 
 Conclusion conclusion_of(const JudgedSearch& search) {

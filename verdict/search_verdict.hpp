@@ -10,8 +10,18 @@
 #include "sim/search/search.hpp"
 #include "verdict/conclusion.hpp"
 #include "verdict/margin_words.hpp"
+#include "verdict/search/scopes.hpp"
 
 namespace ackboard {
+
+// The numbers of jobs in the stages that ran. Each is 0 if there was no such stage.
+struct Coverage {
+  std::uint32_t chosen_jobs = 0;   // the only jobs of the file's traffic that got faults
+  std::uint32_t first_jobs = 0;    // on the largest board with only the file's first jobs
+  std::uint32_t jobs_at_once = 0;  // in the burst (enough_jobs.hpp)
+  std::uint32_t timed_jobs = 0;    // on the largest board with timed pairs
+  bool stopped_early = false;  // a counterexample ended a large search before it had checked the other goals
+};
 
 // web/background_search.cpp sends this from a Worker to the page, so add new members there too.
 struct JudgedSearch {
@@ -19,9 +29,11 @@ struct JudgedSearch {
   std::vector<std::string> doubts{};  // why finding nothing proves nothing, each as the end of a sentence
   std::uint64_t draws = 0;            // random numbers in the run without injected faults
   std::vector<ExplainedMargin> margins{};  // of a pass
-  // Set if the variant had too few jobs at once, and was searched again with these (enough_jobs.hpp). If that
-  // search did not pass, `result` is its result.
-  std::shared_ptr<const Variant> with_more_jobs{};
+  Coverage coverage{};
+  // The traffic of a result that is no pass, and the variant with it. That is null for the file's traffic.
+  Scope scope{};
+  std::shared_ptr<const Variant> in_scope{};
+  std::vector<JudgedSearch> later_failures{};  // only with SearchOptions::needs_every_goal
 };
 
 // Applies the file's "search" member, and removes the file's own faults unless they are to be kept.
@@ -30,6 +42,13 @@ Variant variant_to_search(Variant variant, bool keeps_faults);
 // The options with which judge_search() searches the variant: with its assumptions, and with all timings.
 SearchOptions options_for(const Variant& variant, SearchOptions options);
 
+// Runs the stages that docs/search.md describes, up to the first that does not pass. These options change
+// them:
+// - tries_all_jobs: every single fault and pair on the file's traffic, however many there are;
+// - tries_all_timings: timed pairs without pruning and without a limit on work;
+// - always_counts_work: chosen jobs on a large board, even if it has under kMostSchedulesInFull schedules;
+// - needs_every_goal: a large search goes on after a counterexample, so that it hides no other.
+//
 // Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of
 // searched_variant().
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& options);

@@ -42,6 +42,10 @@ export interface SearchOptions extends ReadOptions {
   kinds?: string[];
   /** Keeps the faults of the file. */
   withFaults?: boolean;
+  /** Like --all-jobs: every single fault and pair at every job, however long that takes. */
+  allJobs?: boolean;
+  /** Like --all-timings: timed pairs without pruning and without a limit on work. */
+  allTimings?: boolean;
   /** Ends the search after so many runs. */
   maxSchedules?: number;
 }

@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
-#include "verdict/enough_jobs.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
 EM_JS(void, page_search, (const void* who, const char* request), { Module.page.search(who, UTF8ToString(request)); });
@@ -21,7 +20,7 @@ EM_JS(void, page_cancel_search, (const void* who), { Module.page.cancelSearch(wh
 // What the Worker said last; empty if nothing new.
 EM_JS(char*, page_searched, (const void* who), { return allocateUTF8(Module.page.searched(who)); });
 // In the Worker.
-EM_JS(void, worker_judged, (double judged, double all), { Module.judged(judged, all); });
+EM_JS(void, worker_judged, (double judged, double all, int stage), { Module.judged(judged, all, stage); });
 // NOLINTEND
 
 namespace ackboard {
@@ -60,7 +59,8 @@ Json json_of(const JudgedSearch& judged) {
                {"endless", result.endless},
                {"fault", result.out_of_memory ? std::string("out of memory") : result.fault},
                {"timings", bytes_of(result.timings)},
-               {"more_jobs", judged.with_more_jobs != nullptr},
+               {"scope", bytes_of(judged.scope)},
+               {"coverage", bytes_of(judged.coverage)},
                {"doubts", judged.doubts},
                {"depths", Json::array()},
                {"breaks", Json::array()},
@@ -98,10 +98,10 @@ void read_into(FinishedSearch& judged, const Json& json) {
     margin.culprit = each[5].get<std::string>();
     margin.harm = each[6].get<std::string>();
   }
-  if (!json["more_jobs"].get<bool>()) return;
-  // The variant and the seed determine the larger board, so the page builds it again.
-  if (std::optional<Variant> burst = with_enough_jobs(judged.variant, judged.options.seed))
-    judged.with_more_jobs = std::make_shared<const Variant>(std::move(*burst));
+  read_bytes(judged.coverage, json["coverage"]);
+  read_bytes(judged.scope, json["scope"]);
+  if (!judged.scope.is_file())
+    judged.in_scope = std::make_shared<const Variant>(variant_in(judged.variant, judged.scope).value());
 }
 
 // All that a player's search states.
@@ -114,6 +114,7 @@ Json request_of(const Variant& variant, const SearchOptions& options, SearchFor 
           {"seed", options.seed},
           {"most_faults", options.most_faults},
           {"assume", bytes_of(options.assume)},
+          {"excuses_pauses", options.excuses_pauses},
           {"timings", bytes_of(options.timings)},
           {"kinds", std::move(kinds)}};
 }
@@ -124,7 +125,7 @@ void BackgroundSearch::start(Variant variant, SearchOptions options, SearchFor p
   cancel();
   page_search(this, request_of(variant, options, purpose).dump().c_str());
   work_ = std::make_unique<FinishedSearch>(FinishedSearch{{}, std::move(variant), std::move(options)});
-  judged_ = all_ = 0;
+  judged_ = all_ = stage_ = 0;
 }
 
 void BackgroundSearch::cancel() {
@@ -140,6 +141,7 @@ std::optional<FinishedSearch> BackgroundSearch::take() {
   if (!said.is_object()) return std::nullopt;
   if (said.contains("judged")) {
     judged_ = said["judged"].get<std::uint64_t>();
+    stage_ = said["stage"].get<std::uint32_t>();
     all_ = said["all"].get<std::uint64_t>();
     return std::nullopt;
   }
@@ -162,11 +164,15 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   options.seed = request["seed"].get<std::uint64_t>();
   options.most_faults = request["most_faults"].get<std::uint32_t>();
   read_bytes(options.assume, request["assume"]);
+  options.excuses_pauses = request["excuses_pauses"].get<bool>();
   read_bytes(options.timings, request["timings"]);
   for (const Json& name : request["kinds"]) options.kinds.push_back(find_fault_kind(name.get<std::string>()));
-  const auto all = static_cast<double>(count_single_faults(variant.board, options).value_or(0));
-  double judged = 0;
-  options.progress = [&](std::uint64_t more) { worker_judged(judged += static_cast<double>(more), all); };
+  double judged = 0, all = 0;
+  int stage = 0;
+  options.stage = [&](const char* /*name*/, std::uint64_t size) {
+    worker_judged(judged = 0, all = static_cast<double>(size), ++stage);
+  };
+  options.progress = [&](std::uint64_t more) { worker_judged(judged += static_cast<double>(more), all, stage); };
   const auto purpose = static_cast<SearchFor>(request["purpose"].get<std::uint32_t>());
   answer = json_of(search_for(purpose, variant, options)).dump();
   return answer.c_str();

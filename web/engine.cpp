@@ -133,6 +133,8 @@ Json search(const char* scenario, Options& options) {
     settings.kinds_together.clear();
   }
   options.take("withFaults", "true or false", settings.keeps_faults);
+  options.take("allJobs", "true or false", settings.tries_all_jobs);
+  options.take("allTimings", "true or false", settings.tries_all_timings);
   std::uint64_t schedules = 0;
   options.take_count("maxSchedules", 1, 1'000'000'000'000, schedules);
   if (schedules > 0) settings.most_schedules = schedules;

@@ -9,10 +9,10 @@ onmessage = async ({data: {module, request}}) => {
         WebAssembly.instantiate(module, imports).then(instance => done(instance, module));
         return {};
       },
-      judged(judged, all) {
-        if (performance.now() - told < 100) return;
+      judged(judged, all, stage) {
+        if (judged > 0 && performance.now() - told < 100) return;
         told = performance.now();
-        postMessage(JSON.stringify({judged, all}));
+        postMessage(JSON.stringify({judged, all, stage}));
       },
     });
     postMessage(program.ccall('ackboard_search', 'string', ['string'], [request]));

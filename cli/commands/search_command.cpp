@@ -48,6 +48,10 @@ void add_search_options(CLI::App& app, SearchPolicy& settings) {
          "1s)")
       ->type_name("TIME");
   app.add_flag("--with-faults", settings.keeps_faults, "Also inject the file's own faults");
+  app.add_flag("--all-jobs", settings.tries_all_jobs,
+               "Try every single fault and pair at every job, however long that takes");
+  app.add_flag("--all-timings", settings.tries_all_timings,
+               "Try timed pairs without pruning and without a limit on work");
   add_budget_option(app, settings.budget);
   app.add_option("--max-schedules", settings.most_schedules,
                  "Stop after N fault schedules; the result is the same on every machine")
@@ -60,10 +64,12 @@ constexpr const char* kSearchFooter =
     "reports the smallest set that violates a goal: the counterexample. The set of faults\n"
     "in one run is a fault schedule. A fix is suggested only if a simulation confirms it.\n"
     "The search also tries races. A pass gives its margins: how long each fault may last.\n\n"
+    "On long traffic it searches the first jobs in depth and chosen jobs of the rest, in a\n"
+    "counted amount of work. --shard and --max-schedules imply --all-jobs.\n\n"
     "Without --variant, variants that are expected to fail (\"expect\": \"miss\", also under\n"
     "\"search\") are skipped. The variants of a file share --max-schedules, and all files\n"
-    "share --budget. Use --max-schedules in CI, because the progress within a --budget\n"
-    "depends on the machine. --out and --shard need a single file.\n\n"
+    "share --budget. The progress within a --budget depends on the machine.\n"
+    "--out and --shard need a single file.\n\n"
     "--out reduces the counterexample to the fewest jobs, and drops goals that so few jobs\n"
     "cannot meet. It uses the last fifth of --budget, and at most 200,000 schedules or\n"
     "4 times as many as the search, whichever is more.\n\n"

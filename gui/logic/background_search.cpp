@@ -11,10 +11,14 @@ void BackgroundSearch::start(Variant variant, SearchOptions options, SearchFor p
   work_->options = std::move(options);
   work_->options.stop = [this] { return stop_.load(); };
   work_->options.progress = [this](std::uint64_t more) { judged_ += more; };
+  work_->options.stage = [this](const char* /*name*/, std::uint64_t all) {
+    judged_ = 0;
+    all_ = all;
+    ++stage_;
+  };
   stop_ = done_ = false;
-  judged_ = all_ = 0;
+  judged_ = all_ = stage_ = 0;
   thread_ = std::thread([this, purpose] {
-    all_ = count_single_faults(work_->variant.board, work_->options).value_or(0);
     static_cast<JudgedSearch&>(*work_) = search_for(purpose, work_->variant, work_->options);
     done_ = true;
   });
@@ -34,6 +38,7 @@ std::optional<FinishedSearch> BackgroundSearch::take() {
   FinishedSearch finished = std::move(*work_);
   work_.reset();
   finished.options.stop = nullptr;
+  finished.options.stage = nullptr;
   finished.options.progress = nullptr;
   return finished;
 }

@@ -14,15 +14,13 @@ namespace ackboard {
 struct FinishedSearch : JudgedSearch {
   Variant variant;  // that was searched
   SearchOptions options;
-
-  // The variant's own jobs pass, and the result is that of a board with more.
-  [[nodiscard]] bool needs_more_jobs() const { return &searched_variant(*this, variant) != &variant; }
 };
 
 // A level's star has its own rule (levels/level/judge.hpp), which needs only the counterexamples.
 enum class SearchFor : std::uint8_t { verdict, star };
 
-inline JudgedSearch search_for(SearchFor purpose, const Variant& variant, const SearchOptions& options) {
+inline JudgedSearch search_for(SearchFor purpose, const Variant& variant, SearchOptions options) {
+  options.always_counts_work = true;
   if (purpose == SearchFor::star) return {search(variant.board, variant.goals, options)};
   return judge_search(variant, options);
 }
@@ -42,7 +40,8 @@ class BackgroundSearch {
 
   // Until its result was taken: one that ended since is still to be told.
   [[nodiscard]] bool is_running() const { return work_ != nullptr; }
-  // How many runs were judged, and how many there will be.
+  // How much of the present stage is done, and its size. The first stage with faults has the number 1.
+  [[nodiscard]] std::uint32_t stage() const { return stage_; }
   [[nodiscard]] std::uint64_t judged() const { return judged_; }
   [[nodiscard]] std::uint64_t all() const { return all_; }
   // The result, once; nothing while it runs.
@@ -52,6 +51,7 @@ class BackgroundSearch {
   std::thread thread_;
   std::atomic<bool> stop_{false};
   std::atomic<bool> done_{false};
+  std::atomic<std::uint32_t> stage_{0};
   std::atomic<std::uint64_t> judged_{0};
   std::atomic<std::uint64_t> all_{0};
   std::unique_ptr<FinishedSearch> work_;

@@ -160,7 +160,7 @@ bool Player::is_search_current() const {
 void Player::load_counterexample(std::size_t which) {
   if (!found || which >= found->result.breaks.size()) return;
   const std::vector<Injection>& schedule = found->result.breaks[which].faults;
-  if (schedule.empty() || found->needs_more_jobs()) return;
+  if (schedule.empty() || !found->scope.is_file()) return;
   // The schedule replays only on top of the faults that the search had.
   Node file = variant_file(found->variant, "", "", found->options.seed);
   add_schedule(file, found->variant, found->options, schedule);

@@ -21,13 +21,10 @@ std::string count(std::uint64_t number) {
 
 void draw_running(Player& player) {
   const std::uint64_t all = player.search.all();
-  const std::uint64_t judged = std::min(player.search.judged(), all == 0 ? UINT64_MAX : all);
-  wrapped(player.ui.theme.text, player.ui.fonts.body,
-          "Trying every single fault on this board, one at a time.");
-  wrapped(player.ui.theme.faint, player.ui.fonts.small,
-          "Races and other timings follow. The bar does not count them.");
-  // How many there are is not known where a run never ends.
-  const std::string tried = all == 0 ? count(judged) : say("{1} of {2}", {count(judged), count(all)});
+  const std::uint64_t judged = std::min(player.search.judged(), all);  // a stage may have just begun
+  wrapped(player.ui.theme.text, player.ui.fonts.body, "Trying single faults, then races, then margins.");
+  const std::string tried =
+      say("Stage {1}: {2} of {3}", {std::max(player.search.stage(), 1U), count(judged), count(all)});
   ImGui::ProgressBar(all == 0 ? 0 : static_cast<float>(judged) / static_cast<float>(all),
                      {-1, player.ui.px(20)}, tried.c_str());
   if (button(player.ui, "Stop")) player.search.cancel();
@@ -62,7 +59,7 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
                 ? say_count(others, "{1} single fault violates it too.", "{1} single faults violate it too.")
                 : say_count(others, "{1} other single fault violates it too.",
                             "{1} other single faults violate it too."));
-  if (!broken.faults.empty() && !found.needs_more_jobs() &&
+  if (!broken.faults.empty() && found.scope.is_file() &&
       button(player.ui, "Load it", ButtonLook::accent,
              later("Replaces the scenario's faults with it, and goes to the violation."),
              "load break " + std::to_string(which + 1))) {
@@ -93,7 +90,11 @@ void draw_pass(Player& player, const FinishedSearch& found) {
   Ui& ui = player.ui;
   const bool is_old = !player.is_search_current();
   const std::string passed =
-      say("No violation in all {1} single faults.", {count(single_faults_tried(found.result))});
+      found.coverage.chosen_jobs > 0
+          ? say("No violation in {1} single faults at {2} of {3} jobs.",
+                {count(single_faults_tried(found.result)), found.coverage.chosen_jobs,
+                 count(found.variant.board.jobs)})
+          : say("No violation in all {1} single faults.", {count(single_faults_tried(found.result))});
   if (is_old) {
     wrapped(ui.theme.faint, ui.fonts.bold, passed);
     ui.note("held before");
@@ -108,8 +109,8 @@ void draw_pass(Player& player, const FinishedSearch& found) {
   if (found.result.timings.safe > 0)
     wrapped(ui.theme.faint, ui.fonts.body,
             say("The search also tried {1} races and other timings.", {count(found.result.timings.safe)}));
-  for (const ExplainedMargin& margin : found.margins) {
-    wrapped(is_old ? ui.theme.faint : ui.theme.text, ui.fonts.small, "• " + margin_sentence(margin));
+  for (const std::string& margin : margin_sentences(found.margins)) {
+    wrapped(is_old ? ui.theme.faint : ui.theme.text, ui.fonts.small, "• " + margin);
     ui.note("margin");
   }
 }
@@ -121,12 +122,17 @@ void draw_found(Player& player, const FinishedSearch& found) {
   const Conclusion conclusion = conclusion_of(found);
   if (conclusion == Conclusion::error) return draw_inconclusive(player, "", {found.result.fault});
   if (conclusion == Conclusion::pass) return draw_pass(player, found);
-  if (found.needs_more_jobs()) {
+  if (found.scope.traffic == Scope::Traffic::first_jobs) {
+    wrapped(player.ui.theme.warning, player.ui.fonts.body,
+            say("This board has many jobs, so the search began with fewer. To replay this result, set the "
+                "number of jobs to {1} and try again.",
+                {found.scope.jobs}));
+  } else if (!found.scope.is_file()) {
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             say("This board's own jobs pass, but they never fill a batch or reuse a counter. This result is "
                 "for {1} "
                 "jobs at once. To replay it, set that many jobs, let them arrive at once, and try again.",
-                {found.with_more_jobs->board.jobs}));
+                {found.in_scope->board.jobs}));
     player.ui.note("needs more jobs");
   }
   if (conclusion == Conclusion::inconclusive) draw_inconclusive(player, "", found.doubts);

@@ -139,6 +139,8 @@ class VerdictPainter {
     // A phone has no room for a second line.
     if (found && d_.layout.is_stacked && holds(found->result))
       words = say("{1} faults tried, no harm", {all});
+    if (!found && levels_.search().stage() > 1)
+      words = say("Races and other timings: {1} of {2} tried", {tried, all});
     if (each > 1) words += " " + say("(each square is {1})", {each});
     if (found) words += broken_goals(*found);
     paragraph(left_, 14, theme_.faint, words);

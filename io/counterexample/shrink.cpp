@@ -15,20 +15,12 @@
 namespace ackboard {
 namespace {
 
+constexpr std::uint32_t kJobsOfQuickRun = 50;  // a longer run counts as several schedules
+
 bool is_publisher(const Node& part) {
   const Node* kind = part.find(kKindMember);
   const PartKind* found = kind != nullptr ? find_part_kind(kind->text) : nullptr;
   return found != nullptr && found->role == Role::publisher;
-}
-
-// Leaves the users at most `jobs` jobs: their number, and the moments where those are listed.
-void limit_jobs(Node& users, std::uint32_t jobs) {
-  Node* number = users.find("jobs");
-  if (number != nullptr && number->integer > std::int64_t{jobs}) {
-    *number = value_from_text(std::to_string(jobs));
-  }
-  Node* arrivals = users.find("arrivals");
-  if (arrivals != nullptr && arrivals->items.size() > jobs) arrivals->items.own().resize(jobs);
 }
 
 std::optional<Variant> with_jobs(const Variant& variant, std::uint32_t jobs) {
@@ -176,6 +168,23 @@ int side_missed(const Board& board, const std::vector<Goal>& goals, const Search
   return *value < *goals[at].least || (*value == *goals[at].least && !goals[at].least_allowed) ? -1 : 1;
 }
 
+// Bisects for the fewest jobs with which the very same faults violate the goal.
+Variant without_later_jobs(Variant variant, const SearchOptions& options, const Break& found) {
+  const int side = side_missed(variant.board, variant.goals, options, found.bit, found.faults);
+  for (std::uint32_t too_few = 0; too_few + 1 < most_jobs(variant.board) && !options.is_stopped();) {
+    const std::uint32_t jobs = (too_few + most_jobs(variant.board)) / 2;
+    std::optional<Variant> fewer = with_jobs(variant, jobs);
+    if (fewer && most_jobs(fewer->board) == jobs && !misses(fewer->board, fewer->goals, options, found.bit) &&
+        (judge_schedule(fewer->board, fewer->goals, options, found.faults) & found.bit) != 0 &&
+        side_missed(fewer->board, fewer->goals, options, found.bit, found.faults) == side) {
+      variant = std::move(*fewer);
+    } else {
+      too_few = jobs;
+    }
+  }
+  return variant;
+}
+
 Shrunk with_fewest_jobs(const Variant& variant, const SearchOptions& options, const Break& found,
                         std::uint64_t most_schedules) {
   const SearchOptions alike = alike_only(options, found);
@@ -194,7 +203,7 @@ Shrunk with_fewest_jobs(const Variant& variant, const SearchOptions& options, co
         side_missed(fewer->board, fewer->goals, options, found.bit, same->faults) == side) {
       return {std::move(*fewer), same->faults, ShrinkEnd::finished};
     }
-    schedules += schedules_of(result);
+    schedules += (schedules_of(result) + 1) * (1 + jobs / kJobsOfQuickRun);
   }
   return {variant, found.faults, ShrinkEnd::finished};
 }
@@ -214,6 +223,15 @@ void drop_goal(Variant& variant, const MeasureKind& measure) {
 
 }  // namespace
 
+void limit_jobs(Node& users, std::uint32_t jobs) {
+  Node* number = users.find("jobs");
+  if (number != nullptr && number->integer > std::int64_t{jobs}) {
+    *number = value_from_text(std::to_string(jobs));
+  }
+  Node* arrivals = users.find("arrivals");
+  if (arrivals != nullptr && arrivals->items.size() > jobs) arrivals->items.own().resize(jobs);
+}
+
 Shrunk shrink(const Variant& variant, const SearchOptions& given, const Break& found,
               std::uint64_t most_schedules) {
   SearchOptions options = given;
@@ -226,7 +244,8 @@ Shrunk shrink(const Variant& variant, const SearchOptions& given, const Break& f
   if (counts_on_faults)
     return {without_idle_faults(variant, options, found), found.faults, ShrinkEnd::finished};
   Break same = found;
-  const Variant needed = with_needed_faults(variant, options, same);
+  Variant needed = with_needed_faults(variant, options, same);
+  if (variant.board.jobs > kJobsOfQuickRun) needed = without_later_jobs(std::move(needed), options, same);
   Shrunk shrunk = with_fewest_jobs(needed, options, same, most_schedules);
   same.faults = shrunk.faults;
   shrunk.variant = with_needed_faults(std::move(shrunk.variant), options, same);

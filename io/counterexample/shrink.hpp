@@ -9,6 +9,9 @@
 
 namespace ackboard {
 
+// Leaves a producer at most `jobs` jobs: their number, and their times where those are listed.
+void limit_jobs(Node& users, std::uint32_t jobs);
+
 // Why there might be an even smaller one.
 enum class ShrinkEnd : std::uint8_t {
   finished,  // there is none

@@ -18,6 +18,7 @@ AnswerResult start_grading(const Level& level, ReadAnswer answer, const Context&
   result.search.name = level.name;
   result.search.settings = {.most_faults = 1, .keeps_faults = true};
   result.search.options = star_search(level, options);
+  result.search.options.tries_all_jobs = true;
   for (const GoalResult& goal : result.judgement.report.goals) {
     if (goal.met) continue;
     BrokenGoal missed{goal.goal, {}, {}, {}, goal.value};

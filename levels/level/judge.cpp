@@ -238,6 +238,7 @@ SearchOptions star_search(const Level& level, const JudgeOptions& options) {
   search.most_faults = 1;
   search.kinds = level.lesson.fault_kinds;
   search.assume = level.untouched.assume;
+  search.excuses_pauses = !search.assume.pause;
   search.timings = Timings::until_violation;
   search.threads = options.threads;
   search.stop = options.stop;

@@ -47,7 +47,7 @@ std::string search_rows(const FileFindings& file, const Subject& variant) {
         std::find_if(variant.checks.begin(), variant.checks.end(),
                      [&measure](const Check& one) { return one.measure == &measure && !one.passes(); });
     const Json value = amount_json(measure.unit, each.value);
-    const char* const unviolated = variant.is_unfinished ? "" : "yes";
+    const char* const unviolated = variant.is_decided() ? "yes" : "";
     text += row({start, std::string(measure.name), csv_number(value), std::string(unit_name(measure)),
                  csv_field(each.goal.text), each.met ? unviolated : "no",
                  check == variant.checks.end() ? "" : csv_field(counterexample_of(*check))});

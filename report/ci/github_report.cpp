@@ -53,7 +53,7 @@ std::string margin_notices(const Findings& report) {
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
       std::string margins;
-      for (const std::string& margin : margin_sentences(variant))
+      for (const std::string& margin : margin_sentences(variant.margins))
         margins += (margins.empty() ? "" : "\n") + printable(margin);
       if (margins.empty() || ++count > kMostAnnotations) continue;
       text += "::notice " +

@@ -94,7 +94,7 @@ std::string junit_report(const Findings& report) {
       const std::string scenario = namesakes > 1 ? file.file : file.scenario;
       const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
       suites += suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all,
-                           margin_sentences(variant));
+                           margin_sentences(variant.margins));
     }
     if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
   }

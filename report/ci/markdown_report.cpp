@@ -183,7 +183,7 @@ std::string margins_section(const Findings& report) {
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
       std::string list;
-      for (const std::string& margin : margin_sentences(variant))
+      for (const std::string& margin : margin_sentences(variant.margins))
         list += "  - " + sentence_markdown(margin) + "\n";
       if (list.empty()) continue;
       text += allowance.take("- " + name_markdown(file.name) + ", variant " +

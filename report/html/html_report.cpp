@@ -16,7 +16,7 @@ std::string searched_variants_html(const Findings& report) {
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
       std::string margins;
-      for (const std::string& margin : margin_sentences(variant))
+      for (const std::string& margin : margin_sentences(variant.margins))
         margins += "<li>" + html_text(margin) + "</li>\n";
       html += "<li>" + html_text(file.name + ": " + variant.tried) +
               (margins.empty() ? "" : "\n<ul>\n" + margins + "</ul>") + "</li>\n";

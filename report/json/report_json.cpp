@@ -52,13 +52,14 @@ Json run_file_json(const FileFindings& file, const Films& films) {
   return json;
 }
 
-// A goal that an unfinished search has not violated is neither met nor missed.
+// A goal that an unfinished or inconclusive search has not violated is neither met nor missed.
 Json searched_goal_json(const GoalResult& result, const Subject& subject) {
   Json json = goal_json(result);
-  if (result.met && subject.is_unfinished) json["met"] = nullptr;
+  if (result.met && !subject.is_decided()) json["met"] = nullptr;
   for (const Check& check : subject.checks) {
-    if (!result.met && check.fault_count && check.measure == result.goal.measure)
-      json["fault_count"] = *check.fault_count;
+    if (result.met || !check.fault_count || check.measure != result.goal.measure) continue;
+    json["fault_count"] = *check.fault_count;
+    if (check.first_jobs > 0) json["first_jobs"] = check.first_jobs;
   }
   return json;
 }
@@ -72,7 +73,7 @@ Json searched_variant_json(const Subject& subject, const SearchOptions& options)
   const bool is_met = subject.search->broken.empty();
   Json json = {{"name", subject.name},
                {"label", subject.title},
-               {"met", is_met && subject.is_unfinished ? Json() : Json(is_met)},
+               {"met", is_met && !subject.is_decided() ? Json() : Json(is_met)},
                {"verdict", verdict_name(subject)},
                {"inconclusive_because", subject.doubts},
                {"expect", variant.search_expects_miss ? "miss" : "meet"},

@@ -3,6 +3,7 @@
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 #include "report/json/run_json.hpp"
+#include "verdict/search/search_words.hpp"
 
 namespace ackboard {
 namespace {
@@ -70,6 +71,8 @@ Json break_json(const BrokenGoal& broken, const Variant& variant, const SearchOp
                {"faults", schedule_json(broken, variant, options)},
                {"causes", broken.causes},
                {"also_broken", std::move(others)}};
+  if (!broken.scope.is_file())
+    json[broken.scope.traffic == Scope::Traffic::at_once ? "jobs_at_once" : "first_jobs"] = broken.scope.jobs;
   if (!broken.is_counted) json["counted"] = false;
   return json;
 }
@@ -110,7 +113,8 @@ Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
     const std::vector<Injection>& beyond = margin.limit.faults;
     Json faults = Json::array();
     for (std::size_t at = 0; at < beyond.size(); ++at)
-      faults.push_back(json_of(exact_fault(board, options, beyond, at)));
+      faults.push_back(json_of(
+          exact_fault(margin.in_scope != nullptr ? margin.in_scope->board : board, options, beyond, at)));
     margins.push_back({{"assumption", assumption_name(margin.assumption)},
                        {"where", text_or_null(margin.where)},
                        {"safe_up_to", duration_json(margin.safe_up_to)},
@@ -118,15 +122,17 @@ Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
                        {"beyond", beyond.empty() ? Json() : Json(margin_beyond(margin))},
                        {"text", margin_sentence(margin)},
                        {"faults", std::move(faults)}});
+    if (margin.in_scope != nullptr && !beyond.empty())
+      margins.back()["first_jobs"] = margin.in_scope->board.jobs;
   }
   return margins;
 }
 
 Json variant_json(const VariantSearch& search, const SearchOptions& options) {
-  const bool is_known = search.result.exhausted || !search.broken.empty();
+  const bool is_known = conclusion_of(search) == Conclusion::pass || !search.broken.empty();
   Json breaks = Json::array();
   for (const BrokenGoal& broken : search.broken) {
-    breaks.push_back(break_json(broken, *search.variant, options));
+    breaks.push_back(break_json(broken, *broken.variant, options));
   }
   Json json = {
       {"name", search.variant->name},
@@ -142,8 +148,20 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
         {"broken", search.result.timings.broken}}},
       {"assume", assumptions_json(options_for(*search.variant, options).assumed(search.variant->board))},
       {"margins", margins_json(search.margins, search.variant->board, options)}};
-  if (search.with_more_jobs != nullptr) json["jobs_at_once"] = search.with_more_jobs->board.jobs;
-  if (search.skipped_pairs) json["skipped_pairs"] = true;
+  const Coverage& covered = search.coverage;
+  if (covered.timed_jobs > 0)
+    json["timed_pairs"] = {{"schedules", search.result.timed_pairs.all()},
+                           {"broken", search.result.timed_pairs.broken},
+                           {"limited", search.result.has_more_timed_pairs}};
+  if (conclusion_of(search) == Conclusion::pass)
+    json["covered"] = coverage_words(search, search.stated->board);
+  if (covered.chosen_jobs > 0) json["chosen_jobs"] = covered.chosen_jobs;
+  if (covered.first_jobs > 0) json["first_jobs"] = covered.first_jobs;
+  if (covered.jobs_at_once > 0) json["jobs_at_once"] = covered.jobs_at_once;
+  if (covered.stopped_early) json["stopped_early"] = true;
+  if (search.result.skipped_pairs ||
+      (covered.stopped_early && options.most_faults > 1 && search.result.depths.size() < 3))
+    json["skipped_pairs"] = true;
   if (search.result.endless) json["endless"] = true;
   if (!search.result.fault.empty()) json["fault"] = search.result.fault;
   return json;

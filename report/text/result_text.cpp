@@ -36,9 +36,14 @@ std::string variant_title(const VariantHead& variant) {
   return printable(variant.name) + " (\"" + printable(variant.label) + "\")";
 }
 
-std::string margins_text(const std::vector<ExplainedMargin>& margins, const Style& style) {
+std::string margins_text(const std::vector<ExplainedMargin>& all, const Style& style) {
   constexpr std::size_t kWidestAlignedHead = 48;
-  if (margins.empty()) return {};
+  if (all.empty()) return {};
+  std::vector<ExplainedMargin> margins = all;
+  const std::string others = std::erase_if(margins, has_no_limit) == 0
+                                 ? ""
+                                 : paragraph("", unlimited_margins_sentence(all), style.columns);
+  if (margins.empty()) return "\n" + others;
   const auto head_of = [](const ExplainedMargin& margin) {
     return printable(margin_condition(margin)) + " " + exact_text(margin.safe_up_to);
   };
@@ -52,7 +57,7 @@ std::string margins_text(const std::vector<ExplainedMargin>& margins, const Styl
                 : paragraph("  " + head + std::string(width - display_width(head) + 2, ' '), beyond,
                             style.columns);
   }
-  return text;
+  return text + others;
 }
 
 namespace {

@@ -28,8 +28,11 @@ std::string end_words(const VariantSearch& search, const ScenarioSearch& whole) 
   return "it used up its --budget of " + exact_text(whole.settings.budget.value_or(Duration()));
 }
 
-std::string timings_text(const SearchResult& result) {
-  return number_text(result.timings.safe + result.timings.broken) + " races and other timings";
+// The size of the smallest counterexample of the deciding stage.
+std::size_t deciding_faults(const SearchResult& result) {
+  std::size_t fewest = SIZE_MAX;
+  for (const Break& found : result.breaks) fewest = std::min(fewest, found.fault_count());
+  return fewest;
 }
 
 // "70 of 141 single faults violate a goal."
@@ -38,12 +41,14 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
   if (!result.fault.empty()) return "internal error (please report this bug): " + result.fault + ".";
   if (has_open_values(*search.variant)) return "no fault was tried, because values are still open.";
   if (!search.broken.empty()) {
-    const std::size_t fewest = fewest_faults(search);
+    const std::size_t fewest = deciding_faults(search.result);
     if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
+    if (fewest == 2 && result.timed_pairs.broken > 0)
+      return "a pair of faults violates a goal if its timing is unlucky. No single fault does.";
     const SearchDepth& depth = result.depths.at(fewest);
     if (depth.broken == 0) {
       return "a single fault violates a goal in " + number_text(result.timings.broken) + " of " +
-             timings_text(result) + ".";
+             number_text(result.timings.all()) + " races and other timings.";
     }
     return number_text(depth.broken) + " of " + schedules_text(depth.schedules, fewest) +
            (depth.broken == 1 ? " violates" : " violate") + " a goal." +
@@ -53,9 +58,9 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
   }
   const std::string tried = tried_schedules_text(result);
   if (result.depths.empty()) return "not even the run without faults finished.";
-  if (tried.empty() && result.timings.safe > 0) return "no violation in " + timings_text(result) + ".";
+  if (tried.empty() && result.timings.safe > 0) return "no violation in " + tried_timings_text(result) + ".";
   if (tried.empty()) return "only the run without faults was tried.";
-  const std::string timings = result.timings.safe == 0 ? "" : ", nor in " + timings_text(result);
+  const std::string timings = result.timings.safe == 0 ? "" : ", nor in " + tried_timings_text(result);
   return (result.exhausted ? "no violation in " : "no violation so far, in ") + tried + timings + ".";
 }
 
@@ -75,7 +80,7 @@ std::string others_words(const BrokenGoal& broken) {
 std::string missing_faults_words(const VariantSearch& search, const ScenarioSearch& whole) {
   const auto& left_out = whole.without_faults;
   const bool has_faults = std::find(left_out.begin(), left_out.end(), search.variant->name) != left_out.end();
-  if (!has_faults || search.broken.empty() || fewest_faults(search) > 0) return {};
+  if (!has_faults || search.broken.empty() || deciding_faults(search.result) > 0) return {};
   return "The goals may depend on the file's own faults, which were disabled. --with-faults keeps them.";
 }
 
@@ -121,7 +126,9 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
                                  const Style& style) {
   std::string text;
   for (const BrokenGoal& first : search.broken) {
-    const auto is_alike = [&first](const BrokenGoal& each) { return each.faults == first.faults; };
+    const auto is_alike = [&first](const BrokenGoal& each) {
+      return each.faults == first.faults && each.scope == first.scope;
+    };
     if (&*std::find_if(search.broken.begin(), search.broken.end(), is_alike) != &first) continue;
     text += "\n";
     std::vector<std::string> causes;
@@ -135,6 +142,8 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
     for (std::size_t at = 0; at < first.faults.size(); ++at)
       text += paragraph(at == 0 ? "Counterexample: " : "           and: ", printable(first.faults[at]),
                         style.columns);
+    if (first.scope != search.scope)
+      text += paragraph("          with: ", scope_words(first.scope, first.variant->board), style.columns);
     for (const std::string& cause : causes) text += paragraph("  ", printable(cause), style.columns);
   }
   return text;
@@ -145,16 +154,22 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   std::string text;
   if (!search.result.exhausted)
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
-  if (search.variant == search.with_more_jobs.get()) {
-    text += paragraph("",
-                      "The file's own jobs pass, but they " + what_jobs_never_do(search.variant->board) +
-                          ". This result is for " + counted(search.variant->board.jobs, "job") + " at once.",
-                      style.columns);
-  }
-  if (search.skipped_pairs)
+  if (conclusion_of(search) == Conclusion::pass)
+    text += paragraph("Covered: ", coverage_words(search, search.stated->board), style.columns);
+  if (!search.scope.is_file()) {
+    const Coverage& covered = search.coverage;
+    const bool is_burst = covered.jobs_at_once > 0 && covered.first_jobs == 0 && covered.timed_jobs == 0;
     text += paragraph(
-        "", "Pairs of faults were skipped, because they would take long and cannot change the verdict.",
+        "",
+        (is_burst ? "The file's own jobs pass, but they " + what_jobs_never_do(search.variant->board) + ". "
+                  : "") +
+            "This result is for " + scope_words(search.scope, search.variant->board) + ".",
         style.columns);
+  }
+  if (search.coverage.stopped_early && !search.broken.empty())
+    text +=
+        paragraph("", "The search is large, so it ended at this counterexample. Other goals may fail too.",
+                  style.columns);
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);
@@ -174,8 +189,10 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
       add_once(definitions, definition);
   }
   // If the run without faults already fails, so does nearly every row of the table.
-  if (search.broken.empty() || fewest_faults(search) == 0) return text;
-  if (search.result.depths.at(fewest_faults(search)).broken == 0) return text;  // the table has no timings
+  if (search.broken.empty() || deciding_faults(search.result) == 0) return text;
+  if (search.result.timed_pairs.broken > 0 ||
+      search.result.depths.at(deciding_faults(search.result)).broken == 0)
+    return text;  // the table has no timings
   return text + failing_faults_text(search.result, terms_of(search.variant->board), definitions, style);
 }
 

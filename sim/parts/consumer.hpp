@@ -102,7 +102,7 @@ struct ConsumerState {
   bool gives_up;       // what changes hands, as soon as nothing runs
   EntryId gives_up_for;
   void hash(StateHasher& to) const {
-    to.add(kept, gives_up, last_sent - kStart);
+    to.add(kept, gives_up, to.history(last_sent - kStart));
     to.add_delivery(kept > 0 ? last_kept : kNone);
   }
 };

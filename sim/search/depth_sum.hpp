@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/search/expansion.hpp"
 #include "sim/search/search_node.hpp"
 
 namespace ackboard {
@@ -21,51 +20,44 @@ class DepthSum {
     std::vector<Injection> faults;
   };
 
-  explicit DepthSum(std::size_t goals) : missing_(goals + 1) {}
+  // Call close() after the children of each node.
+  void add(const Explorer::Child& child) {
+    const MissedGoals missed = child.missed & ~kEndlessRun;
+    SafeAndBroken& count = open_places_[code_of(child.fault.point)];
+    ++(missed != 0 ? count.broken : count.safe);
+    for (MissedGoals left = missed; left != 0; left &= left - 1) {
+      auto& [schedules, first] = open_missing_[lowest_goal(left)];
+      if (schedules++ == 0 || child.telling < first.telling) first = child;
+    }
+  }
 
-  // What became of children of the node.
-  void add(const SearchNode& node, const Expansion& expansion) {
-    for (const auto& [codes, members] : node.members) {
-      for (const Expansion::PlaceCount& place : expansion.places) {
-        add_place(codes.with(place.code), members * place.count.safe, members * place.count.broken);
-      }
+  void close(const SearchNode& node) {
+    for (const auto& [code, count] : std::exchange(open_places_, {})) {
+      for (const auto& [codes, members] : node.members)
+        places[codes.with(code)] += {members * count.safe, members * count.broken};
     }
-    const std::uint64_t members = node.schedules();
-    for (std::size_t at = 0; at < missing_.size(); ++at) {
-      const Expansion::Missing& missing = expansion.missing[at];
-      if (missing.schedules == 0) continue;
-      Rank rank = node.rank.with(missing.first);
-      const bool is_least = missing_[at].schedules == 0 || rank < missing_[at].rank;
-      missing_[at].schedules += members * missing.schedules;
-      if (!is_least) continue;
-      missing_[at].rank = std::move(rank);
-      missing_[at].faults = node.faults_with(missing.first);
-    }
+    for (const auto& [bit, open] : std::exchange(open_missing_, {}))
+      add(bit, {node.schedules() * open.first, node.rank.with(open.second), node.faults_with(open.second)});
   }
 
   void add(const DepthSum& other) {
-    for (const auto& [codes, count] : other.places_) add_place(codes, count.safe, count.broken);
-    for (std::size_t at = 0; at < missing_.size(); ++at) {
-      const Missing& more = other.missing_[at];
-      if (more.schedules == 0) continue;
-      const std::uint64_t sum = missing_[at].schedules + more.schedules;
-      if (missing_[at].schedules == 0 || more.rank < missing_[at].rank) missing_[at] = more;
-      missing_[at].schedules = sum;
-    }
+    for (const auto& [codes, count] : other.places) places[codes] += count;
+    for (const auto& [bit, more] : other.missing) add(bit, more);
   }
 
-  [[nodiscard]] const std::map<PlaceCodes, SafeAndBroken>& places() const { return places_; }
-  [[nodiscard]] const std::vector<Missing>& missing() const { return missing_; }
+  std::map<PlaceCodes, SafeAndBroken> places;
+  std::map<MissedGoals, Missing> missing;  // by the goal's bit
 
  private:
-  void add_place(const PlaceCodes& codes, std::uint64_t safe, std::uint64_t broken) {
-    SafeAndBroken& sum = places_[codes];
-    sum.safe += safe;
-    sum.broken += broken;
+  void add(MissedGoals bit, const Missing& more) {
+    Missing& known = missing[bit];
+    const std::uint64_t sum = known.schedules + more.schedules;
+    if (known.schedules == 0 || more.rank < known.rank) known = more;
+    known.schedules = sum;
   }
 
-  std::map<PlaceCodes, SafeAndBroken> places_;
-  std::vector<Missing> missing_;  // by goal, and at the end those that do not settle
+  std::map<PlaceCode, SafeAndBroken> open_places_;
+  std::map<MissedGoals, std::pair<std::uint64_t, Explorer::Child>> open_missing_;
 };
 
 }  // namespace ackboard

@@ -45,6 +45,7 @@ bool Explorer::judge_child(Child& child, bool goes_on, StateTable& known) {
   if (goes_on) branch_.watch(&later_points_, questions_);
   branch_.step();
   child.state = branch_.state_hash();
+  child.state.low += judge_.excused_goals(schedule_);
   if (goes_on) {
     add_later_points(child.state);
     branch_.watch(nullptr);
@@ -56,7 +57,7 @@ bool Explorer::judge_child(Child& child, bool goes_on, StateTable& known) {
   // What another machine found out counts as run here, so that the sums are those of one search.
   const bool asks_others = options_.given != nullptr && faults_ == options_.most_faults;
   auto judged = asks_others ? options_.given->find(child.state) : std::nullopt;
-  if (!judged) judged = judge_.judge_rest();
+  if (!judged) judged = judge_.judge_rest(schedule_);
   if (!judged) return false;
   child.missed = *judged;
   events_ += branch_.state().counters.events - child.event;
@@ -84,9 +85,13 @@ void Explorer::add_later_points(StateTable::Hash& state) const {
 // Asked before each schedule; asks in turn when a good many are judged, or a few long ones.
 bool Explorer::stops() { return (judged_ >= 256 || events_ >= 200'000) && stops_now(); }
 
-bool Explorer::stops_now() {
+void Explorer::report_progress() {
   if (options_.progress) options_.progress(judged_);
   judged_ = events_ = 0;
+}
+
+bool Explorer::stops_now() {
+  report_progress();
   return judge_.ask_to_stop();
 }
 

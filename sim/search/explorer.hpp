@@ -80,17 +80,13 @@ class Explorer {
     return events;
   }
 
-  // How many children the schedule has, up to so many events of its run.
-  std::uint32_t count_children(const Task& task, std::uint64_t most_events = UINT64_MAX) {
-    std::uint32_t children = 0;
-    for_each_fault(task, false, [&](const Injection&, std::uint8_t, std::uint32_t) {
-      ++children;
-      return trunk_.state().counters.events <= most_events;
-    });
+  std::uint64_t count_children(const Task& task) {
+    std::uint64_t children = 0;
+    for_each_fault(task, false,
+                   [&](const Injection&, std::uint8_t, std::uint32_t) { return ++children > 0; });
     return children;
   }
-  // Of the run whose children were counted.
-  [[nodiscard]] std::uint64_t trunk_events() const { return trunk_.state().counters.events; }
+  void report_progress();
 
   // Nothing if the search was stopped within a long run.
   std::optional<MissedGoals> judge(const std::vector<Injection>& faults) { return judge_.judge(faults); }
@@ -131,13 +127,14 @@ class Explorer {
     while (!judge_.was_stopped()) {
       if (keeps_state) keep_state();
       event_ = trunk_.state().counters.events;
-      const std::size_t asked_before = points_.size();
+      points_.clear();
+      const bool was_hit = trunk_.injections_hit() >= task.faults.size();
       if (trunk_.state().counters.events >= last_event || !trunk_.step()) return;
       if (trunk_.state().counters.events % RunJudge::kEventsBetweenPolls == 0) judge_.ask_to_stop();
       if (trunk_.injections_hit() < task.faults.size()) continue;
       if (task.is_endless)
         last_event = std::min(last_event, trunk_.state().counters.events + usual_run_length(board_));
-      for (std::size_t at = std::max(asked_before, trunk_.points_at_last_hit()); at < points_.size(); ++at) {
+      for (std::size_t at = was_hit ? 0 : trunk_.points_at_last_hit(); at < points_.size(); ++at) {
         const FaultPoint point = points_[at];
         const FaultKind* kind = menu_.kind_at(point);
         if (kind == nullptr) continue;

@@ -14,22 +14,32 @@ namespace {
 constexpr std::uint32_t kFewestCycleJobs = 4, kMostCycleWorkers = 256;
 constexpr std::size_t kMostPhases = 64;
 
+// The parameters that may differ from their defaults. Add one only if its effect on a job cannot depend on
+// the clock, the job's number or other jobs' keys.
+constexpr std::string_view kCycleParams =
+    " jobs arrivals confirms confirm_timeout publishes reconnect_round_trips persistent mandatory product "
+    "redelivery tries counts_given_back dead_letter_queue lease backoff returns_after pushes late_ack "
+    "ack_covers_earlier requeue_to ack_timeout unsettled_limit length_limit overflow time_to_live "
+    "dead_letters_expired names_messages drops_repeats_for known_by forgets_settled drops_retries "
+    "saves_acks_after returns_at_disconnect outlives_crash ack_timeout_cancels checks_tries_at_read "
+    "overshoot response_timeout retry_schedule vcpu memory price replicas workers prefetch batch "
+    "lists_failures handler handling_time unique_record record_kept_for isolation on_connection_loss "
+    "resubscribes on_failure requeue_after retry_pause renew_every renews max_renewal ack_every auto_ack "
+    "gives_up_after timeout idempotency_keys requires_key keys_kept_for remembers_errors compares_amount ";
+
 // Whether anything treats a job differently because of its number, the clock, chance, or other jobs' keys.
 bool tells_jobs_apart(const Board& board, PartId id) {
   const Part& part = board.parts[index(id)];
-  if (part.role == Role::publisher) {
-    const auto& users = board.params<UsersParams>(id);
-    return part.jobs != board.jobs || users.arrivals.shape != Arrivals::Shape::every ||
-           users.arrivals.gap == Duration::zero() || users.content != Content::own || users.entities;
+  const std::any defaults = part.kind->defaults();
+  for (const ParamSpec& spec : part.kind->params()) {
+    const bool is_allowed = kCycleParams.find(" " + std::string(spec.name) + " ") != std::string_view::npos;
+    if (!is_allowed && !(spec.get(part.params) == spec.get(defaults))) return true;
   }
-  if (part.role == Role::broker) {
-    const auto& broker = board.params<BrokerParams>(id);
-    return part.queue_kind->has_positions || broker.message_groups || broker.sweep > Duration::zero() ||
-           broker.redrive_every;
-  }
-  if (part.role != Role::consumer)
-    return part.role == Role::relay || part.notifies != kNoPart || board.load_rows > 0;
-  return board.params<ConsumerParams>(id).blocks_connection ||
+  if (const auto* users = std::any_cast<UsersParams>(&part.params))
+    return part.jobs != board.jobs || users->arrivals.shape != Arrivals::Shape::every ||
+           users->arrivals.gap == 0s;
+  if (part.role == Role::broker) return part.queue_kind->has_positions;
+  return part.role == Role::relay ||
          std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
            return step.role == StepRole::custom || step.role == StepRole::publishes ||
                   step.required != BoardStep::kNoRequirement;

@@ -1,9 +1,7 @@
 #include "sim/search/margins.hpp"
 
 #include <algorithm>
-#include <iterator>
 
-#include "sim/search/job_cycle.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
@@ -35,48 +33,60 @@ class MarginFinder {
       : board_(board),
         goals_(goals),
         assumed_(options.assumed(board)),
-        timers_(timers_of(board)),
-        cycle_(JobCycle::of(board, goals, {.seed = options.seed, .has_long_faults = true})),
-        judge_(board, goals, options, cycle_.get()) {}
+        options_(options),
+        judge_(board, goals, options) {}
 
-  // Lowers the margin that this schedule belongs to, if its last fault violates a goal sooner.
-  void add(const Schedule& schedule) {
-    const Assumption assumption = assumption_of(schedule.back());
-    if (assumption == nullptr) return;
-    Duration safe = (assumed_.*assumption).value_or(0s);
-    if (safe >= kLongestMargin || judge_.was_stopped() || judge_.ask_to_stop()) return;
-    Margin& margin = margin_of(assumption, component_of(board_, schedule.back(), assumption));
-    for (const Duration duration : durations_between(safe, margin.safe_up_to)) {
-      const std::optional<MissedGoals> missed = judge(schedule, duration);
-      if (missed == MissedGoals{0}) {
-        safe = duration;
-        continue;
-      }
-      if (missed)
-        return bisect(schedule, safe, {*missed, with_duration(schedule, duration), {}, true}, margin);
-      // The run was too long. A margin whose limit is known is about as exact without this fault.
-      if (margin.limit.faults.empty()) margin.safe_up_to = safe;
-      return;
-    }
-  }
-
-  std::optional<std::vector<Margin>> take() {
-    if (judge_.was_stopped()) return std::nullopt;
+  std::optional<std::vector<Margin>> find(const MarginPlan& plan) {
+    margins_ = plan.known;
+    tries_deadlines_ = plan.known.empty();
+    if (options_.stage) options_.stage("margins", plan.probes.size() + plan.redrives.size());
+    for (std::size_t at = 0;
+         at < plan.probes.size() && (at < plan.required || judge_.work() < plan.most_events); ++at)
+      add({plan.probes[at].fault}, plan.probes[at].at);
+    for (const Schedule& redrive : plan.redrives) add(redrive, redrive.back().at - redrive.back().amount);
+    if (judge_.ask_to_stop()) return std::nullopt;
     // A duration just past a timer, such as 86401 s, is rounded down.
     for (Margin& margin : margins_) {
-      const Duration rounded = margin.safe_up_to - margin.safe_up_to % resolution_at(margin.safe_up_to);
-      margin.safe_up_to = std::max(rounded, (assumed_.*margin.assumption).value_or(0s));
+      const Duration safe = margin.safe_up_to, assumed = (assumed_.*margin.assumption).value_or(0s);
+      margin.safe_up_to = std::max(safe - safe % resolution_at(safe), safe >= assumed ? assumed : 0s);
     }
-    std::vector<Margin> sorted;
-    for (const Assumption assumption : {&Assumptions::outage, &Assumptions::pause, &Assumptions::retry_within,
-                                        &Assumptions::redrive_within}) {
-      std::copy_if(margins_.begin(), margins_.end(), std::back_inserter(sorted),
-                   [assumption](const Margin& margin) { return margin.assumption == assumption; });
-    }
-    return sorted;
+    return std::move(margins_);
   }
 
  private:
+  // Lowers the margin that this schedule belongs to, if its last fault violates a goal sooner. A fault can do
+  // harm that a longer one does not, so it also ends on each side of each deadline.
+  void add(const Schedule& schedule, Time at) {
+    if (options_.progress) options_.progress(1);
+    const Assumption assumption = assumption_of(schedule.back());
+    if (assumption == nullptr || assumed_.*assumption >= kLongestMargin || judge_.ask_to_stop()) return;
+    Margin& margin = margin_of(assumption, component_of(board_, schedule.back(), assumption));
+    const Duration assumed = (assumed_.*assumption).value_or(0s);
+    at_ = at;
+    std::vector<Duration> durations;
+    if (judge(schedule, margin.safe_up_to, tries_deadlines_ ? &durations : nullptr) != MissedGoals{0}) {
+      durations.insert(durations.end(), std::begin(kRoundDurations), std::end(kRoundDurations));
+      durations.push_back(assumed);
+      std::erase_if(durations, [&margin](Duration each) { return each >= margin.safe_up_to; });
+      std::sort(durations.begin(), durations.end());
+      durations.push_back(margin.safe_up_to);
+    } else if (margin.safe_up_to >= assumed) {
+      std::erase_if(durations, [assumed](Duration each) { return each <= assumed; });
+    }
+    Duration safe{};
+    for (const Duration duration : durations) {
+      const std::optional<MissedGoals> missed = judge(schedule, duration);
+      if (missed.value_or(0) != 0)
+        return bisect(schedule, safe, {*missed, with_duration(schedule, duration), {}, true}, margin);
+      if (!missed) {
+        // The run was too long. A margin whose limit is known is about as exact without this fault.
+        if (margin.limit.faults.empty()) margin.safe_up_to = std::max(safe, assumed);
+        return;
+      }
+      safe = duration;
+    }
+  }
+
   Margin& margin_of(Assumption assumption, const std::string& where) {
     for (Margin& margin : margins_) {
       if (margin.assumption == assumption && margin.where == where) return margin;
@@ -85,21 +95,12 @@ class MarginFinder {
     return margins_.back();
   }
 
-  // Ascending, up to and including `longest`.
-  [[nodiscard]] std::vector<Duration> durations_between(Duration shortest, Duration longest) const {
-    std::vector<Duration> durations = just_past(timers_, shortest, longest);
-    for (const Duration each : kRoundDurations) {
-      if (each > shortest && each < longest) durations.push_back(each);
-    }
-    std::sort(durations.begin(), durations.end());
-    if (longest > shortest) durations.push_back(longest);
-    return durations;
-  }
-
   // Nothing if the run takes too many events, or `until` ends it.
-  std::optional<MissedGoals> judge(const Schedule& schedule, Duration duration) {
+  std::optional<MissedGoals> judge(const Schedule& schedule, Duration duration,
+                                   std::vector<Duration>* shorter = nullptr) {
     const Schedule longer = with_duration(schedule, duration);
-    const std::optional<MissedGoals> missed = judge_.judge(longer, 20'000 + 4 * usual_run_length(board_));
+    const std::optional<MissedGoals> missed =
+        judge_.judge(longer, {at_, 20'000 + 4 * usual_run_length(board_), shorter});
     if (!missed) return std::nullopt;
     const Assumption assumption = assumption_of(schedule.back());
     const Ending ending = judge_.last_ending();
@@ -118,7 +119,8 @@ class MarginFinder {
       if (*missed == 0) safe = middle;
       if (*missed != 0) limit = {*missed, with_duration(schedule, middle), {}, true};
     }
-    limit.bit &= ~(limit.bit - 1);
+    const MissedGoals harm = limit.bit & goals_on_harm(goals_, Ending::drained);
+    limit.bit = lowest_goal(harm != 0 ? harm : limit.bit);
     margin.safe_up_to = safe;
     margin.limit = std::move(limit);
   }
@@ -126,8 +128,9 @@ class MarginFinder {
   const Board& board_;
   const std::vector<Goal>& goals_;
   Assumptions assumed_;
-  std::vector<Duration> timers_;
-  std::unique_ptr<JobCycle> cycle_;
+  const SearchOptions& options_;
+  Time at_{};  // when the present fault begins
+  bool tries_deadlines_ = true;
   RunJudge judge_;
   std::vector<Margin> margins_;
 };
@@ -135,15 +138,9 @@ class MarginFinder {
 }  // namespace
 
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
-                                                const SearchOptions& options) {
-  MarginFinder finder(board, goals, options);
-  // The last job has the consumers to itself, so it uses up its attempts soonest.
-  std::vector<JobId> jobs = first_jobs(board, 1);
-  if (job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
-  for (const Probe& probe : probes_at(board, options, jobs)) finder.add({probe.fault});
-  for (const Schedule& redrive : redrive_probes(board, options)) finder.add(redrive);
-  // A stop may have cut the list of redrives short.
-  return options.stop && options.stop() ? std::nullopt : finder.take();
+                                                SearchOptions options, const MarginPlan& plan) {
+  options.excuses_pauses = false;
+  return MarginFinder(board, goals, options).find(plan);
 }
 
 }  // namespace ackboard

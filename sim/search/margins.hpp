@@ -1,4 +1,4 @@
-// Finds how much longer than assumed a single fault may last before it violates a goal.
+// Finds how long a single fault may last before it violates a goal.
 #pragma once
 
 #include <optional>
@@ -20,9 +20,18 @@ struct Margin {
   Break limit{};
 };
 
-// One margin for each assumption and component. Precondition: the search with these options passed. Returns
-// nothing if options.stop ends it.
+// The faults that margins are measured with. The `required` first ones are always tried, and the others
+// until the work exceeds `most_events`.
+struct MarginPlan {
+  std::vector<Probe> probes;
+  std::size_t required = 0;
+  std::uint64_t most_events = 0;
+  std::vector<Schedule> redrives{};
+  std::vector<Margin> known{};  // from another board; the result starts with these, and can only lower them
+};
+
+// One margin for each assumption and component. Returns nothing if options.stop ends it.
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
-                                                const SearchOptions& options);
+                                                SearchOptions options, const MarginPlan& plan);
 
 }  // namespace ackboard

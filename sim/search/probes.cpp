@@ -21,8 +21,10 @@ bool is_searched_kind(const SearchOptions& options, std::string_view name) {
 
 class ProbeFinder {
  public:
-  ProbeFinder(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs)
-      : board_(board),
+  ProbeFinder(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
+              std::set<std::uint64_t>* seen)
+      : seen_(seen),
+        board_(board),
         options_(options),
         jobs_(jobs),
         assumed_(options.assumed(board)),
@@ -37,21 +39,43 @@ class ProbeFinder {
     simulation_.inject(before);
     simulation_.watch(&points_);
     EventQueue<Event>& queue = simulation_.state().queue;
-    while (!queue.empty()) {
+    const bool is_timed = !before.empty() && before.back().point.question == Question::moment;
+    for (bool is_new = true; !queue.empty();) {
       const Event event = queue.next();
       points_.clear();
       if (!simulation_.step()) break;
-      if (simulation_.injections_hit() == before.size() && add_points(event)) {
+      const Time now = simulation_.now(), next = queue.empty() ? kNever : queue.next_time();
+      if (is_timed ? now < before.back().at : simulation_.injections_hit() < before.size()) continue;
+      if (!is_new || add_points(event)) {
         if (before.empty() && !std::exchange(has_begun_, true)) add_idle_stalls();
         involve(event);
       }
-      if (!queue.empty() && queue.next_time() == simulation_.now()) continue;
-      add_moments(round_time_between(simulation_.now(), queue.empty() ? kNever : queue.next_time()));
+      if (next == now || std::find(is_involved_.begin(), is_involved_.end(), true) == is_involved_.end())
+        continue;
+      is_new = seen_ == nullptr || seen_->insert(situation()).second;
+      if (is_new) add_moments(round_time_between(now, next));
+      // A fault at the end of a wait reaches further than one at its start.
+      if (is_new && seen_ != nullptr && next != kNever && next - now > kUsualRestart / 2) {
+        involve(queue.next());
+        add_moments(round_time_between(next - 2ms, next));
+      }
+      std::fill(is_involved_.begin(), is_involved_.end(), false);
     }
     return std::move(probes_);
   }
 
  private:
+  [[nodiscard]] std::uint64_t situation() const {
+    if (options_.tries_all_timings) return simulation_.state_hash().low;
+    return simulation_.situation_hash().low +
+           magnitude_of(next_expiry(simulation_, simulation_.now()) - simulation_.now());
+  }
+
+  [[nodiscard]] bool has_involved_client(const Part& server) const {
+    return std::any_of(server.links.begin(), server.links.end(),
+                       [this](LinkId link) { return is_involved_[index(board_.links[index(link)].client)]; });
+  }
+
   // Returns whether the event that just happened is one to probe after.
   bool add_points(const Event& event) {
     bool has_job = false, is_probed = false;
@@ -98,12 +122,12 @@ class ProbeFinder {
   // A server's crash affects all its clients. A fault of one client only differs once that client has moved
   // on.
   void add_moments(Time at) {
-    if (std::find(is_involved_.begin(), is_involved_.end(), true) == is_involved_.end()) return;
     const Duration outage = assumed_.outage.value_or(0s), pause = assumed_.pause.value_or(0s);
     for (std::size_t part = 0; part < board_.parts.size(); ++part) {
       const Role role = board_.parts[part].role;
       const bool is_process = role == Role::consumer || role == Role::relay;
       if (!board_.parts[part].kind->can_crash || (is_process && !is_involved_[part])) continue;
+      if (seen_ != nullptr && !is_involved_[part] && !has_involved_client(board_.parts[part])) continue;
       if (outage != kEndless)
         add_outage(fault_at_moment(Signal::crash, part, at, outage), board_.parts, part);
       if (is_process && pause > 0s) add(fault_at_moment(Signal::freeze, part, at, pause));
@@ -119,7 +143,6 @@ class ProbeFinder {
       cut.amount = pause;
       add(cut);
     }
-    std::fill(is_involved_.begin(), is_involved_.end(), false);
   }
 
   // A consumer that stalls while it is idle still gets the next message. The start of the stall decides at
@@ -163,6 +186,7 @@ class ProbeFinder {
       probes_.push_back({fault, fault.at, false});
   }
 
+  std::set<std::uint64_t>* seen_;
   const Board& board_;
   const SearchOptions& options_;
   const std::vector<JobId>& jobs_;
@@ -230,8 +254,8 @@ Assumption assumption_of(const Injection& fault) {
 }
 
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
-                             std::span<const Injection> before) {
-  return ProbeFinder(board, options, jobs).find(before);
+                             std::span<const Injection> before, std::set<std::uint64_t>* seen) {
+  return ProbeFinder(board, options, jobs, seen).find(before);
 }
 
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options) {
@@ -242,7 +266,7 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
   Simulation simulation(board);
   bool is_stopped = false;
   const auto add = [&](Injection fault, bool is_persistent) {
-    is_stopped = is_stopped || (options.stop && options.stop());
+    is_stopped = is_stopped || options.is_stopped();
     if (is_stopped) return;
     if (is_persistent) fault.at = kNever - 1ns;
     const std::optional<Injection> redrive = redrive_after(simulation, options.seed, fault, is_persistent);

@@ -4,18 +4,13 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
 #include "sim/search/run_judge.hpp"
 
 namespace ackboard {
-
-using Schedule = std::vector<Injection>;
-
-// Which assumption limits how long the fault lasts. Null if it has no duration.
-using Assumption = std::optional<Duration> Assumptions::*;
-Assumption assumption_of(const Injection& fault);
 
 struct Probe {
   Injection fault;           // with its assumed duration, or for a repeat its usual delay
@@ -25,9 +20,10 @@ struct Probe {
 
 // Runs the board with the faults in `before`, and returns the faults that the options allow after them at
 // these jobs: those at injection points, pauses before steps, and crashes, disconnects and freezes between
-// any two events.
+// any two events. With `seen`, it leaves out the situations (state_hasher.hpp) in that set, and adds the
+// others.
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
-                             std::span<const Injection> before = {});
+                             std::span<const Injection> before = {}, std::set<std::uint64_t>* seen = nullptr);
 
 // Each schedule has a fault that leaves a dead letter, and then a redrive whose `amount` is its delay. The
 // fault is a single one, or a handler step that fails at every delivery of a job until its message is

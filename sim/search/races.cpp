@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/entities.hpp"
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/timers.hpp"
 
@@ -38,19 +39,26 @@ Races::Races(const Board& board, const SearchOptions& options, const JobCycle* c
       cycle_(cycle),
       longest_pause_(longest_race_pause(board, options)),
       can_race_(board.workers > 1 && longest_pause_ > 0s &&
-                std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step)),
+                (board.has_entities || std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step))),
       simulation_(board) {}
 
 // A commit publishes the key that its transaction recorded.
 bool Races::uses_key(const FaultPoint& point) const {
   const Part& part = board_.parts[point.place];
   const BoardStep& step = part.steps[point.step];
-  return step.key != KeyOf::none || (step.role == StepRole::closes && has_keyed_step(part));
+  const bool closes = step.role == StepRole::closes;
+  return step.key != KeyOf::none || (closes && has_keyed_step(part)) ||
+         (races_jobs_ && (closes || step.sets));
 }
 
 // Attempts of different subscribers only meet at a key that both use.
 bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
-  if (one.job != other.job || is_same_attempt(one, other)) return false;
+  if ((one.job != other.job) != races_jobs_ || is_same_attempt(one, other)) return false;
+  const std::vector<JobRow>& jobs = simulation_.state().jobs;
+  if (races_jobs_ && !board_.has_tag_keys &&
+      !(jobs[index(one.job)].is_alike && jobs[index(other.job)].is_alike) &&
+      ordering_key(board_, one.job) != ordering_key(board_, other.job))
+    return false;
   const std::vector<BoardStep>& own = board_.parts[one.place].steps;
   const std::vector<BoardStep>& others = board_.parts[other.place].steps;
   return one.queue == other.queue || std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
@@ -78,7 +86,7 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
   simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
   simulation_.inject(schedule);
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
-  const Injection& last = schedule.back();
+  const Injection last = schedule.empty() ? fault_at_moment({}, 0, kStart, 0s) : schedule.back();
   const bool is_timed = last.point.question == Question::moment;
   EventQueue<Event>& queue = simulation_.state().queue;
   std::vector<Sighting> seen;
@@ -110,10 +118,18 @@ std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sigh
   return seen;
 }
 
-void Races::for_each_race(const Probe& probe, const std::function<bool(const Schedule&)>& visit) {
-  if (!can_race_) return;
-  if (probe.fault.point.question == Question::asking_again && !place_repeat(probe, visit)) return;
-  const Schedule schedule{probe.fault};
+void Races::for_each_race(const Probe& probe, const Visit& visit) {
+  races_jobs_ = false;
+  if (can_race_ && (probe.fault.point.question != Question::asking_again || place_repeat(probe, visit)))
+    race_after({probe.fault}, visit);
+}
+
+void Races::for_each_race_of_jobs(const Visit& visit) {
+  races_jobs_ = true;
+  if (can_race_) race_after({}, visit);
+}
+
+void Races::race_after(const Schedule& schedule, const Visit& visit) {
   unpaused_ = observe(schedule, nullptr);
   const std::vector<Sighting>& seen = unpaused_;
   std::vector<JobId> jobs;
@@ -146,7 +162,7 @@ void Races::for_each_race(const Probe& probe, const std::function<bool(const Sch
 }
 
 // The second copy follows the first by as long as the first takes to reach each of its steps.
-bool Races::place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit) {
+bool Races::place_repeat(const Probe& probe, const Visit& visit) {
   const Schedule schedule{probe.fault};
   std::optional<Sighting> first;
   std::optional<Duration> last;
@@ -166,8 +182,7 @@ bool Races::place_repeat(const Probe& probe, const std::function<bool(const Sche
 
 // The attempt pauses until a claim that it made earlier has expired, and the second copy arrives just then.
 // `age` is the time since the attempt's first step with a key.
-bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age,
-                          const std::function<bool(const Schedule&)>& visit) {
+bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age, const Visit& visit) {
   for (const BoardStep& step : std::span(board_.parts[held.point.place].steps).first(held.point.step)) {
     if (step.hold == kEndless) continue;
     for (const Duration expired : just_past({step.hold}, 0s, longest_pause_)) {
@@ -180,7 +195,7 @@ bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age
 }
 
 bool Races::pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
-                     const std::function<bool(const Schedule&)>& visit) {
+                     const Visit& visit) {
   Time judged = kNever;
   for (const Sighting& second :
        observe(with_pause(schedule, first.point, longest_pause_), &first, rival_queue)) {

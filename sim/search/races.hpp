@@ -1,4 +1,4 @@
-// Finds the interleavings of two attempts that handle the same job at once.
+// Finds the interleavings of two attempts that handle the same job, entity or key at once.
 //
 // This is delay-bounded scheduling (Emmi, Qadeer and Rakamarić, POPL 2011) with two delays. One attempt
 // pauses before a step until the other reaches each of its own steps, and that one then pauses until the
@@ -22,12 +22,15 @@ Duration longest_race_pause(const Board& board, const SearchOptions& options);
 // Each thread of a search has its own.
 class Races {
  public:
+  using Visit = std::function<bool(const Schedule&)>;
   // `cycle` may be null.
   Races(const Board& board, const SearchOptions& options, const JobCycle* cycle);
 
   // Visits schedules that have the probe's fault in another timing, or with pauses after it, until `visit`
   // returns false.
-  void for_each_race(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
+  void for_each_race(const Probe& probe, const Visit& visit);
+  // Visits the interleavings of two different jobs that share an entity or a key. They need no other fault.
+  void for_each_race_of_jobs(const Visit& visit);
 
  private:
   // An attempt is about to run a step that uses a key, or has just run one.
@@ -40,17 +43,17 @@ class Races {
   [[nodiscard]] bool uses_key(const FaultPoint& point) const;
   [[nodiscard]] bool is_rival(const FaultPoint& one, const FaultPoint& other) const;
   [[nodiscard]] bool is_running(const FaultPoint& attempt) const;
-  bool place_repeat(const Probe& probe, const std::function<bool(const Schedule&)>& visit);
-  bool outlast_holds(const Probe& probe, const Sighting& held, Duration age,
-                     const std::function<bool(const Schedule&)>& visit);
+  void race_after(const Schedule& schedule, const Visit& visit);
+  bool place_repeat(const Probe& probe, const Visit& visit);
+  bool outlast_holds(const Probe& probe, const Sighting& held, Duration age, const Visit& visit);
   bool pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
-                const std::function<bool(const Schedule&)>& visit);
+                const Visit& visit);
 
   const Board& board_;
   const SearchOptions& options_;
   const JobCycle* cycle_;
   Duration longest_pause_;
-  bool can_race_;
+  bool can_race_, races_jobs_ = false;
   Simulation simulation_;
   std::vector<FaultPoint> points_;
   std::vector<Sighting> unpaused_;  // with the present fault alone

@@ -26,46 +26,69 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
       judges_settled_(std::any_of(goals.begin(), goals.end(),
                                   [](const Goal& goal) { return goal.measure->name == "settled"; })),
       may_skip_(std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes)),
-      simulation_(board) {}
+      simulation_(board) {
+  simulation_.remember_draws();
+  for (std::size_t at = 0; at < goals.size(); ++at) {
+    if (options.excuses_pauses && is_on_time(*goals[at].measure)) excusable_ |= MissedGoals{1} << at;
+  }
+}
+
+MissedGoals RunJudge::excused_goals(std::span<const Injection> faults) const {
+  const auto is_pause = [](const Injection& fault) { return assumption_of(fault) == &Assumptions::pause; };
+  return excusable_ != 0 && std::any_of(faults.begin(), faults.end(), is_pause) ? excusable_ : 0;
+}
 
 RunOptions RunJudge::run_options() const {
   return {.seed = options_.seed, .event_limit = event_limit_, .has_long_faults = has_long_faults_};
 }
 
-std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, std::uint64_t most_events) {
-  if (faults.size() != 1 || !resume_at_last_job(faults)) {
-    simulation_.reset(run_options());
-    simulation_.inject(faults);
+std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, const How& how) {
+  start(faults, how.last_hits_at);
+  const std::uint64_t first_event = simulation_.state().counters.events;
+  if (how.shorter != nullptr) {
+    simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
+    *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back().amount);
   }
-  if (cycle_ != nullptr && ends_idle(faults)) {
-    last_ending_ = Ending::drained;
-    return cycle_->missed(cycle_->damage_of(simulation_, cycle_->arrived(simulation_), fault_));
-  }
-  return judge_up_to(most_events == 0 ? event_limit_ : std::min(most_events, event_limit_));
+  last_ending_ = Ending::drained;
+  const std::optional<MissedGoals> missed =
+      cycle_ != nullptr && ends_idle(faults)
+          ? cycle_->missed(cycle_->damage_of(simulation_, cycle_->arrived(simulation_), fault_))
+          : judge_rest(faults, how.most_events == 0 ? event_limit_ : how.most_events);
+  // Copying and summing up the state takes time too.
+  work_ += simulation_.state().counters.events - first_event + 4 * std::uint64_t{board_.jobs} +
+           board_.workers / 4 + 20;
+  // A fault that is injected late can lose a tie with another event, and a counterexample has to replay.
+  const bool may_differ = first_event > 0 && faults.back().point.question == Question::moment;
+  return may_differ && missed.value_or(0) != 0 ? judge(faults, {.most_events = how.most_events}) : missed;
 }
 
-// Skips the earlier jobs if the one fault comes after the last job's arrival. Returns false if it does not.
-bool RunJudge::resume_at_last_job(std::span<const Injection> faults) {
-  const Injection& fault = faults.front();
-  const bool is_moment = fault.point.question == Question::moment;
-  if (cycle_ == nullptr || board_.jobs < 2 || (!is_moment && fault.point.job != JobId{board_.jobs - 1}))
-    return false;
+// Runs all faults but the last up to that time, from a checkpoint if there is one, and injects the last.
+void RunJudge::start(std::span<const Injection> faults, Time from) {
   RunOptions options = run_options();
-  options.has_long_faults = options.has_long_faults || fault.amount > kLongFault;
-  std::optional<LastArrival>& last = last_arrivals_.at(options.has_long_faults ? 1 : 0);
-  if (!last) {
-    simulation_.reset(options);
-    while (simulation_.run_to_arrival() && cycle_->arrived(simulation_) + 1 < board_.jobs) simulation_.step();
-    last = LastArrival{kNever, {}};
-    if (simulation_.is_at_arrival()) last->at = simulation_.state().queue.next_time();
-    simulation_.save(last->before);
+  for (const Injection& fault : faults) options.has_long_faults |= fault.amount > kLongFault;
+  if (from > kStart) {
+    const std::span<const Injection> earlier = faults.first(faults.size() - 1);
+    Checkpoint& last = checkpoints_.at(options.has_long_faults ? 1 : 0);
+    const bool resumes = last.at <= from && last.before.state.counters.events > 0 &&
+                         std::equal(earlier.begin(), earlier.end(), last.faults.begin(), last.faults.end());
+    if (!resumes || simulation_.has_long_faults() != options.has_long_faults) simulation_.reset(options);
+    if (resumes) simulation_.restore(last.before);
+    if (!resumes || last.at < from) {
+      last.faults.assign(earlier.begin(), earlier.end());
+      last.at = from;
+      simulation_.inject(earlier);
+      simulation_.set_event_limit(event_limit_);
+      while (simulation_.state().queue.has_until(from - 1ns) && simulation_.step()) {
+      }
+      simulation_.save(last.before);
+    }
+    if (last.before.state.counters.events > 0) {
+      simulation_.inject(faults);
+      return simulation_.schedule_injected_moments(earlier.size());
+    }
   }
-  if (last->at == kNever || (is_moment && fault.at <= last->at)) return false;
   simulation_.reset(options);
-  simulation_.restore(last->before);
   simulation_.inject(faults);
-  simulation_.schedule_injected_moments();
-  return true;
 }
 
 // Runs until the board is idle after the last job that a fault names, unless the run ends or takes long.
@@ -81,10 +104,9 @@ bool RunJudge::ends_idle(std::span<const Injection> faults) {
   return false;
 }
 
-std::optional<MissedGoals> RunJudge::judge_rest() { return judge_up_to(event_limit_); }
-
-std::optional<MissedGoals> RunJudge::judge_up_to(std::uint64_t most_events) {
-  const bool loops = loops_for_ever(most_events);
+std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> faults,
+                                                std::uint64_t most_events) {
+  const bool loops = loops_for_ever(std::min(most_events, event_limit_));
   if (stopped_) return std::nullopt;
   if (loops) simulation_.give_up();
   const Tally& tally = simulation_.finish();
@@ -95,7 +117,9 @@ std::optional<MissedGoals> RunJudge::judge_up_to(std::uint64_t most_events) {
   if (tally.ending != Ending::drained && !judges_settled_) missed |= kUnsettled;
   if (options_.event_limit == 0 && tally.ending == Ending::event_limit) missed |= kEndlessRun;
   for (std::size_t at = 0; at < goals_.size(); ++at) {
-    if (!goals_[at].met_by(goals_[at].measure->value(tally, board_))) missed |= MissedGoals{1} << at;
+    const std::optional<std::int64_t> value = goals_[at].measure->value(tally, board_);
+    // A time without a value means that a job was never done, which no pause excuses.
+    if (!goals_[at].met_by(value)) missed |= (MissedGoals{1} << at) & ~(value ? excused_goals(faults) : 0);
   }
   return missed;
 }
@@ -170,17 +194,7 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
 bool RunJudge::outlives_keys(const Loop& loop) {
   State& state = simulation_.state();
   const Time now = later(state.now, state.skipped);
-  Time expiry = kNever;
-  for (std::size_t part = 0; part < state.parts.size(); ++part) {
-    const Duration lifetime = key_lifetime(board_.parts[part]);
-    for (std::uint32_t key = state.parts[part].oldest_key; key != kNone; key = state.kept[key].next) {
-      const Time end = later(state.kept[key].at, lifetime);
-      if (end > now) expiry = std::min(expiry, end);
-    }
-  }
-  for (const StoreRow& row : state.store_rows) {
-    if (row.expires > now) expiry = std::min(expiry, row.expires);
-  }
+  const Time expiry = next_expiry(simulation_, now, false);
   if (expiry == kNever || loop.time == Duration::zero()) return true;
   const std::int64_t rounds = (expiry - now) / loop.time;
   if (static_cast<std::uint64_t>(rounds) > (event_limit_ - state.counters.events) / loop.events) return true;

@@ -14,6 +14,11 @@
 namespace ackboard {
 
 class JobCycle;
+using Schedule = std::vector<Injection>;
+
+// Which assumption limits how long the fault lasts. Null if it has no duration.
+using Assumption = std::optional<Duration> Assumptions::*;
+Assumption assumption_of(const Injection& fault);
 
 // Marks a run that neither finishes nor reaches `until`. It has endless injection points.
 inline constexpr MissedGoals kEndlessRun = MissedGoals{1} << kMostSearchedGoals;
@@ -31,12 +36,25 @@ class RunJudge {
   [[nodiscard]] RunOptions run_options() const;
   Simulation& simulation() { return simulation_; }
 
-  // Both return nothing if the search was stopped. judge() also gives up after `most_events`, if that is set.
-  std::optional<MissedGoals> judge(std::span<const Injection> faults, std::uint64_t most_events = 0);
-  std::optional<MissedGoals> judge_rest();  // continues simulation() from its present state
+  struct How {
+    Time last_hits_at = kStart;                // or later; the run before that is shared with earlier calls
+    std::uint64_t most_events = 0;             // if set, a longer run has no result
+    std::vector<Duration>* shorter = nullptr;  // gets durations_around_deadlines() for the last fault
+  };
+  // These return nothing if the search was stopped. judge_rest() continues simulation() from its present
+  // state.
+  std::optional<MissedGoals> judge(std::span<const Injection> faults, const How& how);
+  std::optional<MissedGoals> judge(std::span<const Injection> faults) { return judge(faults, {}); }
+  std::optional<MissedGoals> judge_rest(std::span<const Injection> faults,
+                                        std::uint64_t most_events = UINT64_MAX);
+
+  // See SearchOptions::excuses_pauses.
+  [[nodiscard]] MissedGoals excused_goals(std::span<const Injection> faults) const;
+  // The effort of judge() so far, in events. A call's share does not depend on the calls before it.
+  [[nodiscard]] std::uint64_t work() const { return work_; }
 
   // Polls SearchOptions::stop, and returns whether the search has been stopped.
-  bool ask_to_stop() { return stopped_ = stopped_ || (options_.stop && options_.stop()); }
+  bool ask_to_stop() { return stopped_ = stopped_ || options_.is_stopped(); }
   [[nodiscard]] bool was_stopped() const { return stopped_; }
   [[nodiscard]] Ending last_ending() const { return last_ending_; }
   // The first violated invariant of the engine in any run. Empty if there was none.
@@ -53,13 +71,13 @@ class RunJudge {
     std::uint64_t events = 0;  // of one round
     bool has_effects = false;
   };
-  struct LastArrival {
-    Time at;  // kNever if the run ends before it
+  struct Checkpoint {
+    Schedule faults;
+    Time at = kNever;
     Simulation::Snapshot before;
   };
-  bool resume_at_last_job(std::span<const Injection> faults);
+  void start(std::span<const Injection> faults, Time from);
   bool ends_idle(std::span<const Injection> faults);
-  std::optional<MissedGoals> judge_up_to(std::uint64_t most_events);
   bool run_to(std::uint64_t events);
   bool loops_for_ever(std::uint64_t most_events);
   std::optional<Loop> find_loop(std::uint64_t most_events);
@@ -75,7 +93,9 @@ class RunJudge {
   bool judges_settled_;  // a goal says whether a run must finish
   bool may_skip_;        // no goal depends on the number of a loop's rounds
   Simulation simulation_;
-  std::array<std::optional<LastArrival>, 2> last_arrivals_;  // without and with RunOptions::has_long_faults
+  std::array<Checkpoint, 2> checkpoints_;  // without and with RunOptions::has_long_faults
+  MissedGoals excusable_ = 0;
+  std::uint64_t work_ = 0;
   Ending last_ending_ = Ending::drained;
   std::string fault_;
   bool stopped_ = false;

@@ -1,6 +1,7 @@
 // Several threads at one piece of work.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <exception>
 #include <mutex>
@@ -37,6 +38,22 @@ void run_on_threads(std::size_t threads, const Work& work) {
   guarded(0);
   for (std::thread& other : others) other.join();
   if (thrown) std::rethrow_exception(thrown);
+}
+
+// Calls work(thread, task) for each task in turn, until one call returns false. Returns whether none did.
+template <class Work>
+bool for_each_task(std::size_t threads, std::size_t tasks, const Work& work) {
+  std::atomic<std::size_t> next{0}, passed{0};
+  run_on_threads(threads, [&](std::size_t thread) {
+    try {
+      for (std::size_t at = next++; at < tasks && work(thread, at); at = next++) ++passed;
+    } catch (...) {
+      next = tasks;
+      throw;
+    }
+    next = tasks;
+  });
+  return passed == tasks;
 }
 
 }  // namespace ackboard

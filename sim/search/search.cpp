@@ -2,16 +2,15 @@
 
 #include <algorithm>
 #include <atomic>
-#include <bit>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <new>
 #include <optional>
 #include <utility>
 
 #include "sim/search/depth_sum.hpp"
-#include "sim/search/expansion.hpp"
 #include "sim/search/explorer.hpp"
-#include "sim/search/next_nodes.hpp"
 #include "sim/search/run_on_threads.hpp"
 #include "sim/search/search_node.hpp"
 #include "sim/search/timings.hpp"
@@ -20,20 +19,10 @@ namespace ackboard {
 
 namespace {
 
-// The schedule to report for a goal.
-struct Reported {
-  std::vector<Injection> faults;
-  std::vector<std::uint64_t> broken;  // schedules that miss the goal, by number of faults
-  bool is_timing = false;
-};
-
-// How many events may go by to count what was not tried: a fraction of a second.
-constexpr std::uint64_t kMostEventsToCount = 250'000;
-
 class Search {
  public:
   Search(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
-      : board_(board), goals_(goals), options_(options), reported_(goals.size() + 1) {
+      : board_(board), goals_(goals), options_(options) {
     if (options.reuses_episodes)
       cycle_ = JobCycle::of(board, goals, RunJudge(board, goals, options).run_options());
     if (cycle_ != nullptr && options.most_faults <= 2 && options.only_alike.empty())
@@ -50,7 +39,8 @@ class Search {
   SearchResult run() {
     std::vector<SearchNode> frontier = base();
     bool complete = !frontier.empty();
-    for (std::uint32_t depth = 1; depth <= options_.most_faults && complete; ++depth) {
+    for (std::uint32_t depth = 1; depth <= options_.most_faults && complete && !result_.skipped_pairs;
+         ++depth) {
       for (const SearchNode& node : frontier) result_.endless = result_.endless || node.is_endless;
       try {
         complete = !has_its_violation() && search_depth(frontier, depth) &&
@@ -62,7 +52,6 @@ class Search {
     }
     result_.exhausted = complete && !result_.endless;
     result_.endless = result_.endless && complete;
-    add_breaks();
     for (const auto& explorer : explorers_) {
       if (result_.fault.empty()) result_.fault = explorer->fault();
     }
@@ -71,27 +60,29 @@ class Search {
 
  private:
   [[nodiscard]] bool has_its_violation() const {
-    return options_.ends_at_violation &&
-           std::any_of(reported_.begin(), reported_.end(),
-                       [](const Reported& each) { return !each.broken.empty(); });
+    return options_.ends_at_violation && !result_.breaks.empty();
   }
 
   // All that adds one fault to the schedules of the frontier, which becomes that of the next depth. False if
   // the search was stopped.
   bool search_depth(std::vector<SearchNode>& frontier, std::uint32_t depth) {
+    const std::uint64_t most = depth == 2 ? options_.most_pairs : UINT64_MAX;
+    const std::uint64_t allowed =
+        options_.most_schedules - std::min(options_.most_schedules, result_.schedules());
+    const auto [total, is_counted] = count_children(frontier, allowed, most);
+    result_.skipped_pairs = total > most;
+    if (result_.skipped_pairs) return true;
     StateTable known;
-    NextNodes next;
-    const bool fits = fits_limit(frontier);
-    const bool goes_on = fits && depth < options_.most_faults;
-    const bool was_added = add_depth(frontier, depth, known, goes_on ? &next : nullptr);
+    const bool fits = total <= allowed;
+    const bool was_added = add_depth(frontier, depth, known, fits && depth < options_.most_faults);
     result_.reached_limit = was_added && !fits;
-    const bool complete = was_added && fits;
     const std::uint64_t simulated = known.size() + (episodes_ != nullptr ? episodes_->simulated(depth) : 0);
     result_.depths.back().states = std::min(simulated, result_.depths.back().schedules);
     if (options_.learned != nullptr && depth == options_.most_faults) *options_.learned = known.rows();
-    result_.depths.back().total = complete ? judged_total() : counted_total(frontier);
-    if (complete) frontier = next.take();
-    return complete;
+    if (is_counted && !result_.endless) result_.depths.back().total = total;
+    frontier.clear();
+    for (; !next_.empty(); next_.erase(next_.begin())) frontier.push_back(std::move(next_.begin()->second));
+    return was_added && fits && is_counted;
   }
 
   // Returns false if the search was stopped. A shard leaves the timings to the merge.
@@ -99,92 +90,64 @@ class Search {
     if (options_.timings == Timings::none || options_.parts > 1 || result_.depths.front().broken > 0)
       return true;
     if (options_.timings == Timings::until_violation && result_.depths.back().broken > 0) return true;
-    const TimingResult found = search_timings(board_, goals_, options_, cycle_.get());
-    result_.timings = {found.schedules - found.broken, found.broken};
+    const SearchResult found = search_timings(board_, goals_, options_, cycle_.get());
+    result_.timings = found.timings;
     result_.fault = found.fault;
-    for (const TimingResult::Missed& missed : found.missed) {
-      Reported& reported =
-          reported_[std::min(static_cast<std::size_t>(std::countr_zero(missed.bit)), goals_.size())];
-      if (reported.broken.empty()) reported = {missed.simplest, {0, 1}, true};
-    }
-    return found.is_complete;
+    for (const Break& each : found.breaks) result_.add(each);
+    return found.exhausted;
   }
 
-  // Leaves to each node only those children that options.most_schedules allows, in the order of the ranks, so
-  // that which ones they are depends on nothing else. False if some are left out. Where the search is stopped
-  // meanwhile, add_depth() notices.
-  bool fits_limit(std::vector<SearchNode>& frontier) {
-    if (options_.most_schedules == UINT64_MAX) return true;
-    std::uint64_t left = options_.most_schedules - std::min(options_.most_schedules, result_.schedules());
+  // Gives out the `allowed` schedules in the order of the ranks, so that the choice depends on nothing else.
+  // Returns how many there are, and whether it counted them all. It ends above `most`, and soon above
+  // `allowed`.
+  std::pair<std::uint64_t, bool> count_children(std::vector<SearchNode>& frontier, std::uint64_t allowed,
+                                                std::uint64_t most) {
+    constexpr std::uint64_t kMostUntriedToCount = 500'000;
     std::sort(frontier.begin(), frontier.end(),
               [](const SearchNode& one, const SearchNode& other) { return one.rank < other.rank; });
-    bool fits = true;
+    std::uint64_t total = 0;
     for (SearchNode& node : frontier) {
-      if (options_.stop && options_.stop()) return true;
-      const std::uint64_t children = fits ? explorers_.front()->count_children(task_of(node)) : 0;
-      node.most_children = static_cast<std::uint32_t>(std::min(children, left / node.schedules()));
-      fits = fits && node.most_children == children;
-      left -= node.most_children * node.schedules();
+      const std::uint64_t used = std::min(total, allowed);
+      if (total > most || total - used > kMostUntriedToCount || (total > 0 && options_.is_stopped()))
+        return {total, false};
+      const std::uint64_t children = explorers_.front()->count_children(task_of(node));
+      node.most_children =
+          static_cast<std::uint32_t>(std::min(children, (allowed - used) / node.schedules()));
+      total += children * node.schedules();
     }
-    return fits;
+    return {total, !explorers_.front()->was_stopped()};
   }
 
   // The run without a fault; nothing if the search was stopped within it.
   std::vector<SearchNode> base() {
-    const std::optional<MissedGoals> judged = explorers_.front()->judge({});
-    if (!judged) return {};
-    const MissedGoals missed = *judged;
-    const bool broken = (missed & ~kEndlessRun) != 0;
-    SearchDepth depth;
-    depth.schedules = depth.states = 1;
-    depth.total = 1;
-    depth.broken = std::uint64_t{broken};
-    result_.depths.push_back(depth);
-    const Expansion bits(goals_.size());
-    for (std::size_t at = 0; at < reported_.size(); ++at) {
-      if ((missed & bits.bit_of(at)) != 0) reported_[at].broken = {1};
-    }
+    const std::optional<MissedGoals> missed = explorers_.front()->judge({});
+    if (!missed) return {};
+    result_.add({*missed, {}, {0}});
+    result_.depths.push_back({1, 1, 1, result_.breaks.empty() ? 0U : 1U, {}});
     SearchNode node;
-    node.is_endless = (missed & kEndlessRun) != 0;
+    node.is_endless = (*missed & kEndlessRun) != 0;
     node.members = {{PlaceCodes{}, 1}};
     return {std::move(node)};
   }
 
-  // What this machine has to do of the last and longest depth. Into which parts that is divided depends on
-  // nothing but the board and the options.
-  std::vector<Slice> own_slices(const std::vector<SearchNode>& frontier) {
-    const std::size_t wanted = std::size_t{16} * options_.parts;
+  // Whole nodes where there are many; few are divided, so that no thread or shard stands idle. The slices of
+  // a shard depend on nothing but the board and the options.
+  std::vector<Slice> slices_of(const std::vector<SearchNode>& frontier, bool is_shard) {
+    const std::size_t workers = is_shard ? options_.parts : explorers_.size();
     std::vector<Slice> slices;
-    std::size_t number = 0;
-    for (std::size_t node = 0; node < frontier.size(); ++node) {
+    for (std::size_t node = 0, number = 0; node < frontier.size(); ++node) {
       if (frontier[node].most_children == 0) continue;
-      for (const ChildRange& range :
-           ranges_of(frontier[node], (wanted + frontier.size() - 1) / frontier.size())) {
-        if (number++ % options_.parts == options_.part) slices.push_back({node, range});
+      const std::size_t parts = workers == 1 ? 1 : (16 * workers + frontier.size() - 1) / frontier.size();
+      for (const ChildRange& range : ranges_of(frontier[node], parts)) {
+        if (!is_shard || number++ % options_.parts == options_.part) slices.push_back({node, range});
       }
-    }
-    return slices;
-  }
-
-  // Whole nodes where there are many; few are divided, so that no thread stands idle.
-  std::vector<Slice> slices_of(const std::vector<SearchNode>& frontier) {
-    const std::size_t wanted = 16 * explorers_.size();
-    const std::size_t parts =
-        explorers_.size() == 1 || frontier.empty() ? 1 : (wanted + frontier.size() - 1) / frontier.size();
-    std::vector<Slice> slices;
-    for (std::size_t node = 0; node < frontier.size(); ++node) {
-      if (frontier[node].most_children == 0) continue;
-      if (parts == 1) {
-        slices.push_back({node, {0, frontier[node].most_children}});
-        continue;
-      }
-      for (const ChildRange& range : ranges_of(frontier[node], parts)) slices.push_back({node, range});
     }
     return slices;
   }
 
   // The children of a node in about so many parts.
   std::vector<ChildRange> ranges_of(const SearchNode& node, std::size_t parts) {
+    if (parts == 1) return {{0, node.most_children}};
     std::vector<std::uint64_t> events = explorers_.front()->events_of_children(task_of(node));
     events.resize(std::min<std::size_t>(events.size(), node.most_children));
     // A part of less work would not be worth a thread.
@@ -210,112 +173,59 @@ class Search {
   // Threads take slices in turn. What they yield together does not depend on who takes which or when. False
   // if the search was stopped. What was judged before the memory ended counts.
   bool add_depth(const std::vector<SearchNode>& frontier, std::uint32_t faults, StateTable& known,
-                 NextNodes* next) {
-    const bool is_divided = options_.parts > 1 && faults == options_.most_faults;
-    const std::vector<Slice> slices = is_divided ? own_slices(frontier) : slices_of(frontier);
-    const std::size_t useful = std::max<std::size_t>(std::min(explorers_.size(), slices.size()), 1);
-    std::vector<DepthSum> sums(useful, DepthSum(goals_.size()));
-    std::atomic<std::size_t> next_slice{0};
-    std::atomic<bool> complete{true};
-    const auto work = [&](std::size_t thread) {
-      for (std::size_t at = next_slice++; at < slices.size() && complete; at = next_slice++) {
-        const SearchNode& node = frontier[slices[at].node];
-        if ((options_.stop && options_.stop()) ||
-            !add_slice(*explorers_[thread], node, slices[at], known, next, sums[thread])) {
-          complete = false;
-        }
-      }
-    };
+                 bool goes_on) {
+    const std::vector<Slice> slices =
+        slices_of(frontier, options_.parts > 1 && faults == options_.most_faults);
+    std::uint64_t children = 0;
+    for (const Slice& slice : slices) children += slice.range.to - slice.range.from;
+    if (options_.stage)
+      options_.stage(faults == 1 ? "single faults" : faults == 2 ? "pairs" : "larger sets", children);
+    std::vector<DepthSum> sums(std::clamp<std::size_t>(slices.size(), 1, explorers_.size()));
+    bool complete = false;
     try {
-      run_on_threads(useful, [&](std::size_t thread) {
-        try {
-          work(thread);
-        } catch (...) {
-          complete = false;
-          throw;
-        }
+      complete = for_each_task(sums.size(), slices.size(), [&](std::size_t thread, std::size_t at) {
+        if (options_.is_stopped()) return false;
+        const SearchNode& node = frontier[slices[at].node];
+        const bool is_whole = explorers_[thread]->for_each_child(task_of(node, slices[at].range), goes_on,
+                                                                 known, [&](const Explorer::Child& child) {
+                                                                   sums[thread].add(child);
+                                                                   if (goes_on) add_node(node, child);
+                                                                 });
+        sums[thread].close(node);
+        explorers_[thread]->report_progress();
+        return is_whole;
       });
     } catch (const std::bad_alloc&) {
       result_.out_of_memory = true;
     }
-    for (std::size_t i = 1; i < useful; ++i) sums.front().add(sums[i]);
-    add_sums(sums.front());
-    add_missing(sums.front(), faults);
+    for (std::size_t i = 1; i < sums.size(); ++i) sums.front().add(sums[i]);
+    add_sums(sums.front(), faults);
     return complete && !explorers_.front()->was_stopped();
   }
 
-  bool add_slice(Explorer& explorer, const SearchNode& node, const Slice& slice, StateTable& known,
-                 NextNodes* next, DepthSum& sum) const {
-    Expansion expansion(goals_.size());
-    const bool complete = explorer.for_each_child(task_of(node, slice.range), next != nullptr, known,
-                                                  [&](const Explorer::Child& child) {
-                                                    expansion.add(child);
-                                                    if (next != nullptr) add_node(node, child, *next);
-                                                  });
-    sum.add(node, expansion);
-    return complete;
-  }
-
   // Schedules with the same state share a node only if the same kinds of faults may follow them.
-  void add_node(const SearchNode& node, Explorer::Child child, NextNodes& next) const {
+  void add_node(const SearchNode& node, Explorer::Child child) {
     const std::vector<const FaultKind*> kinds = options_.kinds_after(board_, node.faults_with(child));
+    if (kinds.empty()) return;
     for (const FaultKind* kind : kinds) child.state.low += hash_name(kind->name);
-    if (!kinds.empty()) next.add(node, child);
+    const std::scoped_lock lock(next_mutex_);
+    const auto [next, is_new] = next_.try_emplace({child.state.low, child.state.high});
+    next->second.add_member(node, child, is_new);
   }
 
-  void add_sums(const DepthSum& sums) {
-    SearchDepth depth;
-    for (const auto& [codes, sum] : sums.places()) {
-      depth.schedules += sum.safe + sum.broken;
+  void add_sums(const DepthSum& sums, std::uint32_t faults) {
+    SearchDepth& depth = result_.depths.emplace_back();
+    for (const auto& [codes, sum] : sums.places) {
+      depth.schedules += sum.all();
       depth.broken += sum.broken;
-      SafeAndBroken& named = depth.places[codes.places(board_)];
-      named.safe += sum.safe;
-      named.broken += sum.broken;
+      depth.places[codes.places(board_)] += sum;
     }
-    result_.depths.push_back(std::move(depth));
-  }
-
-  void add_missing(const DepthSum& sums, std::uint32_t faults) {
-    for (std::size_t at = 0; at < reported_.size(); ++at) {
-      const DepthSum::Missing& missing = sums.missing()[at];
-      if (missing.schedules == 0) continue;
-      Reported& reported = reported_[at];
-      if (reported.broken.empty()) reported.faults = missing.faults;
-      reported.broken.resize(faults + 1, 0);
-      reported.broken[faults] = missing.schedules;
-    }
-  }
-
-  [[nodiscard]] std::optional<std::uint64_t> judged_total() const {
-    if (result_.endless) return std::nullopt;
-    return result_.depths.back().schedules;
-  }
-
-  // Of a depth that was stopped: how many schedules it has, if that takes no time to speak of.
-  std::optional<std::uint64_t> counted_total(const std::vector<SearchNode>& frontier) {
-    if (result_.endless) return std::nullopt;
-    SearchOptions unstopped = options_;
-    unstopped.stop = nullptr;
-    Explorer counter(board_, goals_, unstopped);
-    std::uint64_t total = 0;
-    std::uint64_t events = 0;
-    for (const SearchNode& node : frontier) {
-      if (events > kMostEventsToCount) return std::nullopt;
-      total += node.schedules() * counter.count_children(task_of(node), kMostEventsToCount);
-      events += counter.trunk_events();
-    }
-    if (events > kMostEventsToCount) return std::nullopt;
-    return total;
-  }
-
-  void add_breaks() {
-    const Expansion bits(goals_.size());
-    for (std::size_t at = 0; at < reported_.size(); ++at) {
-      Reported& reported = reported_[at];
-      if (reported.broken.empty()) continue;
-      --reported.broken[reported.is_timing ? 1 : reported.faults.size()];
-      result_.breaks.push_back(
-          {bits.bit_of(at), std::move(reported.faults), std::move(reported.broken), reported.is_timing});
+    for (const auto& [bit, missing] : sums.missing) result_.add({bit, missing.faults, {}});
+    for (Break& found : result_.breaks) {
+      if (!sums.missing.contains(found.bit)) continue;
+      found.also_broken.resize(faults + 1);
+      found.also_broken[faults] =
+          sums.missing.at(found.bit).schedules - (found.fault_count() == faults ? 1 : 0);
     }
   }
 
@@ -325,11 +235,26 @@ class Search {
   std::unique_ptr<JobCycle> cycle_;     // null unless all jobs are alike
   std::unique_ptr<Episodes> episodes_;  // the same
   std::vector<std::unique_ptr<Explorer>> explorers_;
-  std::vector<Reported> reported_;  // by goal, and at the end for not settling
+  std::map<std::pair<std::uint64_t, std::uint64_t>, SearchNode> next_;  // the next frontier, by state
+  std::mutex next_mutex_;
   SearchResult result_;
 };
 
 }  // namespace
+
+void SearchResult::add(Break found) {
+  const auto size = [](const Break& each) { return std::pair(each.fault_count(), each.faults.size()); };
+  for (MissedGoals left = found.bit & ~kEndlessRun; left != 0; left &= left - 1) {
+    found.bit = lowest_goal(left);
+    const auto at =
+        std::find_if(breaks.begin(), breaks.end(), [&](const Break& each) { return each.bit >= found.bit; });
+    if (at == breaks.end() || at->bit != found.bit) {
+      breaks.insert(at, found);
+    } else if (size(found) < size(*at)) {
+      *at = found;
+    }
+  }
+}
 
 SearchResult search(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options) {
   return Search(board, goals, options).run();
@@ -346,7 +271,7 @@ std::optional<std::uint64_t> count_single_faults(const Board& board, const Searc
   Explorer explorer(board, no_goals, options);
   const std::optional<MissedGoals> judged = explorer.judge(no_faults);
   if (!judged || (*judged & kEndlessRun) != 0) return std::nullopt;
-  const std::uint32_t children = explorer.count_children({no_faults});
+  const std::uint64_t children = explorer.count_children({no_faults});
   if (explorer.was_stopped()) return std::nullopt;
   return children;
 }

@@ -40,6 +40,7 @@ struct KnownState;
 using MissedGoals = std::uint64_t;
 inline constexpr std::size_t kMostSearchedGoals = 62;
 inline constexpr MissedGoals kUnsettled = MissedGoals{1} << 63U;
+constexpr MissedGoals lowest_goal(MissedGoals goals) { return goals & ~(goals - 1); }
 inline constexpr std::uint32_t kMostFaults = 8;  // at a time
 
 // Whether a search also tries races and other timings of single faults.
@@ -59,7 +60,12 @@ struct SearchOptions {
   std::uint32_t threads = 1;
   Duration restart_after = 1s;  // of crashes, unless `assume` has an outage
   Assumptions assume{};
+  bool excuses_pauses = false;  // a run with a pause is not judged by the goals on time
   Timings timings = Timings::none;
+  // These four set the plan of judge_search(); see verdict/search_verdict.hpp.
+  bool tries_all_jobs = false, tries_all_timings = false, always_counts_work = false,
+       needs_every_goal = false;
+  std::uint64_t most_pairs = UINT64_MAX;  // if there are more, the search ends before them
   // True skips the remaining phases (timings, more faults) once a goal is violated.
   bool ends_at_violation = false;
   bool reuses_episodes = true;    // false simulates every schedule, with the same results
@@ -73,9 +79,11 @@ struct SearchOptions {
   std::vector<KnownState>* learned = nullptr;  // gets what was found out about them here
   // Asked now and then, from any thread: true ends the search early.
   std::function<bool()> stop;
-  // Told now and then, from any thread, how many schedules are judged.
+  // `stage` gets the name and the size of each stage. Any thread then tells `progress` of more that is done.
+  std::function<void(const char*, std::uint64_t)> stage;
   std::function<void(std::uint64_t)> progress;
 
+  [[nodiscard]] bool is_stopped() const { return stop && stop(); }
   // `assume`, with its defaults on that board.
   [[nodiscard]] Assumptions assumed(const Board& board) const;
   [[nodiscard]] bool allows(const FaultPoint& point) const;  // by `only_alike`
@@ -94,6 +102,10 @@ const FaultKind* kind_that_hits(const Board& board, const std::vector<const Faul
 
 // Whether the measure counts something that went wrong with a job, such as a duplicate.
 bool counts_harm(const MeasureKind& measure);
+// Whether the measure is a duration or a rate.
+inline bool is_on_time(const MeasureKind& measure) {
+  return measure.unit == Unit::duration || measure.unit == Unit::rate;
+}
 // Whether the goal depends only on what became of each job, and not on how long that took.
 bool depends_only_on_outcomes(const Goal& goal);
 
@@ -112,6 +124,8 @@ FaultPlace place_of(const Board& board, const FaultPoint& point);
 
 struct SafeAndBroken {
   std::uint64_t safe = 0, broken = 0;
+  [[nodiscard]] std::uint64_t all() const { return safe + broken; }
+  void operator+=(const SafeAndBroken& more) { *this = {safe + more.safe, broken + more.broken}; }
 };
 
 // All schedules of one number of faults.
@@ -136,15 +150,20 @@ struct Break {
 };
 
 struct SearchResult {
-  std::vector<SearchDepth> depths;  // [0]: the run without a fault; empty: stopped within that
-  std::vector<Break> breaks;        // one for each goal that some schedule misses, in the order of goals
-  SafeAndBroken timings;            // single faults in other timings
-  bool exhausted = false;           // every schedule of up to most_faults faults was judged
-  bool out_of_memory = false;       // not exhausted, because what is known already took all memory
-  bool endless = false;             // not exhausted, because some run comes to new points without end
-  bool reached_limit = false;       // not exhausted, because of options.most_schedules
-  std::string fault;                // a broken invariant of the engine; empty: none
+  std::vector<SearchDepth> depths;    // [0]: the run without a fault; empty: stopped within that
+  std::vector<Break> breaks;          // one for each goal that some schedule misses, in the order of goals
+  SafeAndBroken timings;              // single faults in other timings
+  SafeAndBroken timed_pairs;          // see timed_pairs.hpp
+  bool has_more_timed_pairs = false;  // their limit on work left some out
+  bool skipped_pairs = false;         // see SearchOptions::most_pairs
+  bool exhausted = false;             // every schedule of up to most_faults faults was judged
+  bool out_of_memory = false;         // not exhausted, because what is known already took all memory
+  bool endless = false;               // not exhausted, because some run comes to new points without end
+  bool reached_limit = false;         // not exhausted, because of options.most_schedules
+  std::string fault;                  // a broken invariant of the engine; empty: none
 
+  // Keeps `found` for each goal in its `bit` that has no counterexample with as few faults yet.
+  void add(Break found);
   // How many were judged.
   [[nodiscard]] std::uint64_t schedules() const {
     std::uint64_t sum = 0;

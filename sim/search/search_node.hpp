@@ -2,23 +2,26 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <map>
 #include <utility>
 #include <vector>
 
 #include "sim/search/explorer.hpp"
 #include "sim/search/fault_places.hpp"
-#include "sim/search/telling.hpp"
 
 namespace ackboard {
 
 // How a schedule ranks among those of as many faults: the least is reported.
 struct Rank {
-  Telling telling = 0;
+  std::array<std::uint8_t, kMostFaults> telling{};  // FaultKind::telling of each fault, descending
   std::vector<std::uint32_t> path;  // its ordinal among the children of the schedule before, and so on
 
   [[nodiscard]] Rank with(const Explorer::Child& child) const {
-    Rank longer{with_fault(telling, child.telling), path};
+    Rank longer = *this;
+    longer.telling.back() = child.telling;
+    std::sort(longer.telling.rbegin(), longer.telling.rend());
     longer.path.push_back(child.ordinal);
     return longer;
   }
@@ -34,8 +37,8 @@ struct SearchNode {
   Rank rank;
   std::uint64_t event = 0;  // that the last fault hits in
   bool is_endless = false;
-  std::uint32_t most_children = UINT32_MAX;                   // that may be judged
-  std::vector<std::pair<PlaceCodes, std::uint64_t>> members;  // sorted
+  std::uint32_t most_children = 0;  // that may be judged
+  std::map<PlaceCodes, std::uint64_t> members;
 
   // How many it stands for.
   [[nodiscard]] std::uint64_t schedules() const {
@@ -53,25 +56,13 @@ struct SearchNode {
   // Lets it stand for `before` with one fault more, too. The order of such calls makes no difference.
   void add_member(const SearchNode& before, const Explorer::Child& child, bool is_first) {
     for (const auto& [codes, count] : before.members)
-      count_member(codes.with(code_of(child.fault.point)), count);
+      members[codes.with(code_of(child.fault.point))] += count;
     Rank longer = before.rank.with(child);
     if (!is_first && rank < longer) return;
     rank = std::move(longer);
     event = child.event;
     is_endless = (child.missed & kEndlessRun) != 0;
     faults = before.faults_with(child);
-  }
-
- private:
-  void count_member(const PlaceCodes& codes, std::uint64_t count) {
-    const auto at =
-        std::lower_bound(members.begin(), members.end(), codes,
-                         [](const auto& member, const PlaceCodes& key) { return member.first < key; });
-    if (at != members.end() && !(codes < at->first)) {
-      at->second += count;
-    } else {
-      members.insert(at, {codes, count});
-    }
   }
 };
 

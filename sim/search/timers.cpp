@@ -1,6 +1,9 @@
 #include "sim/search/timers.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "sim/parts/broker.hpp"
 
 namespace ackboard {
 namespace {
@@ -52,10 +55,60 @@ std::vector<Duration> timers_of(const Board& board) {
 std::vector<Duration> just_past(const std::vector<Duration>& timers, Duration shortest, Duration longest) {
   std::vector<Duration> past;
   for (const Duration timer : timers) {
-    const Duration duration = timer + std::min<Duration>(timer / 10, 1s);
+    const Duration duration = timer + edge_of(timer);
     if (duration > shortest && duration < longest) past.push_back(duration);
   }
   return past;
+}
+
+Duration shortest_wait(const Board& board) {
+  Duration longest = 10ms;
+  for (const Link& link : board.links) longest = std::max(longest, link.round_trip);
+  return longest;
+}
+
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, Duration longest) {
+  EventQueue<Event>& queue = simulation.state().queue;
+  const Duration wait = shortest_wait(simulation.board());
+  const Time end = later(start, longest);
+  std::vector<Duration> durations;
+  bool follows_deadline = false;
+  for (Time now = start; now < end;) {
+    const Time event = queue.empty() ? kNever : queue.next_time();
+    Time next = std::min(event, end);
+    const bool is_long = next - now > std::max(wait, (now - start) / 4);
+    // The keys of many jobs expire one after the other, and the first stands for those that follow closely.
+    if (is_long) next = std::min(next, next_expiry(simulation, now + (now - start) / 64));
+    if (next - now > wait && std::exchange(follows_deadline, false))
+      durations.push_back(now - start + edge_of(next - now));
+    if (is_long && next < end) {
+      if (next - now > wait) durations.push_back(next - start - edge_of(next - now));
+      follows_deadline = true;
+    }
+    if (next == event && next < end && !simulation.step()) break;
+    now = std::max(now, next);
+  }
+  return durations;
+}
+
+Time next_expiry(const Simulation& simulation, Time after, bool with_windows) {
+  const State& state = simulation.state();
+  const Board& board = simulation.board();
+  Time first = kNever;
+  const auto add = [&](Time end) { first = end > after ? std::min(first, end) : first; };
+  for (std::size_t at = 0; at < board.parts.size(); ++at) {
+    const Part& part = board.parts[at];
+    const Duration lifetime = state.parts[at].oldest_key == kNone ? kEndless : key_lifetime(part);
+    for (std::uint32_t key = state.parts[at].oldest_key; key != kNone; key = state.kept[key].next)
+      add(later(state.kept[key].at, lifetime));
+    const auto* broker =
+        with_windows && board.known > 0 ? std::any_cast<BrokerParams>(&part.params) : nullptr;
+    if (broker == nullptr || !broker->drops_repeats_for) continue;
+    for (std::size_t row = part.known_at; row < state.known.size(); row += board.known)
+      add(later(state.known[row], *broker->drops_repeats_for));
+  }
+  for (const StoreRow& row : state.store_rows) add(row.expires);
+  return first;
 }
 
 Duration key_lifetime(const Part& part) {

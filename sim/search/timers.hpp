@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "sim/board.hpp"
+#include "sim/simulation.hpp"
 
 namespace ackboard {
 
@@ -14,12 +14,23 @@ std::vector<Duration> timers_of(const Board& board);
 // Sorted: a duration just past each timer, for those between `shortest` and `longest`, both excluded.
 std::vector<Duration> just_past(const std::vector<Duration>& timers, Duration shortest, Duration longest);
 
+// Runs the simulation while a fault lasts. Returns shorter durations that end just before and just after each
+// *deadline* on the way: an expiry or an event that comes after a wait. Of a regular series it takes the
+// first few.
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, Duration longest);
+
+// A gap between two events that is longer than this is a wait, and not a message on its way.
+Duration shortest_wait(const Board& board);
+inline Duration edge_of(Duration gap) { return std::min<Duration>(gap / 10, 1s); }
+
 // How long the key that this step writes lives, if the step writes one outside any transaction, in a cache or
 // as a claim. Otherwise kEndless.
 Duration marker_lifetime(const Board& board, const BoardStep& step);
 
 // How long the component keeps an idempotency key. kEndless if it keeps them for ever or has none.
 Duration key_lifetime(const Part& part);
+// The first time after `after` at which a key, a claim or a deduplication window expires. No event marks it.
+Time next_expiry(const Simulation& simulation, Time after, bool with_windows = true);
 // kEndless if no broker expires messages.
 Duration shortest_time_to_live(const Board& board);
 

@@ -1,7 +1,7 @@
 #include "sim/search/timings.hpp"
 
 #include <algorithm>
-#include <atomic>
+#include <memory>
 
 #include "sim/parts/consumer.hpp"
 #include "sim/search/job_cycle.hpp"
@@ -53,19 +53,6 @@ void add_crashes_during_write(const Board& board, SearchOptions options, const P
   }
 }
 
-// A provider can go down in the middle of a request for which it has already answered a retry. This is a pair
-// of faults, but the search of pairs has no injection point there.
-void add_crashes_of_slow_server(const Board& board, SearchOptions options, const Probe& slow,
-                                std::vector<TimingTask>& tasks) {
-  std::erase_if(options.kinds, [](const FaultKind* kind) { return !kind->is_crash; });
-  for (const Probe& probe : probes_at(board, options, {slow.fault.point.job}, {&slow.fault, 1})) {
-    const Injection& crash = probe.fault;
-    if (is_moment_of(crash.point, Signal::crash) && crash.point.place == slow.fault.point.place &&
-        crash.at < later(slow.at, slow.fault.amount))
-      tasks.push_back({{slow.fault}, probe});
-  }
-}
-
 // A marker that expires before the redelivery hides a crash, unless a pause has made it late. So the attempt
 // pauses until just before or just after each timer, writes the marker, and crashes.
 void add_crashes_after_late_marker(const Board& board, SearchOptions options, const Probe& pause,
@@ -74,7 +61,7 @@ void add_crashes_after_late_marker(const Board& board, SearchOptions options, co
   const std::vector<Duration> timers = timers_of(board);
   std::vector<Duration> durations = just_past(timers, 0s, pause.fault.amount);
   for (const Duration timer : timers) {
-    if (timer < pause.fault.amount) durations.push_back(timer - std::min<Duration>(timer / 10, 1s));
+    if (timer < pause.fault.amount) durations.push_back(timer - edge_of(timer));
   }
   FaultPoint after = pause.fault.point;
   after.question = Question::step_boundary;
@@ -125,19 +112,8 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
         marker_lifetime(board, board.parts[point.place].steps[point.step]) != kEndless)
       add_crashes_after_late_marker(board, options, probe, tasks);
     if (is_lasting_write(board, point)) add_crashes_during_write(board, options, probe, tasks);
-    if (options.most_faults >= 2 && point.question == Question::working &&
-        board.parts[point.place].role == Role::called)
-      add_crashes_of_slow_server(board, options, probe, tasks);
   }
   return tasks;
-}
-
-void add_missed(TimingResult& result, const TimingResult::Missed& more) {
-  const auto known = std::find_if(result.missed.begin(), result.missed.end(),
-                                  [&more](const TimingResult::Missed& each) { return each.bit == more.bit; });
-  if (known == result.missed.end()) return result.missed.push_back(more);
-  known->schedules += more.schedules;
-  if (more.simplest.size() < known->simplest.size()) known->simplest = more.simplest;
 }
 
 class TimingSearcher {
@@ -150,8 +126,9 @@ class TimingSearcher {
         judge_(board, goals, options, cycle),
         races_(board, options, cycle) {}
 
-  TimingResult search(const TimingTask& task) {
+  SearchResult search(const TimingTask& task, bool is_last) {
     result_ = {};
+    at_ = task.before.empty() ? task.probe.at : kStart;
     Schedule schedule = task.before;
     schedule.push_back(task.probe.fault);
     const Assumption assumption = assumption_of(schedule.back());
@@ -163,11 +140,13 @@ class TimingSearcher {
       judge(with_duration(schedule, kUsualRestart), false);
     if (task.before.empty()) {
       Probe probe = task.probe;
+      at_ = kStart;
       // Attempts overlap most when the connection is back at once.
       if (assumption == &Assumptions::outage) probe.fault.amount = 0s;
       races_.for_each_race(probe, [this](const Schedule& race) { return judge(race, false); });
     }
-    result_.is_complete = !judge_.ask_to_stop();
+    if (is_last) races_.for_each_race_of_jobs([this](const Schedule& race) { return judge(race, false); });
+    result_.exhausted = !judge_.ask_to_stop();
     result_.fault = judge_.fault();
     return std::move(result_);
   }
@@ -189,14 +168,12 @@ class TimingSearcher {
   // Returns false once the search has been stopped.
   bool judge(const Schedule& schedule, bool counts_all_goals) {
     if (judge_.ask_to_stop()) return false;
-    const std::optional<MissedGoals> judged = judge_.judge(schedule);
+    const std::optional<MissedGoals> judged = judge_.judge(schedule, {.last_hits_at = at_});
     if (!judged) return false;
     const MissedGoals missed =
         *judged & (counts_all_goals ? ~kEndlessRun : goals_on_harm(goals_, judge_.last_ending()));
-    ++result_.schedules;
-    result_.broken += missed != 0 ? 1 : 0;
-    for (MissedGoals left = missed; left != 0; left &= left - 1)
-      add_missed(result_, {left & ~(left - 1), 1, schedule});
+    ++(missed == 0 ? result_.timings.safe : result_.timings.broken);
+    if (missed != 0) result_.add({missed, schedule, {0, 0}, true});
     return true;
   }
 
@@ -205,12 +182,13 @@ class TimingSearcher {
   std::vector<Duration> timers_;
   RunJudge judge_;
   Races races_;
-  TimingResult result_;
+  Time at_{};  // the last fault of the present schedule hits no earlier
+  SearchResult result_;
 };
 
 }  // namespace
 
-TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+SearchResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                             const JobCycle* cycle) {
   // Which timings are tried must not depend on options.reuses_episodes.
   const bool are_jobs_alike =
@@ -218,29 +196,29 @@ TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, 
       (!options.reuses_episodes &&
        JobCycle::of(board, goals, RunJudge(board, goals, options).run_options()) != nullptr);
   const std::vector<TimingTask> tasks = timing_tasks(board, options, are_jobs_alike);
-  std::vector<TimingResult> results(tasks.size());
-  std::atomic<std::size_t> next{0};
-  std::atomic<bool> is_over{false};
-  run_on_threads(std::clamp<std::size_t>(tasks.size() / 64, 1, options.threads), [&](std::size_t /*thread*/) {
-    TimingSearcher searcher(board, goals, options, cycle);
-    while (!is_over) {
-      const std::size_t at = next++;
-      if (at >= tasks.size()) return;
-      results[at] = searcher.search(tasks[at]);
-      if (!results[at].is_complete || (options.timings == Timings::until_violation && results[at].broken > 0))
-        is_over = true;
-    }
+  std::vector<SearchResult> results(tasks.size());
+  std::vector<std::unique_ptr<TimingSearcher>> searchers(
+      std::clamp<std::size_t>(tasks.size() / 64, 1, options.threads));
+  const auto is_last = [&options](const SearchResult& result) {
+    return !result.exhausted || (options.timings == Timings::until_violation && result.timings.broken > 0);
+  };
+  if (options.stage) options.stage("races and other timings", tasks.size());
+  for_each_task(searchers.size(), tasks.size(), [&](std::size_t thread, std::size_t at) {
+    if (!searchers[thread])
+      searchers[thread] = std::make_unique<TimingSearcher>(board, goals, options, cycle);
+    results[at] = searchers[thread]->search(tasks[at], at + 1 == tasks.size());
+    if (options.progress) options.progress(1);
+    return !is_last(results[at]);
   });
-  TimingResult all;
-  for (const TimingResult& result : results) {
-    all.schedules += result.schedules;
-    all.broken += result.broken;
-    all.is_complete = all.is_complete && result.is_complete;
+  SearchResult all;
+  all.exhausted = !options.is_stopped();
+  for (const SearchResult& result : results) {
+    all.timings += result.timings;
+    all.exhausted = all.exhausted && result.exhausted;
     if (all.fault.empty()) all.fault = result.fault;
-    for (const TimingResult::Missed& missed : result.missed) add_missed(all, missed);
-    if (options.timings == Timings::until_violation && all.broken > 0) break;
+    for (const Break& found : result.breaks) all.add(found);
+    if (all.exhausted && is_last(result)) break;
   }
-  all.is_complete = all.is_complete && !(options.stop && options.stop());
   return all;
 }
 

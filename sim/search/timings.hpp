@@ -8,28 +8,14 @@
 // - after a claim that a pause has delayed, so that it is still there at the redelivery.
 #pragma once
 
-#include <cstdint>
-#include <string>
 #include <vector>
 
 #include "sim/search/probes.hpp"
 
 namespace ackboard {
 
-struct TimingResult {
-  struct Missed {
-    MissedGoals bit = 0;
-    std::uint64_t schedules = 0;
-    Schedule simplest;
-  };
-  std::uint64_t schedules = 0, broken = 0;
-  std::vector<Missed> missed;  // one for each violated goal
-  bool is_complete = true;
-  std::string fault;  // a violated invariant of the engine
-};
-
 // The result does not depend on options.threads. `cycle` may be null.
-TimingResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+SearchResult search_timings(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                             const JobCycle* cycle);
 
 }  // namespace ackboard

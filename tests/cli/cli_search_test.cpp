@@ -224,23 +224,12 @@ TEST_CASE("nothing is written where nothing breaks") {
   CHECK(!std::filesystem::exists(scratch));
 }
 
-TEST_CASE("the line of progress has a rate, and a bar of the budget or of what there is to try") {
+TEST_CASE("the line of progress names the stage, and has a bar of the budget or of the stage") {
   using namespace std::chrono_literals;
-  CHECK(
-      search_progress_text(
-          {.schedules = 1'234'567, .passed = 3000ms, .expected = 9'811'222, .variant = 1, .variants = 2}) ==
-      "[##..................] 1,234,567 of about 9,800,000 fault schedules, 411,522/s, 3 s, variant 1 of 2");
-  CHECK(search_progress_text({.schedules = 10, .passed = 3000ms, .budget = Duration{30s}}) ==
-        "[##..................] 10 fault schedules, 3/s, 3 s");
-}
-
-TEST_CASE("how much there is to try is exact for single faults and rough for sets") {
-  CHECK(announced_text("board", {131, 131}, 1) == "Searching board: 131 single faults.");
-  CHECK(announced_text("board", {1, 1}, 3) == "Searching board: 1 single fault.");
-  CHECK(announced_text("board", {26'000, 26'000}, 3) ==
-        "Searching board: 26,000 single faults and about 340,000,000 pairs and 2,900,000,000,000 sets of "
-        "3 faults.");
-  CHECK(expected_schedules({201, 131}, 2) == 1 + 201 + 131 * 130 / 2);
+  CHECK(search_progress_text({1'234'567, 9'811'222, 0, "pairs"}, 3000ms, {}, 2) ==
+        "[##..................] pairs: 1,234,567 of 9,811,222, 3 s, variant 1 of 2");
+  CHECK(search_progress_text({10, 20, 0, "margins"}, 3000ms, Duration{30s}, 1) ==
+        "[##..................] margins: 10 of 20, 3 s");
 }
 
 TEST_CASE("where there is no terminal, progress is a line now and then, without control characters",

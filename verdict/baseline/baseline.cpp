@@ -194,6 +194,7 @@ class Comparing {
     } else if (size.is_number() && old_size.is_number() && size < old_size) {
       regress(check, "the baseline needed " + json_line(old_size) + " faults" + " for that");
     } else if (size == old_size &&
+               member_of(*before, "first_jobs") == (check.first_jobs > 0 ? Json(check.first_jobs) : Json()) &&
                is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));
     }

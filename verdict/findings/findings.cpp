@@ -22,12 +22,6 @@ std::string_view verdict_name(const Subject& variant) {
                                                                            : name_of(variant.verdict);
 }
 
-std::vector<std::string> margin_sentences(const Subject& variant) {
-  std::vector<std::string> sentences;
-  for (const ExplainedMargin& margin : variant.margins) sentences.push_back(margin_sentence(margin));
-  return sentences;
-}
-
 void Findings::add(FileFindings file) {
   status = worse(status, file.status);
   files.push_back(std::move(file));

@@ -34,6 +34,7 @@ struct Check {
   std::string regression{};                  // how it is worse than in the baseline; empty: it is not
   std::vector<std::string> faults{};         // the counterexample of a search, in words
   std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
+  std::uint32_t first_jobs = 0;  // set if the counterexample has only that many of the file's jobs
 
   [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
   // A search or a trial did not get to a result, which no baseline can excuse.
@@ -65,12 +66,15 @@ struct Subject {
   const Variant* variant = nullptr;
   const VariantResult* run = nullptr;
   const VariantSearch* search = nullptr;
+
+  // Whether a goal without a counterexample counts as met.
+  [[nodiscard]] bool is_decided() const {
+    return !is_unfinished && (verdict == Verdict::meets || verdict == Verdict::misses);
+  }
 };
 
 // The verdict in JSON and CSV: that of name_of(), or "incomplete".
 std::string_view verdict_name(const Subject& variant);
-
-std::vector<std::string> margin_sentences(const Subject& variant);
 
 struct FileRun {
   ScenarioFile file;

@@ -40,7 +40,9 @@ std::string search_command_for(const std::string& file, const VariantSearch& sea
   std::string command =
       replay_command(file, search.variant->name, whole.options.seed, read.set, kSearchCommand);
   if (command.empty()) return command;
-  std::size_t faults = search.broken.empty() ? settings.most_faults : 1;
+  // With fewer faults, the search would choose other jobs or leave out the timed stage.
+  const bool needs_same = search.coverage.timed_jobs > 0 || search.coverage.chosen_jobs > 0;
+  std::size_t faults = search.broken.empty() || needs_same ? settings.most_faults : 1;
   for (const BrokenGoal& broken : search.broken) faults = std::max(faults, broken.found.fault_count());
   command += " --faults " + std::to_string(std::min<std::size_t>(faults, settings.most_faults));
   if (settings.kinds_together.empty()) {
@@ -51,13 +53,15 @@ std::string search_command_for(const std::string& file, const VariantSearch& sea
   }
   if (const auto outage = settings.restart_after)
     command += " --restart-after " + (*outage == kEndless ? "never" : shell_word(exact_text(*outage)));
+  if (settings.tries_all_jobs || settings.parts != nullptr) command += " --all-jobs";
+  if (settings.tries_all_timings) command += " --all-timings";
   if (settings.keeps_faults) command += " --with-faults";
   if (settings.most_schedules) command += " --max-schedules " + std::to_string(*settings.most_schedules);
   return command;
 }
 
 bool is_break_of(const BrokenGoal& broken, const Goal& goal) {
-  return broken.goal && broken.goal->measure == goal.measure && broken.goal->is_implied == goal.is_implied;
+  return broken.goal && broken.goal->measure == goal.measure;
 }
 
 const BrokenGoal* break_of(const VariantSearch& search, const Goal& goal) {
@@ -105,8 +109,10 @@ std::string violation_words(const BrokenGoal& broken, const Board& board) {
 void add_counterexample(Check& check, const BrokenGoal& broken, const VariantSearch& search) {
   check.conclusion = Conclusion::fail;
   check.message = violation_words(broken, search.variant->board);
-  if (search.variant == search.with_more_jobs.get())
-    check.message += ", with " + counted(search.variant->board.jobs, "job") + " at once";
+  if (!broken.scope.is_file()) {
+    check.message += ", with " + scope_words(broken.scope, broken.variant->board);
+    if (broken.scope.traffic == Scope::Traffic::first_jobs) check.first_jobs = broken.scope.jobs;
+  }
   check.faults = broken.faults;
   check.fault_count = broken.found.fault_count();
   check.cause = joined(broken.causes, " ");
@@ -161,9 +167,8 @@ std::string outcome_of_search(const VariantSearch& search, const ScenarioSearch&
   if (conclusion == Conclusion::fail) return verdict_words(search, whole);
   const std::string tried = tried_schedules_text(search.result);
   if (conclusion != Conclusion::pass) return "is inconclusive" + (tried.empty() ? "" : " after " + tried);
-  const std::uint64_t timings = search.result.timings.safe;
-  return verdict_words(search, whole) +
-         (timings == 0 ? "" : ", and " + number_text(timings) + " races and other timings");
+  const std::string timings = tried_timings_text(search.result);
+  return verdict_words(search, whole) + (timings.empty() ? "" : ", and " + timings);
 }
 
 Subject subject_of_search(const VariantSearch& search, const ScenarioSearch& whole) {
@@ -187,6 +192,8 @@ Subject subject_of_search(const VariantSearch& search, const ScenarioSearch& who
   }
   subject.tried = "Variant " + in_quotes(subject.title) + " " + outcome_of_search(search, whole) +
                   ". Goals: " + listed(goals) + ".";
+  if (subject.verdict == Verdict::meets)
+    subject.tried += " Covered: " + coverage_words(search, variant.board);
   return subject;
 }
 

@@ -301,7 +301,7 @@ Screening Screener::confirm(const TriedDesign& design) {
   options.ends_at_violation = true;
   JudgedSearch judged = judge_search(design.searched, options);
   const Conclusion conclusion = conclusion_of(judged);
-  const std::shared_ptr<const Variant> burst = judged.with_more_jobs;
+  const std::shared_ptr<const Variant> burst = judged.in_scope;
   const Variant& variant = searched_variant(judged, design.searched);
   Screening screening = learn(variant, variant.goals, std::move(judged), &variant == burst.get());
   screening.passes = conclusion == Conclusion::pass;

@@ -1,7 +1,7 @@
 #include "verdict/search/scenario_search.hpp"
 
 #include <algorithm>
-#include <atomic>
+#include <mutex>
 
 #include "explain/story/story.hpp"
 #include "io/document/spot.hpp"
@@ -55,6 +55,7 @@ namespace {
 BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, const Break& found) {
   BrokenGoal broken;
   broken.found = found;
+  broken.variant = &variant;
   for (std::size_t at = 0; at < variant.goals.size(); ++at) {
     if (found.bit == std::uint64_t{1} << at) broken.goal = variant.goals[at];
   }
@@ -65,33 +66,24 @@ BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, con
   return broken;
 }
 
-// The cost of pairs grows with the cube of the number of single faults. With this many, they can take
-// minutes.
-bool fails_before_costly_pairs(const Variant& variant, SearchOptions options) {
-  constexpr std::uint64_t kManySingleFaults = 2'500;
-  options = options_for(variant, std::move(options));
-  if (count_single_faults(variant.board, options).value_or(0) < kManySingleFaults) return false;
-  options.most_faults = 1;
-  options.timings = Timings::until_violation;
-  options.progress = nullptr;
-  return !search(variant.board, variant.goals, options).breaks.empty();
+void add_broken_goals(VariantSearch& one, const JudgedSearch& stage, const SearchOptions& options) {
+  const auto measure_of = [](const BrokenGoal& broken) {
+    return broken.goal ? broken.goal->measure : nullptr;
+  };
+  for (const Break& found : stage.result.breaks) {
+    BrokenGoal broken = broken_goal(searched_variant(stage, *one.stated), options, found);
+    broken.scope = stage.scope;
+    if (std::none_of(one.broken.begin(), one.broken.end(),
+                     [&](const BrokenGoal& known) { return measure_of(known) == measure_of(broken); }))
+      one.broken.push_back(std::move(broken));
+  }
 }
 
-// Only the default search skips pairs.
-bool may_skip_pairs(const SearchPolicy& settings) {
-  return settings.most_faults == 2 && !settings.kinds_together.empty() && !settings.needs_all_pairs &&
-         !settings.most_schedules && !settings.budget && settings.parts == nullptr;
-}
-
-void search_variant(VariantSearch& one, SearchOptions options, const SearchPolicy& settings) {
-  const Variant& variant = *one.stated;
-  one.skipped_pairs =
-      may_skip_pairs(settings) && !has_open_values(variant) && fails_before_costly_pairs(variant, options);
-  if (one.skipped_pairs) options.most_faults = 1;
-  static_cast<JudgedSearch&>(one) = judge_search(variant, options);
-  one.variant = &searched_variant(one, variant);
-  for (const Break& found : one.result.breaks)
-    one.broken.push_back(broken_goal(*one.variant, options, found));
+void search_variant(VariantSearch& one, const SearchOptions& options) {
+  static_cast<JudgedSearch&>(one) = judge_search(*one.stated, options);
+  one.variant = &searched_variant(one, *one.stated);
+  add_broken_goals(one, one, options);
+  for (const JudgedSearch& stage : one.later_failures) add_broken_goals(one, stage, options);
 }
 
 // Of `all` that the variants share: how many the next one may have when so many are `used`. What one does not
@@ -199,21 +191,13 @@ SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings
   options.most_faults = settings.most_faults;
   options.kinds = settings.kinds;
   options.kinds_together = settings.kinds_together;
+  options.tries_all_jobs = settings.tries_all_jobs || settings.most_schedules || settings.parts != nullptr;
+  options.tries_all_timings = settings.tries_all_timings;
+  options.always_counts_work = settings.always_counts_work;
+  options.needs_every_goal = settings.needs_every_goal;
   options.threads = context.threads;
   options.restart_after = settings.restart_after.value_or(kUsualRestart);
   return options;
-}
-
-std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
-                                         const Context& context) {
-  options = options_for(variant, std::move(options));
-  options.stop = [&context] { return context.should_stop(); };
-  const auto all = count_single_faults(variant.board, options);
-  if (!all || options.kinds_together.empty())
-    return all ? std::optional(SingleFaults{*all, *all}) : std::nullopt;
-  options.kinds = options.kinds_together;
-  const auto together = count_single_faults(variant.board, options);
-  return together ? std::optional(SingleFaults{*all, *together}) : std::nullopt;
 }
 
 ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& settings, const Context& context) {
@@ -230,7 +214,8 @@ ScenarioSearch plan_search(const Scenario& scenario, const SearchPolicy& setting
 void run_search(ScenarioSearch& search, const Context& context, std::int64_t percent) {
   const SearchPolicy& settings = search.settings;
   const std::size_t count = search.variants.size();
-  std::atomic<std::uint64_t> schedules{0};
+  std::mutex progress_mutex;
+  WorkDone work;
   std::uint64_t judged = 0;
   for (std::size_t at = 0; at < count; ++at) {
     VariantSearch& each = search.variants[at];
@@ -238,12 +223,19 @@ void run_search(ScenarioSearch& search, const Context& context, std::int64_t per
     const std::int64_t share = percent * static_cast<std::int64_t>(at + 1) / static_cast<std::int64_t>(count);
     SearchOptions options = search.options;
     options.stop = [&context, share] { return context.should_stop(std::max<std::int64_t>(share, 1)); };
-    options.progress = [&](std::uint64_t more) { context.progress({.done = schedules += more, .step = at}); };
-    options.progress(0);
+    options.stage = [&](const char* stage, std::uint64_t all) {
+      context.progress(work = {0, all, at, stage});
+    };
+    options.progress = [&](std::uint64_t more) {
+      const std::scoped_lock lock(progress_mutex);
+      work.done += more;
+      context.progress(work);
+    };
+    options.stage("the run without faults", 1);
     if (settings.most_schedules)
       options.most_schedules = share_of(*settings.most_schedules, judged, at + 1, count);
     if (settings.parts != nullptr) take_part(*settings.parts, at, each.stated->board, options);
-    search_variant(each, options, settings);
+    search_variant(each, options);
     judged += each.result.schedules();
     search.end = std::max(search.end, end_of(each.result, context));
   }

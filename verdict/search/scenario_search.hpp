@@ -39,18 +39,19 @@ struct SearchPolicy {
   std::optional<Duration> restart_after{};        // overrides the outage that each variant assumes
   bool keeps_faults = false;                      // inject the variant's own faults too
   bool takes_all_variants = false;                // also those that are expected to fail
-  bool needs_all_pairs = false;  // never skip pairs, even if there are very many and a single fault fails
+  // See judge_search(). Shards and `most_schedules` imply the first.
+  bool tries_all_jobs = false, tries_all_timings = false, always_counts_work = false,
+       needs_every_goal = false;
   SearchParts* parts = nullptr;  // of a search that is divided into shards
 };
 
 SearchOptions search_options_of(std::uint64_t seed, const SearchPolicy& settings, const Context& context);
 
 struct VariantSearch : JudgedSearch {
-  const Variant* variant = nullptr;  // that the result refers to: `stated`, or `with_more_jobs`
+  const Variant* variant = nullptr;  // that the result refers to: `stated`, or `in_scope`
   std::shared_ptr<const Variant> stated{};
-  std::vector<BrokenGoal> broken{};  // result.breaks, explained
+  std::vector<BrokenGoal> broken{};  // result.breaks, and other goals of later_failures, explained
   std::optional<VerifiedFix> fix{};
-  bool skipped_pairs = false;  // see SearchPolicy::needs_all_pairs
 };
 
 // The counterexample that --out asked for.
@@ -101,14 +102,6 @@ void run_search(ScenarioSearch& search, const Context& context, std::int64_t per
 // Plans the search, and runs it unless there are problems.
 ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
                                const Context& context);
-
-// The number of single faults, and how many of them are combined with others.
-struct SingleFaults {
-  std::uint64_t all = 0, together = 0;
-};
-// Nothing if the run without faults never finishes, or if the context stops it.
-std::optional<SingleFaults> count_faults(const Variant& variant, SearchOptions options,
-                                         const Context& context);
 
 // Looks for a fix for each variant that has a counterexample.
 void find_fixes(ScenarioSearch& search, const Context& context);

@@ -28,8 +28,9 @@ std::string scope_of_search(const SearchOptions& options) {
   std::string text = "Fault kinds: " + names_of_kinds(options.kinds);
   if (options.most_faults == 1) return text + ", one at a time. --faults 2 tries pairs.";
   if (options.kinds_together.empty()) return text + ", up to " + most + " in one run.";
-  return text + ". Only " + names_of_kinds(options.kinds_together) + " were combined, up to " + most +
-         " in one run" + (is_tried(options, {"slow"}) ? ", and slow was paired with crash." : ".");
+  return text + ". Timed pairs combine all kinds. Other sets have up to " + most + " of " +
+         names_of_kinds(options.kinds_together) +
+         (is_tried(options, {"slow"}) ? ", or slow with crash." : ".");
 }
 
 std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
@@ -50,10 +51,31 @@ std::string assumptions_of_search(const VariantSearch& search, const SearchOptio
 }
 
 std::string added_jobs_of_search(const VariantSearch& search) {
-  if (search.with_more_jobs == nullptr || search.variant == search.with_more_jobs.get()) return {};
+  if (search.coverage.jobs_at_once == 0 || search.coverage.first_jobs > 0 || !search.scope.is_file())
+    return {};
   return "The file's jobs " + what_jobs_never_do(search.variant->board) +
-         ", so the search was repeated with " + counted(search.with_more_jobs->board.jobs, "job") +
-         " at once.";
+         ", so the search was repeated with " + counted(search.coverage.jobs_at_once, "job") + " at once.";
+}
+
+void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& search,
+                        const SearchOptions& options) {
+  if (search.coverage.chosen_jobs > 0 || (search.coverage.first_jobs > 0 && options.most_faults > 1))
+    add_once(limits,
+             "Goals and limits that depend on the traffic were checked with single faults only. --all-jobs "
+             "tries every fault and pair at every job.");
+  if (search.result.has_more_timed_pairs)
+    add_once(limits, "Timed pairs reached their limit on work. --all-timings tries the rest.");
+  const std::vector<Goal>& goals = search.stated->goals;
+  if (!search.stated->assume.pause && std::any_of(goals.begin(), goals.end(), [](const Goal& goal) {
+        return is_on_time(*goal.measure) && !goal.is_any();
+      }))
+    add_once(limits,
+             "The default pause does not count against goals on time; see the margins. A pause under "
+             "\"assume\" does.");
+  if (!search.margins.empty())
+    add_once(limits,
+             "A margin is for one fault, at as many jobs as a fixed amount of work allows. Races and pairs "
+             "can fail sooner. Assume a duration to check it with those.");
 }
 
 std::string seed_of_search(const ScenarioSearch& search) {
@@ -85,14 +107,10 @@ std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   std::vector<std::string> limits{scope_of_search(search.options)};
   for (const VariantSearch& each : search.variants)
     add_once(limits, assumptions_of_search(each, search.options));
-  add_once(limits,
-           "Races and faults between injection points were tried at a few jobs, one fault at a time.");
+  add_once(limits, "Races and faults between injection points were tried at a few jobs.");
   for (const VariantSearch& each : search.variants) {
     add_once(limits, added_jobs_of_search(each));
-    if (!each.margins.empty())
-      add_once(limits,
-               "A margin is for one fault at the first or last job, without races or pairs, which can fail "
-               "sooner. Assume a duration to check it with those.");
+    if (conclusion_of(each) == Conclusion::pass) add_limits_of_pass(limits, each, search.options);
   }
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));

@@ -105,7 +105,12 @@ bool write_counterexample(const std::string& file, ScenarioSearch& search, const
     return false;
   }
   search.written = {
-      file,          of, shrunk.variant.board.jobs, of->variant->board.jobs, words_of(shrunk), shrunk.end,
+      file,
+      of,
+      shrunk.variant.board.jobs,
+      of->scope.traffic == Scope::Traffic::first_jobs ? of->stated->board.jobs : of->variant->board.jobs,
+      words_of(shrunk),
+      shrunk.end,
       most_work(*of)};
   return true;
 }

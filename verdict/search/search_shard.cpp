@@ -42,6 +42,7 @@ Json arguments_json(const SearchRequest& request) {
                     {"restart_after_ns", command.restart_after.value_or(kUsualRestart).count()},
                     {"with_faults", command.keeps_faults}};
   if (command.restart_after) arguments["overrides_outage"] = true;
+  if (command.tries_all_timings) arguments["all_timings"] = true;
   return arguments;
 }
 
@@ -147,6 +148,7 @@ SearchRequest request_of_parts(const PartFile& parts) {
     command.most_schedules = search["max_schedules"].get<std::uint64_t>();
   if (search.contains("overrides_outage"))
     command.restart_after = Duration{search["restart_after_ns"].get<std::int64_t>()};
+  command.tries_all_timings = search.contains("all_timings");
   command.keeps_faults = search["with_faults"].get<bool>();
   return request;
 }

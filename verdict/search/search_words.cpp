@@ -21,12 +21,12 @@ std::string schedules_text(std::uint64_t count, std::size_t faults) {
 }
 
 std::string tried_schedules_text(const SearchResult& result) {
-  const std::string_view all = result.exhausted ? "all " : "";
   std::vector<std::string> parts;
   for (std::size_t faults = 1; faults < result.depths.size(); ++faults) {
     const std::uint64_t count = result.depths[faults].schedules;
     const std::optional<std::uint64_t> total = result.depths[faults].total;
     if (count == 0) continue;
+    const std::string_view all = result.exhausted && total == count ? "all " : "";
     const bool is_one = count == 1 && !all.empty();
     const bool is_part = total && *total > count;
     parts.push_back(is_one    ? "the only " + noun_words(1, faults)
@@ -34,6 +34,35 @@ std::string tried_schedules_text(const SearchResult& result) {
                               : std::string(all) + schedules_text(count, faults));
   }
   return listed(parts);
+}
+
+std::string tried_timings_text(const SearchResult& result) {
+  std::vector<std::string> parts;
+  if (result.timed_pairs.all() > 0)
+    parts.push_back(number_text(result.timed_pairs.all()) + " timed " +
+                    noun_words(result.timed_pairs.all(), 2));
+  if (result.timings.all() > 0)
+    parts.push_back(number_text(result.timings.all()) + " races and other timings");
+  return listed(parts);
+}
+
+std::string coverage_words(const JudgedSearch& search, const Board& file) {
+  const Coverage& covered = search.coverage;
+  const std::size_t depths = search.result.depths.size();
+  const std::string all = file.jobs == 1 ? "the only job" : "all " + number_text(file.jobs) + " jobs";
+  const bool has_all_pairs = depths > 2 && search.result.depths[2].total;
+  std::string text = std::string("single faults ") + (has_all_pairs ? "and pairs at " : "at ") +
+                     (covered.chosen_jobs == 0
+                          ? all
+                          : number_text(covered.chosen_jobs) + " of " + number_text(file.jobs) + " jobs");
+  if (!has_all_pairs && (depths > 2 || covered.chosen_jobs > 0))
+    text += std::string(depths > 2 ? "; races and pairs" : "; races") + " at the first " +
+            number_text(covered.first_jobs);
+  if (covered.jobs_at_once > 0) text += "; a burst of " + number_text(covered.jobs_at_once);
+  if (covered.timed_jobs > 0)
+    text += std::string(search.result.has_more_timed_pairs ? "; some" : ";") + " timed pairs with " +
+            (covered.timed_jobs > 1 ? "up to " : "") + counted(covered.timed_jobs, "job");
+  return text + ".";
 }
 
 std::string no_more_faults(const ScenarioSearch& whole) {

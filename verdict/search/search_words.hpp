@@ -18,6 +18,12 @@ std::string schedules_text(std::uint64_t count, std::size_t faults);
 // was tried.
 std::string tried_schedules_text(const SearchResult& result);
 
+// "41,200 timed pairs and 2,667 races and other timings". Empty if there were none.
+std::string tried_timings_text(const SearchResult& result);
+
+// "single faults at 9 of 2,000 jobs; races and pairs at the first 8; timed pairs with 1 job." For a pass.
+std::string coverage_words(const JudgedSearch& search, const Board& file);
+
 // "passes all 131 single faults and all 11,650 pairs", "fails under a single fault".
 std::string verdict_words(const VariantSearch& search, const ScenarioSearch& whole);
 

@@ -1,0 +1,94 @@
+#include "sim/search/timed_pairs.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "sim/search/probes.hpp"
+
+namespace ackboard {
+namespace {
+
+class PairTimer {
+ public:
+  PairTimer(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
+      : board_(board),
+        goals_(goals),
+        options_(options),
+        judge_(board, goals, options),
+        jobs_(first_jobs(board, 1)) {
+    if (job_number(jobs_.back()) < board.jobs) jobs_.push_back(JobId{board.jobs - 1});
+  }
+
+  SearchResult search(std::uint64_t most_events) {
+    extend({});
+    if (options_.stage) options_.stage("timed pairs", longest_.size() + shorter_.size());
+    // The first schedule that meets a situation stands for the others, so the longest faults go first.
+    for (const Schedule* firsts : {&longest_, &shorter_}) {
+      // This stride spreads a limited amount of work over the whole run and over all kinds.
+      std::size_t stride = firsts->size() * 5 / 8 + 1;
+      while (std::gcd(stride, firsts->size()) > 1) ++stride;
+      for (std::uint64_t at = 0; at < firsts->size() && goes_on(); ++at) {
+        result_.has_more_timed_pairs = judge_.work() > most_events;
+        if (result_.has_more_timed_pairs) break;
+        extend({(*firsts)[static_cast<std::size_t>(at * stride % firsts->size())]});
+        if (options_.progress) options_.progress(1);
+      }
+    }
+    result_.exhausted = !judge_.was_stopped();
+    result_.fault = judge_.fault();
+    return std::move(result_);
+  }
+
+ private:
+  bool goes_on() { return result_.breaks.empty() && !judge_.ask_to_stop(); }
+
+  void extend(Schedule schedule) {
+    const Assumptions assumed = options_.assumed(board_);
+    const std::vector<Probe> probes = probes_at(board_, options_, jobs_, schedule, &seen_);
+    Injection& fault = schedule.emplace_back();
+    for (const Probe& probe : probes) {
+      fault = probe.fault;
+      if (!goes_on()) return;
+      if (schedule.size() > 1 && fault.at == schedule.front().at && fault.point == schedule.front().point)
+        continue;
+      const Assumption assumption = assumption_of(fault);
+      if (assumption == &Assumptions::retry_within) fault.amount = assumed.retry_within.value_or(0s);
+      const bool varies = assumption != nullptr && fault.amount > 0s && fault.amount != kEndless;
+      std::vector<Duration> durations;
+      judge(schedule, {.last_hits_at = probe.at, .shorter = varies ? &durations : nullptr}, longest_);
+      if (varies && assumption != &Assumptions::pause) durations.emplace_back(0s);
+      for (const Duration duration : durations) {
+        fault.amount = duration;
+        judge(schedule, {.last_hits_at = probe.at}, shorter_);
+      }
+    }
+  }
+
+  void judge(const Schedule& schedule, const RunJudge::How& how, Schedule& firsts) {
+    MissedGoals missed = judge_.judge(schedule, how).value_or(0);
+    if (missed != 0) missed &= goals_on_harm(goals_, judge_.last_ending());
+    const bool is_single = schedule.size() == 1;
+    if (is_single) firsts.push_back(schedule.front());
+    SafeAndBroken& count = is_single ? result_.timings : result_.timed_pairs;
+    ++(missed == 0 ? count.safe : count.broken);
+    if (missed != 0) result_.add({missed, schedule, {}, is_single});
+  }
+
+  const Board& board_;
+  const std::vector<Goal>& goals_;
+  const SearchOptions& options_;
+  RunJudge judge_;
+  std::vector<JobId> jobs_;
+  std::set<std::uint64_t> seen_;
+  Schedule longest_, shorter_;  // the first faults, with the assumed duration and with others
+  SearchResult result_;
+};
+
+}  // namespace
+
+SearchResult search_timed_pairs(const Board& board, const std::vector<Goal>& goals,
+                                const SearchOptions& options, std::uint64_t most_events) {
+  return PairTimer(board, goals, options).search(most_events);
+}
+
+}  // namespace ackboard

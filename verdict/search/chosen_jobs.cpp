@@ -1,0 +1,175 @@
+#include "verdict/search/chosen_jobs.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <utility>
+
+#include "sim/search/fault_places.hpp"
+#include "sim/search/run_on_threads.hpp"
+
+namespace ackboard {
+namespace {
+
+// Work is counted in simulated events, so that the result is the same on every machine.
+constexpr std::uint64_t kEventsAtChosenJobs = 30'000'000, kEventsOfMargins = 6'000'000,
+                        kEventsOfTrafficMargins = 30'000'000;
+constexpr std::size_t kMostChosenJobs = 64;
+// Each thread holds several copies of the state.
+constexpr std::size_t kMostJobsOnAllThreads = 100'000;
+
+struct JobWithMost {
+  std::uint64_t value = 0;
+  JobId job{};
+  void offer(std::uint64_t more, JobId other) {
+    if (more > value) *this = {more, other};
+  }
+};
+
+std::vector<JobId> extreme_jobs(const Board& board, std::uint64_t seed) {
+  Simulation simulation(board);
+  simulation.reset({.seed = seed, .event_limit = 10 * usual_run_length(board)});
+  const State& state = simulation.state();
+  JobWithMost backlog, latency, batch;
+  while (!state.queue.empty()) {
+    const Event event = simulation.state().queue.next();
+    if (!simulation.step()) break;
+    if (!state.messages.empty()) backlog.offer(state.counters.held, state.messages.back().job);
+    if (event.signal != Signal::batch_due) continue;
+    const Part& part = board.parts[index(event.part)];
+    for (const AttemptRow& row : std::span(state.attempts).subspan(part.first_worker, part.workers)) {
+      if (row.batch != kNone)
+        batch.offer(batch_size(state, row), simulation.passage_of(state.deliveries[row.batch]).job);
+    }
+  }
+  for (std::size_t row = 0; row < state.effects.size(); ++row) {
+    const JobId job{static_cast<std::uint32_t>(row / board.most_effects)};
+    const Duration took = state.effects[row].first - state.jobs[index(job)].first_published;
+    if (took > 0s) latency.offer(static_cast<std::uint64_t>(took.count()), job);
+  }
+  return {JobId{board.jobs - 1}, backlog.job, latency.job, batch.job};
+}
+
+// The faults while this job is under way, in the order of time.
+std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job) {
+  SearchOptions all_kinds = options;
+  all_kinds.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
+  std::vector<Probe> probes = probes_at(board, all_kinds, {job});
+  probes.erase(probes.begin(), std::find_if(probes.begin(), probes.end(), [job](const Probe& probe) {
+                 return probe.fault.point.job == job;
+               }));
+  std::erase_if(probes, [&](const Probe& probe) {
+    return kind_that_hits(board, options.kinds, probe.fault.point) == nullptr;
+  });
+  return probes;
+}
+
+// Of the faults at a moment, keeps the first of each kind and place.
+std::vector<Probe> with_first_moments(std::vector<Probe> probes) {
+  std::set<std::pair<PlaceCode, bool>> seen;
+  std::erase_if(probes, [&seen](const Probe& probe) {
+    return probe.fault.point.question == Question::moment &&
+           !seen.emplace(code_of(probe.fault.point), probe.fault.hits_all_replicas()).second;
+  });
+  return probes;
+}
+
+void add_judged(SearchResult& result, const Board& board, const Probe& probe, MissedGoals missed) {
+  const SafeAndBroken one{missed == 0 ? 1U : 0U, missed == 0 ? 0U : 1U};
+  result.add({missed, {probe.fault}, {}, !probe.is_searched});
+  if (!probe.is_searched) return result.timings += one;
+  SearchDepth& depth = result.depths.back();
+  depth.states = ++depth.schedules;
+  depth.broken += one.broken;
+  depth.places[{place_of(board, probe.fault.point)}] += one;
+}
+
+}  // namespace
+
+std::size_t batch_size(const State& state, const AttemptRow& row) {
+  std::size_t size = 0;
+  for (std::uint32_t at = row.batch; at != kNone; at = state.deliveries[at].next_buffered) ++size;
+  return size;
+}
+
+std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, std::size_t count) {
+  std::vector<JobId> jobs = first_jobs(board, 1);
+  const auto add = [&jobs](JobId job) {
+    if (std::find(jobs.begin(), jobs.end(), job) == jobs.end()) jobs.push_back(job);
+  };
+  for (const JobId job : extreme_jobs(board, seed)) add(job);
+  const Stream sample(seed, hash_name("chosen jobs"), Purpose::fault);
+  for (std::uint64_t draw = 0; jobs.size() < std::min<std::size_t>(count, board.jobs); ++draw)
+    add(JobId{static_cast<std::uint32_t>(sample.bits(draw, 0, 0) % board.jobs)});
+  return jobs;
+}
+
+std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, const SearchSize& size) {
+  const std::uint64_t work_per_job =
+      (size.single_faults / board.jobs + 3 * board.parts.size()) * size.events + 1;
+  return choose_jobs(
+      board, seed,
+      static_cast<std::size_t>(std::min<std::uint64_t>(kEventsAtChosenJobs / work_per_job, kMostChosenJobs)));
+}
+
+SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                            const std::vector<JobId>& jobs) {
+  SearchOptions no_faults = options;
+  no_faults.most_faults = 0;
+  no_faults.threads = 1;
+  SearchResult result = search(board, goals, no_faults);
+  if (!result.exhausted) return result;
+  result.depths.emplace_back();
+  std::vector<std::unique_ptr<RunJudge>> judges(
+      std::clamp<std::size_t>(kMostJobsOnAllThreads / board.jobs, 1, options.threads));
+  for (auto& judge : judges) judge = std::make_unique<RunJudge>(board, goals, options);
+  if (options.stage) options.stage("chosen jobs", jobs.size());
+  for (const JobId job : jobs) {
+    if (!result.exhausted || (!result.breaks.empty() && !options.needs_every_goal)) break;
+    const std::vector<Probe> probes = with_first_moments(probes_during(board, options, job));
+    std::vector<std::optional<MissedGoals>> missed(probes.size());
+    result.exhausted = for_each_task(judges.size(), probes.size(), [&](std::size_t thread, std::size_t at) {
+      missed[at] = judges[thread]->judge({&probes[at].fault, 1}, {.last_hits_at = probes[at].at});
+      return !judges[thread]->ask_to_stop();
+    });
+    for (std::size_t at = 0; at < probes.size(); ++at) {
+      if (missed[at]) add_judged(result, board, probes[at], *missed[at] & ~kEndlessRun);
+    }
+    if (options.progress) options.progress(1);
+  }
+  for (const auto& judge : judges) {
+    if (result.fault.empty()) result.fault = judge->fault();
+  }
+  return result;
+}
+
+MarginPlan margin_plan(const Board& board, const SearchOptions& options) {
+  const std::vector<JobId> jobs = choose_jobs(board, options.seed, kMostChosenJobs);
+  // The last job has the consumers to itself, so it uses up its attempts soonest.
+  const auto others = jobs.begin() + std::min(std::ssize(first_jobs(board, 1)) + 1, std::ssize(jobs));
+  MarginPlan plan{probes_at(board, options, {jobs.begin(), others}), 0, kEventsOfMargins,
+                  redrive_probes(board, options)};
+  plan.required = plan.probes.size();
+  for (auto job = others; job != jobs.end(); ++job) {
+    for (const Probe& probe : probes_during(board, options, *job)) plan.probes.push_back(probe);
+  }
+  return plan;
+}
+
+MarginPlan margin_plan_of_traffic(const Board& board, const SearchOptions& options,
+                                  std::vector<Margin> known) {
+  constexpr std::size_t kRequiredJobs = 3, kJobs = 12;
+  MarginPlan plan{{}, 0, kEventsOfTrafficMargins, {}, std::move(known)};
+  const std::vector<JobId> jobs = choose_jobs(board, options.seed, kJobs);
+  for (std::size_t at = 0; at < jobs.size() && !options.is_stopped(); ++at) {
+    for (const Probe& probe : with_first_moments(probes_during(board, options, jobs[at]))) {
+      const Question question = probe.fault.point.question;
+      if (question == Question::moment || question == Question::working || question == Question::asking_again)
+        plan.probes.push_back(probe);
+    }
+    if (at < kRequiredJobs) plan.required = plan.probes.size();
+  }
+  return plan;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,34 @@
+// Tries single faults on traffic that is too long for a fault at every job.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/search/margins.hpp"
+#include "verdict/search/scopes.hpp"
+
+namespace ackboard {
+
+// The number of deliveries in the worker's batch.
+std::size_t batch_size(const State& state, const AttemptRow& row);
+
+// The jobs at which a fault tells most: the first of each producer, the last, the one that meets the deepest
+// backlog, the slowest and one of the fullest batch. A seeded sample fills the list up to `count`.
+std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, std::size_t count);
+
+// As many as fit a fixed amount of work.
+std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, const SearchSize& size);
+
+// Each fault at each injection point of these jobs, and one outage and pause of each component that they
+// meet. It ends after the first job with a counterexample, unless the options need every goal.
+SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                            const std::vector<JobId>& jobs);
+
+// Every fault at the first and the last job, and then at other jobs for a fixed amount of work.
+MarginPlan margin_plan(const Board& board, const SearchOptions& options);
+// Checks the margins of a smaller board against long traffic, with one fault of each kind and component per
+// job.
+MarginPlan margin_plan_of_traffic(const Board& board, const SearchOptions& options,
+                                  std::vector<Margin> known);
+
+}  // namespace ackboard
