@@ -28,4 +28,4 @@
 #include "sim/search/search.hpp"
 #include "sim/simulation.hpp"
 
-static_assert(sizeof(nlohmann::ordered_json) > 0);  // instantiates the class once for all units
+static_assert(!std::is_empty_v<nlohmann::ordered_json>);  // instantiates the class once for all units

@@ -87,8 +87,10 @@ void Simulation::remark() {
   for (const Injection& injection : injections_) {
     const FaultPoint& point = injection.point;
     if (is_moment_of(point, Signal::disconnect)) {
-      for (std::size_t at = 0; at < parts_asked_at_; ++at) {
-        if (is_hit_at_moment(injection, true, at / kCrossings)) asked_[at] |= only(Question::moment);
+      for (std::size_t link = 0; link < board_.links.size(); ++link) {
+        if (!is_hit_at_moment(injection, true, link)) continue;
+        for (std::size_t at = 0; at < kCrossings; ++at)
+          asked_[link * kCrossings + at] |= only(Question::moment);
       }
     } else if (point.question != Question::moment && injection.at != kNever) {
       for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);

@@ -156,7 +156,7 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
   if (conclusion_of(search) == Conclusion::pass)
     text += paragraph("Covered: ", coverage_words(search, search.stated->board), style.columns);
-  if (!search.scope.is_file()) {
+  if (!search.scope.is_file() && (!search.broken.empty() || search.coverage.timed_jobs == 0)) {
     const Coverage& covered = search.coverage;
     const bool is_burst = covered.jobs_at_once > 0 && covered.first_jobs == 0 && covered.timed_jobs == 0;
     text += paragraph(

@@ -15,18 +15,6 @@ Duration resolution_at(Duration length) {
   return length < 5s ? 100ms : length < 5min ? 1s : length < 5h ? 1min : Duration{1h};
 }
 
-// An outage of a link is one of its server, as its client sees it; a webhook sender sees its endpoint down.
-// Every pause is that of one process.
-std::string component_of(const Board& board, const Injection& fault, Assumption assumption) {
-  if (assumption != &Assumptions::outage && assumption != &Assumptions::pause) return {};
-  if (!is_moment_of(fault.point, Signal::disconnect)) return board.parts[fault.point.place].drafted;
-  const Link& link = board.links[fault.point.place];
-  const bool is_to_endpoint =
-      link.talk == Talk::consuming && board.parts[index(link.server)].queue_kind->is_sender;
-  return board.parts[index(assumption == &Assumptions::outage && !is_to_endpoint ? link.server : link.client)]
-      .drafted;
-}
-
 class MarginFinder {
  public:
   MarginFinder(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
@@ -60,7 +48,7 @@ class MarginFinder {
     if (options_.progress) options_.progress(1);
     const Assumption assumption = assumption_of(schedule.back());
     if (assumption == nullptr || assumed_.*assumption >= kLongestMargin || judge_.ask_to_stop()) return;
-    Margin& margin = margin_of(assumption, component_of(board_, schedule.back(), assumption));
+    Margin& margin = margin_of(assumption, component_of(board_, schedule.back()));
     const Duration assumed = (assumed_.*assumption).value_or(0s);
     at_ = at;
     std::vector<Duration> durations;
@@ -136,6 +124,19 @@ class MarginFinder {
 };
 
 }  // namespace
+
+// An outage of a link is one of its server, as its client sees it; a webhook sender sees its endpoint down.
+// Every pause is that of one process.
+std::string component_of(const Board& board, const Injection& fault) {
+  const Assumption assumption = assumption_of(fault);
+  if (assumption != &Assumptions::outage && assumption != &Assumptions::pause) return {};
+  if (!is_moment_of(fault.point, Signal::disconnect)) return board.parts[fault.point.place].drafted;
+  const Link& link = board.links[fault.point.place];
+  const bool is_to_endpoint =
+      link.talk == Talk::consuming && board.parts[index(link.server)].queue_kind->is_sender;
+  return board.parts[index(assumption == &Assumptions::outage && !is_to_endpoint ? link.server : link.client)]
+      .drafted;
+}
 
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
                                                 SearchOptions options, const MarginPlan& plan) {

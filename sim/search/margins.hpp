@@ -20,6 +20,8 @@ struct Margin {
   Break limit{};
 };
 
+std::string component_of(const Board& board, const Injection& fault);  // its Margin::where
+
 // The faults that margins are measured with. The `required` first ones are always tried, and the others
 // until the work exceeds `most_events`.
 struct MarginPlan {

@@ -22,7 +22,7 @@ bool is_searched_kind(const SearchOptions& options, std::string_view name) {
 class ProbeFinder {
  public:
   ProbeFinder(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
-              std::set<std::uint64_t>* seen)
+              Situations* seen)
       : seen_(seen),
         board_(board),
         options_(options),
@@ -47,7 +47,8 @@ class ProbeFinder {
       const Time now = simulation_.now(), next = queue.empty() ? kNever : queue.next_time();
       if (is_timed ? now < before.back().at : simulation_.injections_hit() < before.size()) continue;
       if (!is_new || add_points(event)) {
-        if (before.empty() && !std::exchange(has_begun_, true)) add_idle_stalls();
+        if (before.empty() && !std::exchange(has_begun_, true))
+          add_idle_stalls(round_time_between(now, next));
         involve(event);
       }
       if (next == now || std::find(is_involved_.begin(), is_involved_.end(), true) == is_involved_.end())
@@ -55,7 +56,7 @@ class ProbeFinder {
       is_new = seen_ == nullptr || seen_->insert(situation()).second;
       if (is_new) add_moments(round_time_between(now, next));
       // A fault at the end of a wait reaches further than one at its start.
-      if (is_new && seen_ != nullptr && next != kNever && next - now > kUsualRestart / 2) {
+      if (is_new && next != kNever && next - now > kUsualRestart / 2) {
         involve(queue.next());
         add_moments(round_time_between(next - 2ms, next));
       }
@@ -66,9 +67,7 @@ class ProbeFinder {
 
  private:
   [[nodiscard]] std::uint64_t situation() const {
-    if (options_.tries_all_timings) return simulation_.state_hash().low;
-    return simulation_.situation_hash().low +
-           magnitude_of(next_expiry(simulation_, simulation_.now()) - simulation_.now());
+    return options_.tries_all_timings ? simulation_.state_hash().low : situation_of(simulation_, assumed_);
   }
 
   [[nodiscard]] bool has_involved_client(const Part& server) const {
@@ -147,8 +146,9 @@ class ProbeFinder {
 
   // A consumer that stalls while it is idle still gets the next message. The start of the stall decides at
   // which heartbeat the broker notices it, so there are several.
-  void add_idle_stalls() {
+  void add_idle_stalls(Time latest) {
     const Duration pause = assumed_.pause.value_or(0s), idle = simulation_.now() - kStart;
+    if (pause > 0s) add_stalls(latest, pause);
     for (const Duration lead : {Duration{1ms}, pause / 4, pause / 2, pause / 4 * 3}) {
       if (pause > 0s) add_stalls(simulation_.now() - std::min(lead, idle), pause);
       if (lead >= idle) return;
@@ -186,7 +186,7 @@ class ProbeFinder {
       probes_.push_back({fault, fault.at, false});
   }
 
-  std::set<std::uint64_t>* seen_;
+  Situations* seen_;
   const Board& board_;
   const SearchOptions& options_;
   const std::vector<JobId>& jobs_;
@@ -254,7 +254,7 @@ Assumption assumption_of(const Injection& fault) {
 }
 
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
-                             std::span<const Injection> before, std::set<std::uint64_t>* seen) {
+                             std::span<const Injection> before, Situations* seen) {
   return ProbeFinder(board, options, jobs, seen).find(before);
 }
 

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <span>
 #include <vector>
 
@@ -23,7 +22,7 @@ struct Probe {
 // any two events. With `seen`, it leaves out the situations (state_hasher.hpp) in that set, and adds the
 // others.
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
-                             std::span<const Injection> before = {}, std::set<std::uint64_t>* seen = nullptr);
+                             std::span<const Injection> before = {}, Situations* seen = nullptr);
 
 // Each schedule has a fault that leaves a dead letter, and then a redrive whose `amount` is its delay. The
 // fault is a single one, or a handler step that fails at every delivery of a job until its message is

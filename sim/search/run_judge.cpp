@@ -45,18 +45,24 @@ RunOptions RunJudge::run_options() const {
 std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, const How& how) {
   start(faults, how.last_hits_at);
   const std::uint64_t first_event = simulation_.state().counters.events;
-  if (how.shorter != nullptr) {
-    simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
-    *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back().amount);
+  simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
+  // Copying and summing up the state takes time too.
+  work_ += 4 * std::uint64_t{board_.jobs} + board_.workers / 4 + 30;
+  if (how.seen != nullptr) {
+    const Duration wait = shortest_wait(board_);
+    while (simulation_.state().queue.has_until(later(std::max(simulation_.now(), how.last_hits_at), wait)) &&
+           simulation_.step())
+      ++work_;
+    if (!how.seen->insert(situation_of(simulation_, {})).second) return std::nullopt;
   }
+  if (how.shorter != nullptr)
+    *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back());
   last_ending_ = Ending::drained;
   const std::optional<MissedGoals> missed =
       cycle_ != nullptr && ends_idle(faults)
           ? cycle_->missed(cycle_->damage_of(simulation_, cycle_->arrived(simulation_), fault_))
           : judge_rest(faults, how.most_events == 0 ? event_limit_ : how.most_events);
-  // Copying and summing up the state takes time too.
-  work_ += simulation_.state().counters.events - first_event + 4 * std::uint64_t{board_.jobs} +
-           board_.workers / 4 + 20;
+  work_ += simulation_.state().counters.events - first_event;
   // A fault that is injected late can lose a tie with another event, and a counterexample has to replay.
   const bool may_differ = first_event > 0 && faults.back().point.question == Question::moment;
   return may_differ && missed.value_or(0) != 0 ? judge(faults, {.most_events = how.most_events}) : missed;
@@ -164,7 +170,13 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   std::size_t first_live = 0, unpolled_bytes = 0;
   // A state that keeps growing cannot recur, and takes long to hash.
   const std::size_t submissions = state.submissions.size();
-  std::uint64_t rows = 0;
+  // Nor can it recur this soon while an old event is pending, such as the end of a long fault.
+  std::uint64_t rows = 0, oldest = UINT64_MAX, newest = 0;
+  state.queue.for_each([&](Time, std::uint64_t sequence, const Event&) {
+    oldest = std::min(oldest, sequence);
+    newest = std::max(newest, sequence);
+  });
+  if (newest - oldest > 3 * most_events) return std::nullopt;
   for (std::uint64_t event = 0; event < most_events && rows < 64 * most_events; ++event) {
     simulation_.state().queue.drop_cancelled();
     const Simulation::StateHash hash = simulation_.recurrence_hash(first_live);
@@ -194,12 +206,15 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
 bool RunJudge::outlives_keys(const Loop& loop) {
   State& state = simulation_.state();
   const Time now = later(state.now, state.skipped);
-  const Time expiry = next_expiry(simulation_, now, false);
+  // A key that expired during the last round may not have been looked up since.
+  const Time expiry = next_expiry(simulation_, now - loop.time, false);
+  if (expiry <= now) return false;
   if (expiry == kNever || loop.time == Duration::zero()) return true;
   const std::int64_t rounds = (expiry - now) / loop.time;
   if (static_cast<std::uint64_t>(rounds) > (event_limit_ - state.counters.events) / loop.events) return true;
   if (!may_skip_ || loop.has_effects || rounds < 2 || expiry - kStart >= shortest_time_to_live(board_))
     return false;
+  work_ -= loop.events * static_cast<std::uint64_t>(rounds - 1);  // judge() adds them, but they are skipped
   state.skipped += loop.time * (rounds - 1);
   state.counters.events += loop.events * static_cast<std::uint64_t>(rounds - 1);
   return false;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <unordered_set>
 #include <vector>
 
 #include "sim/search/search.hpp"
@@ -15,6 +16,7 @@ namespace ackboard {
 
 class JobCycle;
 using Schedule = std::vector<Injection>;
+using Situations = std::unordered_set<std::uint64_t>;  // only looked up, never walked
 
 // Which assumption limits how long the fault lasts. Null if it has no duration.
 using Assumption = std::optional<Duration> Assumptions::*;
@@ -40,6 +42,7 @@ class RunJudge {
     Time last_hits_at = kStart;                // or later; the run before that is shared with earlier calls
     std::uint64_t most_events = 0;             // if set, a longer run has no result
     std::vector<Duration>* shorter = nullptr;  // gets durations_around_deadlines() for the last fault
+    Situations* seen = nullptr;  // no result if the first wait after the last fault is in a known situation
   };
   // These return nothing if the search was stopped. judge_rest() continues simulation() from its present
   // state.

@@ -20,7 +20,7 @@ class PairTimer {
   }
 
   SearchResult search(std::uint64_t most_events) {
-    extend({});
+    extend({}, most_events);
     if (options_.stage) options_.stage("timed pairs", longest_.size() + shorter_.size());
     // The first schedule that meets a situation stands for the others, so the longest faults go first.
     for (const Schedule* firsts : {&longest_, &shorter_}) {
@@ -28,9 +28,10 @@ class PairTimer {
       std::size_t stride = firsts->size() * 5 / 8 + 1;
       while (std::gcd(stride, firsts->size()) > 1) ++stride;
       for (std::uint64_t at = 0; at < firsts->size() && goes_on(); ++at) {
-        result_.has_more_timed_pairs = judge_.work() > most_events;
-        if (result_.has_more_timed_pairs) break;
-        extend({(*firsts)[static_cast<std::size_t>(at * stride % firsts->size())]});
+        if (is_past(most_events)) break;
+        // A first fault that starts a tight retry loop must not use up the work of all others.
+        extend({(*firsts)[static_cast<std::size_t>(at * stride % firsts->size())]},
+               judge_.work() + most_events / 32);
         if (options_.progress) options_.progress(1);
       }
     }
@@ -42,30 +43,39 @@ class PairTimer {
  private:
   bool goes_on() { return result_.breaks.empty() && !judge_.ask_to_stop(); }
 
-  void extend(Schedule schedule) {
+  bool is_past(std::uint64_t work) {
+    result_.has_more_timed_pairs |= judge_.work() > work;
+    return judge_.work() > work;
+  }
+
+  void extend(Schedule schedule, std::uint64_t most_work) {
     const Assumptions assumed = options_.assumed(board_);
     const std::vector<Probe> probes = probes_at(board_, options_, jobs_, schedule, &seen_);
+    Situations* const after = schedule.empty() || options_.tries_all_timings ? nullptr : &after_pairs_;
     Injection& fault = schedule.emplace_back();
     for (const Probe& probe : probes) {
       fault = probe.fault;
-      if (!goes_on()) return;
+      if (!goes_on() || is_past(most_work)) return;
       if (schedule.size() > 1 && fault.at == schedule.front().at && fault.point == schedule.front().point)
         continue;
       const Assumption assumption = assumption_of(fault);
       if (assumption == &Assumptions::retry_within) fault.amount = assumed.retry_within.value_or(0s);
       const bool varies = assumption != nullptr && fault.amount > 0s && fault.amount != kEndless;
       std::vector<Duration> durations;
-      judge(schedule, {.last_hits_at = probe.at, .shorter = varies ? &durations : nullptr}, longest_);
+      judge(schedule, {.last_hits_at = probe.at, .shorter = varies ? &durations : nullptr, .seen = after},
+            longest_);
       if (varies && assumption != &Assumptions::pause) durations.emplace_back(0s);
       for (const Duration duration : durations) {
         fault.amount = duration;
-        judge(schedule, {.last_hits_at = probe.at}, shorter_);
+        judge(schedule, {.last_hits_at = probe.at, .seen = duration == 0s ? after : nullptr}, shorter_);
       }
     }
   }
 
   void judge(const Schedule& schedule, const RunJudge::How& how, Schedule& firsts) {
-    MissedGoals missed = judge_.judge(schedule, how).value_or(0);
+    const std::optional<MissedGoals> judged = judge_.judge(schedule, how);
+    if (!judged) return;
+    MissedGoals missed = *judged;
     if (missed != 0) missed &= goals_on_harm(goals_, judge_.last_ending());
     const bool is_single = schedule.size() == 1;
     if (is_single) firsts.push_back(schedule.front());
@@ -79,7 +89,7 @@ class PairTimer {
   const SearchOptions& options_;
   RunJudge judge_;
   std::vector<JobId> jobs_;
-  std::set<std::uint64_t> seen_;
+  Situations seen_, after_pairs_;
   Schedule longest_, shorter_;  // the first faults, with the assumed duration and with others
   SearchResult result_;
 };

@@ -67,19 +67,31 @@ Duration shortest_wait(const Board& board) {
   return longest;
 }
 
-std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, Duration longest) {
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault) {
   EventQueue<Event>& queue = simulation.state().queue;
   const Duration wait = shortest_wait(simulation.board());
-  const Time end = later(start, longest);
+  while (queue.has_until(start) && simulation.step()) {
+  }
+  // Slow work takes its usual time too, so the fault's own duration begins that much later.
+  Time end = kNever;
+  queue.for_each([&](Time at, std::uint64_t, const Event& event) {
+    if ((event.signal == Signal::work_done || event.signal == Signal::step_done) &&
+        at >= later(start, fault.amount))
+      end = std::min(end, at);
+  });
+  if (fault.point.question != Question::working || end == kNever) end = later(start, fault.amount);
+  start = end - fault.amount;
   std::vector<Duration> durations;
   bool follows_deadline = false;
-  for (Time now = start; now < end;) {
+  Duration longest_gap{};
+  for (Time now = std::max(start, simulation.now()); now < end;) {
     const Time event = queue.empty() ? kNever : queue.next_time();
     Time next = std::min(event, end);
-    const bool is_long = next - now > std::max(wait, (now - start) / 4);
+    const bool is_long = next - now > std::max(wait, std::min((now - start) / 4, longest_gap / 4 * 5));
+    longest_gap = std::max(longest_gap, next - now);
     // The keys of many jobs expire one after the other, and the first stands for those that follow closely.
     if (is_long) next = std::min(next, next_expiry(simulation, now + (now - start) / 64));
-    if (next - now > wait && std::exchange(follows_deadline, false))
+    if (next - now > wait && (std::exchange(follows_deadline, false) || (is_long && !durations.empty())))
       durations.push_back(now - start + edge_of(next - now));
     if (is_long && next < end) {
       if (next - now > wait) durations.push_back(next - start - edge_of(next - now));
@@ -89,6 +101,18 @@ std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time st
     now = std::max(now, next);
   }
   return durations;
+}
+
+std::uint64_t situation_of(const Simulation& simulation, const Assumptions& assumed) {
+  const Time now = simulation.now(), expiry = next_expiry(simulation, now);
+  std::uint64_t order = magnitude_of(expiry - now);
+  for (const Time end :
+       {expiry, later(now, assumed.outage.value_or(0s)), later(now, assumed.pause.value_or(0s))}) {
+    order = order * 4096 + (expiry < end ? 2048 : 0);
+    simulation.state().queue.for_each(
+        [&](Time at, std::uint64_t, const Event&) { order += at < end ? 1U : 0U; });
+  }
+  return simulation.situation_hash().low + order;
 }
 
 Time next_expiry(const Simulation& simulation, Time after, bool with_windows) {

@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "sim/search/assumptions.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -17,7 +18,10 @@ std::vector<Duration> just_past(const std::vector<Duration>& timers, Duration sh
 // Runs the simulation while a fault lasts. Returns shorter durations that end just before and just after each
 // *deadline* on the way: an expiry or an event that comes after a wait. Of a regular series it takes the
 // first few.
-std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, Duration longest);
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault);
+
+// The situation hash, with where the next expiry and the ends of new faults fall among the pending events.
+std::uint64_t situation_of(const Simulation& simulation, const Assumptions& assumed);
 
 // A gap between two events that is longer than this is a wait, and not a message on its way.
 Duration shortest_wait(const Board& board);

@@ -12,7 +12,7 @@ namespace ackboard {
 namespace {
 
 // Work is counted in simulated events, so that the result is the same on every machine.
-constexpr std::uint64_t kEventsAtChosenJobs = 30'000'000, kEventsOfMargins = 6'000'000,
+constexpr std::uint64_t kEventsAtChosenJobs = 30'000'000, kEventsOfMargins = 2'000'000,
                         kEventsOfTrafficMargins = 30'000'000;
 constexpr std::size_t kMostChosenJobs = 64;
 // Each thread holds several copies of the state.
