@@ -10,6 +10,8 @@ namespace {
 // Products of timers, such as attempts times backoff, lie between these and are found by bisection.
 constexpr Duration kRoundDurations[] = {10s, 1min, 10min, 2h, 24h, 7 * 24h, kLongestMargin};
 
+constexpr int kWaitsAfterDeadline = 4;
+
 // How exactly a margin of about this length is found.
 Duration resolution_at(Duration length) {
   return length < 5s ? 100ms : length < 5min ? 1s : length < 5h ? 1min : Duration{1h};
@@ -88,7 +90,7 @@ class MarginFinder {
                                    std::vector<Duration>* shorter = nullptr) {
     const Schedule longer = with_duration(schedule, duration);
     const std::optional<MissedGoals> missed =
-        judge_.judge(longer, {at_, 20'000 + 4 * usual_run_length(board_), shorter});
+        judge_.judge(longer, {at_, 20'000 + 4 * usual_run_length(board_), shorter, kWaitsAfterDeadline});
     if (!missed) return std::nullopt;
     const Assumption assumption = assumption_of(schedule.back());
     const Ending ending = judge_.last_ending();

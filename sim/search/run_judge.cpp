@@ -56,7 +56,7 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
     if (!how.seen->insert(situation_of(simulation_, {})).second) return std::nullopt;
   }
   if (how.shorter != nullptr)
-    *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back());
+    *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back(), how.waits);
   last_ending_ = Ending::drained;
   const std::optional<MissedGoals> missed =
       cycle_ != nullptr && ends_idle(faults)

@@ -42,6 +42,7 @@ class RunJudge {
     Time last_hits_at = kStart;                // or later; the run before that is shared with earlier calls
     std::uint64_t most_events = 0;             // if set, a longer run has no result
     std::vector<Duration>* shorter = nullptr;  // gets durations_around_deadlines() for the last fault
+    int waits = 1;
     Situations* seen = nullptr;  // no result if the first wait after the last fault is in a known situation
   };
   // These return nothing if the search was stopped. judge_rest() continues simulation() from its present

@@ -102,9 +102,10 @@ const FaultKind* kind_that_hits(const Board& board, const std::vector<const Faul
 
 // Whether the measure counts something that went wrong with a job, such as a duplicate.
 bool counts_harm(const MeasureKind& measure);
-// Whether the measure is a duration or a rate.
+// Whether the measure is a duration, a rate or a backlog, which any pause makes worse.
 inline bool is_on_time(const MeasureKind& measure) {
-  return measure.unit == Unit::duration || measure.unit == Unit::rate;
+  return measure.unit == Unit::duration || measure.unit == Unit::rate ||
+         measure.told_by == ToldBy::queue_peak;
 }
 // Whether the goal depends only on what became of each job, and not on how long that took.
 bool depends_only_on_outcomes(const Goal& goal);

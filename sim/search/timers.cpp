@@ -67,7 +67,8 @@ Duration shortest_wait(const Board& board) {
   return longest;
 }
 
-std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault) {
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault,
+                                                 int waits) {
   EventQueue<Event>& queue = simulation.state().queue;
   const Duration wait = shortest_wait(simulation.board());
   while (queue.has_until(start) && simulation.step()) {
@@ -82,24 +83,26 @@ std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time st
   if (fault.point.question != Question::working || end == kNever) end = later(start, fault.amount);
   start = end - fault.amount;
   std::vector<Duration> durations;
-  bool follows_deadline = false;
+  int waits_left = 0;  // since the last deadline
   Duration longest_gap{};
   for (Time now = std::max(start, simulation.now()); now < end;) {
-    const Time event = queue.empty() ? kNever : queue.next_time();
-    Time next = std::min(event, end);
+    const Time next = std::min(queue.empty() ? kNever : queue.next_time(), end);
     const bool is_long = next - now > std::max(wait, std::min((now - start) / 4, longest_gap / 4 * 5));
     longest_gap = std::max(longest_gap, next - now);
-    // The keys of many jobs expire one after the other, and the first stands for those that follow closely.
-    if (is_long) next = std::min(next, next_expiry(simulation, now + (now - start) / 64));
-    if (next - now > wait && (std::exchange(follows_deadline, false) || (is_long && !durations.empty())))
+    if (next - now > wait && (waits_left-- > 0 || (is_long && !durations.empty())))
       durations.push_back(now - start + edge_of(next - now));
-    if (is_long && next < end) {
-      if (next - now > wait) durations.push_back(next - start - edge_of(next - now));
-      follows_deadline = true;
+    // The keys of many jobs expire one after the other, and the first stands for those that follow closely.
+    while (is_long && now < next) {
+      const Time deadline = std::min(next, next_expiry(simulation, now + (now - start) / 64));
+      if (deadline < end) durations.push_back(deadline - start - edge_of(deadline - now));
+      if (deadline < next) durations.push_back(deadline - start + edge_of(next - deadline));
+      now = deadline;
+      waits_left = waits;
     }
-    if (next == event && next < end && !simulation.step()) break;
+    if (next == end || !simulation.step()) break;
     now = std::max(now, next);
   }
+  std::sort(durations.begin(), durations.end());
   return durations;
 }
 

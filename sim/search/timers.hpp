@@ -18,7 +18,9 @@ std::vector<Duration> just_past(const std::vector<Duration>& timers, Duration sh
 // Runs the simulation while a fault lasts. Returns shorter durations that end just before and just after each
 // *deadline* on the way: an expiry or an event that comes after a wait. Of a regular series it takes the
 // first few.
-std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault);
+// After a deadline, a duration ends in each of the next `waits` waits.
+std::vector<Duration> durations_around_deadlines(Simulation& simulation, Time start, const Injection& fault,
+                                                 int waits);
 
 // The situation hash, with where the next expiry and the ends of new faults fall among the pending events.
 std::uint64_t situation_of(const Simulation& simulation, const Assumptions& assumed);
