@@ -24,7 +24,29 @@ void say_outstayed(StoryDraft& draft, const Chronicle& chronicle, EntryId gone, 
             {broker, at_time(when)});
 }
 
+std::string in_series(const std::vector<std::string>& items) {
+  std::string text = items.front();
+  for (std::size_t at = 1; at < items.size(); ++at)
+    text = say(at + 1 == items.size() ? later("{1} and {2}") : later("{1}, {2}"), {text, items[at]});
+  return text;
+}
+
 }  // namespace
+
+void say_half_done(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track) {
+  const std::vector<Effect>& due = chronicle.board().effects_of(track.job);
+  if (due.size() <= 2 || track.effects.empty() || track.completed != kNoEntry) return;
+  std::vector<std::string> done, missing;
+  for (std::size_t at = 0; at < due.size(); ++at) {
+    if (at < track.repeats_of.size() && !track.repeats_of[at].empty()) {
+      done.push_back(done_words(chronicle, track.repeats_of[at].front()));
+    } else {
+      missing.push_back("`" + due[at].name + "`");
+    }
+  }
+  if (missing.empty()) return;
+  draft.clause("{1}; in the end {2}").say("it was {1}, but lacks {2}", {in_series(done), in_series(missing)});
+}
 
 void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTrack& message) {
   say_comebacks(draft, chronicle, message.deliveries);
@@ -61,6 +83,7 @@ Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryI
   draft.clause("{1}, though {2}")
       .say(effect < set_aside ? later("it had been {1} {2}") : later("it was still {1} {2}"),
            {done_words(chronicle, effect), at_time(effect)});
+  say_half_done(draft, chronicle, track);
   return draft.finish(StoryKind::dead_lettered, set_aside);
 }
 

@@ -117,7 +117,10 @@ class LostWrite {
                {missing.name, board.parts[index(board.links[index(consumer)].client)].drafted});
   }
 
-  Story finish(EntryId entry) { return draft_.finish(StoryKind::lost_write, entry); }
+  Story finish(EntryId entry) {
+    say_half_done(draft_, chronicle_, track_);
+    return draft_.finish(StoryKind::lost_write, entry);
+  }
 
   // Of the queue whose consumers were to do it.
   [[nodiscard]] const MessageTrack& last_gone() const {

@@ -22,6 +22,10 @@ Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::ui
 // Adds the clauses that say why a broker dropped the message.
 void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTrack& message);
 
+// Adds a clause with all the effects that a half-done job has, and all that it lacks. A job of two effects
+// needs none, because its story names the one that it has.
+void say_half_done(StoryDraft& draft, const Chronicle& chronicle, const JobTrack& track);
+
 // `set_aside`: an entry dead_lettered.
 Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside);
 

@@ -294,10 +294,11 @@ TEST_CASE("a stale value names the older event and why it came late") {
 }
 
 TEST_CASE("a provider's event can come early, twice or never") {
-  CHECK(first_in("webhook-before-the-order", "answers-200") ==
-        "Job 1 was charged at 0.151 s, but its effect `paid` is lost: endpoint required `order` at 0.152 s "
-        "before it was committed, the handler answered 2xx anyway at 0.152 s, because `if_missing` is `ack`, "
-        "and hooks had no reason to retry.");
+  CHECK(
+      first_in("webhook-before-the-order", "answers-200") ==
+      "Job 1 was charged at 0.151 s, but its effect `paid` is lost: endpoint required `order` at 0.152 s "
+      "before it was committed, the handler answered 2xx anyway at 0.152 s, because `if_missing` is `ack`, "
+      "and hooks had no reason to retry; in the end it was charged and applied (`order`), but lacks `paid`.");
   CHECK(first_told(
             incident("webhook-before-the-order",
                      R"({"board": {"endpoint": {"handler": [{"step": "effect", "name": "paid", "does": )"
@@ -305,7 +306,7 @@ TEST_CASE("a provider's event can come early, twice or never") {
                      R"("github-webhooks"}}})")) ==
         "Job 1 was charged at 0.151 s, but its effect `paid` is lost: endpoint required `order` at 0.1515 s "
         "before it was committed, so hooks got a 5xx at 0.152 s, and hooks gave up at 0.152 s after its only "
-        "delivery attempt.");
+        "delivery attempt; in the end it was charged and applied (`order`), but lacks `paid`.");
   CHECK(first_told(
             incident("webhook-before-the-order",
                      R"({"board": {"endpoint": {"handler": [{"step": "effect", "name": "paid", "does": )"
@@ -313,7 +314,7 @@ TEST_CASE("a provider's event can come early, twice or never") {
                      R"("github-webhooks", "dead_letter_queue": true}}})")) ==
         "Job 1 was dead-lettered at 0.152 s after its only delivery attempt: endpoint required `order` at "
         "0.1515 s before it was committed, so hooks got a 5xx at 0.152 s, though it had been charged at "
-        "0.151 s.");
+        "0.151 s; in the end it was charged and applied (`order`), but lacks `paid`.");
   CHECK(
       last_told(
           incident("webhook-before-the-order",
