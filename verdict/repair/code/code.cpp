@@ -1,0 +1,200 @@
+#include "verdict/repair/code/code.hpp"
+
+#include <algorithm>
+#include <span>
+#include <sstream>
+#include <utility>
+
+#include "io/text/unit_text.hpp"
+#include "sim/parts/consumer.hpp"
+#include "verdict/repair/kinds/steps.hpp"
+
+namespace ackboard {
+namespace {
+
+// Writes one step of a handler as the statement or request that it stands for.
+class StepCode {
+ public:
+  StepCode(const Board& board, const Part& worker, const BoardStep& step)
+      : board_(board),
+        worker_(worker),
+        step_(step),
+        server_(step.link == kNoLink ? worker : board.parts[index(board.links[index(step.link)].server)]),
+        key_(key_names()[static_cast<std::size_t>(step.key)]) {}
+
+  [[nodiscard]] std::string text() const {
+    switch (step_.role) {
+      case StepRole::opens:
+        return "BEGIN;";
+      case StepRole::closes:
+        return "COMMIT;";
+      case StepRole::looks_up:
+        return at_store("SELECT 1 FROM processed" + where() + "  -- a row: skip the job",
+                        "EXISTS <" + key_ + ">", "GetItem <" + key_ + ">, ConsistentRead=true");
+      case StepRole::records:
+        return at_store("INSERT INTO processed VALUES (:consumer, :" + key_ +
+                            ") ON CONFLICT DO NOTHING;\n  -- no row inserted: skip the job",
+                        "SET <" + key_ + "> 1 NX", "PutItem <" + key_ + "> if attribute_not_exists(id)");
+      case StepRole::saves:
+        return at_store("UPDATE processed SET result = :result" + where(), "SET <" + key_ + "> <result>",
+                        "UpdateItem <" + key_ + "> with the result");
+      case StepRole::applies:
+        return effect();
+      case StepRole::calls:
+        return call();
+      case StepRole::publishes:
+        return server_.kind->is_transactional
+                   ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
+                   : "publish the outgoing message";
+      case StepRole::acknowledges:
+        return product_code(board_, worker_, "ack");
+      case StepRole::custom:
+        break;
+    }
+    const std::string_view name = step_.kind->name;
+    return name == "claim" ? claim() : name == "complete" ? complete() : std::string(name);
+  }
+
+ private:
+  [[nodiscard]] std::string at_store(const std::string& sql, const std::string& redis,
+                                     const std::string& dynamodb) const {
+    if (server_.kind->name != "cache") return sql;
+    return param_text(server_, "product") == "dynamodb" ? dynamodb : redis;
+  }
+
+  [[nodiscard]] std::string where() const { return " WHERE consumer = :consumer AND key = :" + key_ + ";"; }
+
+  [[nodiscard]] std::string effect() const {
+    const std::string& name = board_.effects_of(worker_)[step_.effect].name;
+    std::string text =
+        step_.only_if_newer
+            ? "INSERT INTO \"" + name +
+                  "\" AS stored (id, value, version) VALUES (:id, :value, :version)\n  ON CONFLICT (id) DO "
+                  "UPDATE SET value = :value, version = :version\n  WHERE stored.version < :version;"
+            : "-- your write: " + name;
+    if (step_.if_missing == IfMissing::requeue)
+      text += "\n  -- the required row is missing: fail the delivery";
+    return text;
+  }
+
+  [[nodiscard]] std::string call() const {
+    static constexpr const char* kPolicies[] = {"fail the delivery", "requeue", "reject", "acknowledge"};
+    const auto policy = [this](AfterAnswer after) {
+      return std::string(after == AfterAnswer::retry && step_.requests > 1
+                             ? "retry"
+                             : kPolicies[static_cast<std::size_t>(after)]);
+    };
+    std::string text = "POST <" + server_.drafted + ">, " + counted(step_.requests, "attempt") +
+                       ", timeout " + exact_text(step_.timeout);
+    if (step_.key == KeyOf::none) return text + "\n  on 5xx: " + policy(step_.on_error);
+    return text + "\n  " + product_code(board_, server_, "key") + ": <" + key_ + ">-" +
+           board_.effects_of(worker_)[step_.effect].name + "\n  on 409: " + policy(step_.on_409) +
+           "; on 5xx: " + policy(step_.on_error);
+  }
+
+  // The value of one of the step's own options, and its name if it is a choice.
+  [[nodiscard]] std::pair<std::int64_t, std::string> option(std::string_view name) const {
+    const std::span<const ParamSpec> specs = step_.kind->options();
+    for (std::size_t at = 0; at < specs.size(); ++at) {
+      if (specs[at].name != name) continue;
+      const std::int64_t value = step_.options[at];
+      return {value, specs[at].choices.empty()
+                         ? ""
+                         : std::string(specs[at].choices[static_cast<std::size_t>(value)])};
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string expiry() const {
+    const Duration ttl{option("ttl").first};
+    if (ttl == kEndless) return at_store("'infinity'", "", "never");
+    const std::string ms = std::to_string(ttl / 1ms);
+    return at_store("now() + interval '" + ms + " ms'", " PX " + ms, "now + " + exact_text(ttl));
+  }
+
+  [[nodiscard]] std::string claim() const {
+    std::string text = at_store(
+        "INSERT INTO claims (key, owner, expires) VALUES (:" + key_ + ", :owner, " + expiry() +
+            ")\n  ON CONFLICT (key) DO UPDATE SET owner = :owner, expires = excluded.expires\n  WHERE "
+            "claims.expires < now();",
+        "SET <" + key_ + "> <owner> NX" + expiry(),
+        "PutItem <" + key_ + ">, expires = " + expiry() + ", if attribute_not_exists(id) OR expires < :now");
+    text += "\n  done already: skip the job; claimed by another: " + option("on_busy").second;
+    const std::string release = option("release").second;
+    if (release == "never") return text;
+    return text + "\n  on failure: delete the key" +
+           (release == "on_failure" ? "" : " if it still has this owner");
+  }
+
+  [[nodiscard]] std::string complete() const {
+    return at_store("UPDATE claims SET owner = 'done', expires = " + expiry() + " WHERE key = :" + key_ + ";",
+                    "SET <" + key_ + "> done" + expiry(),
+                    "PutItem <" + key_ + ">, done, expires = " + expiry());
+  }
+
+  const Board& board_;
+  const Part& worker_;
+  const BoardStep& step_;
+  const Part& server_;
+  std::string key_;
+};
+
+// If the steps keep their order, this has only those that changed.
+std::string handler_code(const Board& board, const Part& before, const Part& after) {
+  const Handler& old = std::any_cast<const ConsumerParams&>(before.params).handler;
+  const Handler& now = std::any_cast<const ConsumerParams&>(after.params).handler;
+  const bool has_new_database = before.links.size() != after.links.size();
+  const bool keeps_order =
+      !has_new_database && now.steps.size() == after.steps.size() &&
+      std::equal(old.steps.begin(), old.steps.end(), now.steps.begin(), now.steps.end(),
+                 [](const HandlerStep& one, const HandlerStep& other) { return one.kind == other.kind; });
+  std::string text;
+  for (std::size_t at = 0; at < after.steps.size(); ++at) {
+    if (!keeps_order || old.steps[at] != now.steps[at])
+      text += StepCode(board, after, after.steps[at]).text() + "\n";
+  }
+  if (text.find("INTO processed") != std::string::npos &&
+      (has_new_database || !has_step(old, StepRole::records)))
+    text.insert(0,
+                "CREATE TABLE processed (consumer text, key text, PRIMARY KEY (consumer, key));  -- once\n");
+  return text;
+}
+
+std::string changed_part_code(const Board& board, const Part& before, const Part& after) {
+  std::string text = after.role == Role::consumer ? handler_code(board, before, after) : "";
+  for (const ParamSpec& spec : after.kind->params()) {
+    const std::string value = param_text(after, spec.name);
+    if (spec.name == "handler" || value == param_text(before, spec.name)) continue;
+    const std::string code = product_code(board, after, spec.name);
+    text += code.empty() ? std::string(spec.name) + " = " + (value.empty() ? "none" : value) +
+                               " (Ackboard's name for this setting)"
+                         : code;
+    text += '\n';
+  }
+  return text;
+}
+
+constexpr const char* kRelayCode =
+    "SELECT id, key, payload FROM outbox ORDER BY id;\n"
+    "publish each row, and wait for the broker's confirmation\n"
+    "DELETE FROM outbox WHERE id = :id;";
+
+}  // namespace
+
+std::vector<PartCode> repair_code(const Board& before, const Board& after) {
+  std::vector<PartCode> all;
+  for (std::size_t at = 0; at < after.parts.size(); ++at) {
+    const Part& part = after.parts[at];
+    if (part.first_replica != at || part.role == Role::called) continue;
+    const std::optional<PartId> old = before.find_part(part.drafted);
+    std::istringstream text(old ? changed_part_code(after, before.parts[index(*old)], part)
+                            : part.role == Role::relay ? kRelayCode
+                                                       : "");
+    PartCode code{part.drafted, {}};
+    for (std::string line; std::getline(text, line);) code.lines.push_back(line);
+    if (!code.lines.empty()) all.push_back(std::move(code));
+  }
+  return all;
+}
+
+}  // namespace ackboard
