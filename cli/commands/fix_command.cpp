@@ -18,7 +18,8 @@ namespace {
 constexpr const char* kFixFooter =
     "Prints up to three repairs, smallest first. Each has passed the same search as\n"
     "ackboard search with these options. A repair changes your own handlers, queues and\n"
-    "stores. It never changes goals, faults, traffic, assumptions or somebody else's system.\n\n"
+    "stores. It never changes goals, faults, traffic, assumptions or somebody else's system.\n"
+    "If an effect or a goal is beyond repair, it repairs the rest and shows your choices.\n\n"
     "Without --variant, it repairs the variants that should pass. If they all do, it repairs\n"
     "those that are expected to fail.\n\n"
     "Exit status: 0 if every variant passes or has a repair, 1 if one has none, 3 if one is\n"
@@ -28,6 +29,7 @@ constexpr const char* kFixFooter =
 
 struct FixArguments : SearchArguments {
   bool is_thorough = false;
+  std::string accepted;
 };
 
 std::string refusal_of_out(const std::string& out) {
@@ -36,9 +38,11 @@ std::string refusal_of_out(const std::string& out) {
   return why_unwritable(out, FileKind::scenario);
 }
 
-void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const std::string& out, Console& console) {
+void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const FixArguments& arguments,
+                   Console& console) {
+  const std::string& out = *arguments.out;
   fix.was_asked_to_write = true;
-  const std::string text = repaired_text(file, fix);
+  const std::string text = repaired_text(file, fix, arguments.accepted);
   if (text == file.text) return;
   std::string failure = refusal_of_out(out);
   if (failure.empty()) failure = write_whole_file(out, text, FileKind::scenario);
@@ -75,7 +79,7 @@ ExitStatus fix_file(const FixArguments& arguments, const std::string& path, Cons
     return report_problems(file, alone.problems, arguments.format, console);
   const InterruptWatch watch;
   ScenarioFix fix = fix_with_progress(file, arguments, console);
-  if (arguments.out) write_repairs(file, fix, *arguments.out, console);
+  if (arguments.out) write_repairs(file, fix, arguments, console);
   if (arguments.format == Format::json) {
     write_json(console.out, fix_json(fix));
   } else {
@@ -100,6 +104,11 @@ CommandAction declare_fix(CLI::App& app) {
   add_optional_text(app, "--out", arguments->out, "Write the file with the first repair to this new file")
       ->check(not_empty("expected the name of a new file"))
       ->type_name("FILE");
+  app.add_option("--accept", arguments->accepted,
+                 "If there is no complete repair, let --out write this design")
+      ->check(CLI::IsMember({"at-least-once", "at-most-once", "closest"}))
+      ->needs("--out")
+      ->type_name("DESIGN");
   app.footer(kFixFooter);
   return [arguments, path](Console& console) { return fix_file(*arguments, *path, console); };
 }

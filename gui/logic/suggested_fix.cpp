@@ -5,6 +5,7 @@
 #include "gui/logic/session.hpp"
 #include "gui/logic/step_words.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/say.hpp"
 #include "io/values/goal_text.hpp"
 #include "verdict/repair/scenario_fix.hpp"
@@ -37,6 +38,10 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
   }
   for (const MeasureKind* measure : found->screening.violated)
     fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never finishes"));
+  if (!found->reliance.empty())
+    fix.changes.push_back(say("This fix only works while faults are as short as the search assumes."));
+  for (const PartCode& each : repair_code(variant->board, found->design.variant.board))
+    fix.code.push_back(each.part + ":\n" + joined(each.lines, "\n"));
   return fix;
 }
 

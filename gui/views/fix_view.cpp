@@ -14,7 +14,9 @@ bool draw_fix(Player& player, const SuggestedFix& fix) {
   for (const std::string& change : fix.assumptions) wrapped(ui.theme.warning, ui.fonts.small, "• " + change);
   for (const std::string& goal : fix.unfixed)
     wrapped(ui.theme.warning, ui.fonts.small, say("Still violated after this fix: {1}.", {goal}));
-  if (!button(ui, "Apply it and search again", ButtonLook::accent, nullptr, "apply fix")) return false;
+  const bool applies = button(ui, "Apply it and search again", ButtonLook::accent, nullptr, "apply fix");
+  for (const std::string& code : fix.code) wrapped(ui.theme.text, ui.fonts.small, code);
+  if (!applies) return false;
   player.session.change_variant(fix.scenario, say("Suggested fix"));
   return true;
 }

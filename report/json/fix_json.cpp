@@ -11,16 +11,16 @@ Json measure_names_json(const MeasureList& measures) {
   return names;
 }
 
-Json changes_json(const Repair& repair) {
-  Json changes = Json::array();
-  for (const Remedy& change : repair.changes)
-    changes.push_back({{"part", change.part}, {"reason", change.reason}});
-  return changes;
+Json changes_json(const std::vector<Remedy>& changes) {
+  Json list = Json::array();
+  for (const Remedy& change : changes) list.push_back({{"part", change.part}, {"reason", change.reason}});
+  return list;
 }
 
-Json closest_json(const std::optional<Repair>& closest) {
-  if (!closest) return nullptr;
-  return {{"changes", changes_json(*closest)}, {"violated", measure_names_json(closest->screening.violated)}};
+Json code_json(const std::vector<PartCode>& code) {
+  Json list = Json::array();
+  for (const PartCode& each : code) list.push_back({{"part", each.part}, {"lines", each.lines}});
+  return list;
 }
 
 Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
@@ -31,12 +31,18 @@ Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
     costs[std::string(cost.measure->name)] = {{"before", amount_json(cost.measure->unit, cost.before)},
                                               {"after", amount_json(cost.measure->unit, cost.after)}};
   }
-  return {{"edits", repair.size},
-          {"changes", changes_json(repair)},
-          {"diff", shown.diff},
-          {"schedules", search.result.schedules() + search.result.timings.safe},
-          {"margins", margins_json(search.margins, repair.design.searched.board, options)},
-          {"cost", std::move(costs)}};
+  return {
+      {"edits", repair.size},
+      {"changes", changes_json(repair.changes)},
+      {"code", code_json(shown.code)},
+      {"relies_on", repair.reliance.empty() ? Json() : Json(repair.reliance)},
+      {"violated", measure_names_json(repair.screening.violated)},
+      {"still_violated_by_own_faults", measure_names_json(repair.screening.violated_in_run)},
+      {"diff", shown.diff},
+      {"checked_with_other_traffic", shown.has_other_traffic || repair.screening.first_jobs > 0},
+      {"schedules", search.result.schedules() + search.result.timings.safe + search.result.timed_pairs.safe},
+      {"margins", margins_json(search.margins, repair.design.searched.board, options)},
+      {"cost", std::move(costs)}};
 }
 
 Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
@@ -56,7 +62,10 @@ Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
           {"still_violated_by_own_faults", measure_names_json(report.violated_by_own_faults)},
           {"obstacles", report.obstacles},
           {"choices", std::move(choices)},
-          {"closest", closest_json(report.closest)},
+          {"closest", fix.closest ? repair_json(*fix.closest, options) : Json()},
+          {"beyond_repair", report.uncertain_effects},
+          {"common_changes", changes_json(common_changes(report))},
+          {"budget_ended", report.was_stopped},
           {"doubts", report.doubts},
           {"designs_tried", report.designs_tried},
           {"unconfirmed", report.unconfirmed}};

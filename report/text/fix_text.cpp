@@ -41,41 +41,90 @@ std::string cost_sentence(const std::vector<CostChange>& costs) {
   return text + ".";
 }
 
-std::string repair_body(const ShownRepair& shown, const Style& style) {
-  const JudgedSearch& search = shown.repair->screening.search;
+std::string changes_text(const std::vector<Remedy>& changes, const std::vector<PartCode>& code,
+                         const Style& style) {
   std::string text;
-  for (const Remedy& change : shown.repair->changes)
-    text += paragraph("  ", printable(change.reason), style.columns);
-  text += (text.empty() ? "" : "\n") + inked_diff(shown.diff, style) + "\n";
-  const std::uint64_t timings = search.result.timings.safe;
-  text +=
-      paragraph("  Checked: ",
-                "no violation in " + tried_schedules_text(search.result) +
-                    (timings > 0 ? ", nor in " + number_text(timings) + " races and other timings." : "."),
-                style.columns);
+  for (const Remedy& change : changes) text += paragraph("  ", printable(change.reason), style.columns);
+  for (const PartCode& each : code) {
+    text += "\n  In code, for " + printable(in_quotes(each.part)) + ":\n";
+    for (const std::string& line : each.lines) text += "    " + printable(line) + "\n";
+  }
+  return text;
+}
+
+std::string still_violated_text(const Screening& screening, const Style& style) {
+  MeasureList in_run = screening.violated_in_run;
+  std::erase_if(in_run, [&screening](const MeasureKind* each) { return includes(screening.violated, each); });
+  std::vector<std::string> sentences;
+  if (!screening.violated.empty())
+    sentences.push_back("It still violates " + goal_labels(screening.violated) +
+                        ", which the check below leaves out.");
+  if (!in_run.empty())
+    sentences.push_back("With the file's own faults, ackboard run still violates " + goal_labels(in_run) +
+                        ".");
+  return sentences.empty() ? "" : paragraph("  Unfixed: ", joined(sentences, " "), style.columns);
+}
+
+// The diff, and what is known about the design.
+std::string repair_evidence(const ShownRepair& shown, const Style& style) {
+  const Repair& repair = *shown.repair;
+  const JudgedSearch& search = repair.screening.search;
+  std::string text =
+      "\n" + inked_diff(shown.diff, style) + "\n" + still_violated_text(repair.screening, style);
+  if (!repair.reliance.empty()) text += paragraph("  Caution: ", repair.reliance, style.columns);
+  if (shown.has_other_traffic)
+    text += paragraph(
+        "  Caution: ",
+        "The check used the traffic from --set. The diff keeps the file's traffic, so search the result.",
+        style.columns);
+  const std::string timings = tried_timings_text(search.result);
+  text += paragraph("  Checked: ",
+                    "no violation in " + tried_schedules_text(search.result) +
+                        (timings.empty() ? "." : ", nor in " + timings + "."),
+                    style.columns);
+  if (repair.screening.first_jobs > 0) {
+    text +=
+        paragraph("  Covered: ",
+                  "only the first " + counted(repair.screening.first_jobs, "job") +
+                      ", without the goals on time and counts. --thorough also searches the file's traffic.",
+                  style.columns);
+  } else if (search.coverage.first_jobs > 0) {
+    text += paragraph("  Covered: ", coverage_words(search, repair.design.searched.board), style.columns);
+  }
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
-  std::vector<std::string> margins;
-  for (const ExplainedMargin& margin : search.margins) {
-    if (!margin.limit.faults.empty() || margin.safe_up_to < kLongestMargin)
-      margins.push_back(margin_sentence(margin));
-  }
-  if (margins.size() < search.margins.size()) {
-    margins.push_back(std::string(margins.empty() ? "Safe under every" : "Safe under every other") +
-                      " outage, pause and late retry that was tried, up to " + exact_text(kLongestMargin) +
-                      ".");
-  }
+  const std::vector<std::string> margins = margin_sentences(search.margins);
   for (const std::string& margin : margins)
     text += paragraph(&margin == &margins.front() ? "  Margins: " : "           ", printable(margin),
                       style.columns);
   return text;
 }
 
-std::string headline(const VariantFix& fix, const std::string& subject, const Style& style) {
+std::string repair_title(const std::string& title, const Style& style) {
+  return "\n" + inked(style, Ink::bold, title) + "\n";
+}
+
+std::string repair_section(const std::string& title, const ShownRepair& shown, const Style& style) {
+  return repair_title(title + " (" + counted(shown.repair->size, "edit") + ")", style) +
+         changes_text(shown.repair->changes, shown.code, style) + repair_evidence(shown, style);
+}
+
+std::string uncertain_effects_text(const RepairReport& report) {
+  std::vector<std::string> names;
+  names.reserve(report.uncertain_effects.size());
+  for (const std::string& effect : report.uncertain_effects) names.push_back(in_quotes(effect));
+  return listed(names);
+}
+
+std::string headline(const VariantFix& fix, const std::string& subject, const std::string& stop,
+                     const Style& style) {
   const RepairReport& report = fix.report;
   const std::string violates = subject + " violates " + goal_labels(report.violated);
   const auto line = [&style](Ink ink, const std::string& text) {
     return inked(style, ink, paragraph("", printable(text), style.columns));
   };
+  if (report.outcome != RepairOutcome::stopped && !common_changes(report).empty())
+    return line(Ink::red, "PARTIAL REPAIR: " + violates + ". The changes below repair what they can, and " +
+                              uncertain_effects_text(report) + " needs a choice.");
   switch (report.outcome) {
     case RepairOutcome::passes:
       return verdict_paragraph(ExitStatus::all_met, subject + " needs no repair.", style);
@@ -90,8 +139,8 @@ std::string headline(const VariantFix& fix, const std::string& subject, const St
     case RepairOutcome::inconclusive:
       return verdict_paragraph(ExitStatus::inconclusive, subject + " cannot be judged as it is.", style);
     case RepairOutcome::stopped:
-      return verdict_paragraph(ExitStatus::budget_ended, subject + ": stopped before a repair was confirmed.",
-                               style);
+      return verdict_paragraph(ExitStatus::budget_ended,
+                               stop + " before " + subject + " had a complete repair.", style);
     case RepairOutcome::error:
       break;
   }
@@ -99,67 +148,79 @@ std::string headline(const VariantFix& fix, const std::string& subject, const St
                            subject + ": the search failed; run ackboard search for details.", style);
 }
 
+std::vector<PartCode> common_code(const VariantFix& fix) {
+  std::vector<PartCode> code = fix.choices.front().code;
+  const std::vector<PartCode>& other = fix.choices.back().code;
+  std::erase_if(code,
+                [&other](const PartCode& each) { return std::count(other.begin(), other.end(), each) == 0; });
+  return code;
+}
+
 std::string choices_text(const VariantFix& fix, const Style& style) {
-  std::vector<std::string> names;
-  names.reserve(fix.report.uncertain_effects.size());
-  for (const std::string& effect : fix.report.uncertain_effects) names.push_back(in_quotes(effect));
-  if (names.empty()) return {};
-  std::string text =
-      "\n" + paragraph("",
-                       "After a fault during the call, the handler cannot know whether it took effect. "
-                       "Unless that system changes, "
-                       "you have to choose whether " +
-                           listed(names) +
-                           " may be repeated or lost. Both choices relax a goal, so --out writes neither.",
-                       style.columns);
-  for (std::size_t at = 0; at < fix.choices.size(); ++at) {
-    const char* title = fix.report.choices[at].is_at_most_once
-                            ? "At most once: never repeated, but a fault can lose it"
-                            : "At least once: never lost, but a fault can repeat it";
-    text.append("\n")
-        .append(inked(style, Ink::bold, title))
-        .append("\n")
-        .append(repair_body(fix.choices[at], style));
+  const RepairReport& report = fix.report;
+  if (report.uncertain_effects.empty()) return {};
+  const std::vector<Remedy> common = common_changes(report);
+  const std::vector<PartCode> shared = common.empty() ? std::vector<PartCode>() : common_code(fix);
+  std::string text;
+  if (!common.empty())
+    text =
+        repair_title("Make these changes, whichever you choose", style) + changes_text(common, shared, style);
+  text +=
+      titled_list("The obstacle is in a system that is not yours:", report.obstacles, style) + "\n" +
+      paragraph("",
+                "After a fault during the call, the handler cannot know whether it took effect. Unless that "
+                "system changes, you have to choose whether " +
+                    uncertain_effects_text(report) + " may be repeated or lost. Each choice relaxes a goal" +
+                    (common.empty() ? "." : ", and its diff includes the changes above."),
+                style.columns);
+  std::size_t at = 0;
+  for (const bool is_at_most_once : {false, true}) {
+    text += repair_title(is_at_most_once ? "At most once: never repeated, but a fault can lose it"
+                                         : "At least once: never lost, but a fault can repeat it",
+                         style);
+    if (at == fix.choices.size() || report.choices[at].is_at_most_once != is_at_most_once) {
+      text +=
+          report.was_stopped ? "  No such design was confirmed in time.\n" : "  No such design was found.\n";
+      continue;
+    }
+    const ShownRepair& shown = fix.choices[at++];
+    std::vector<Remedy> changes = shown.repair->changes;
+    std::vector<PartCode> code = shown.code;
+    std::erase_if(changes, [&common](const Remedy& change) { return change.is_among(common); });
+    std::erase_if(
+        code, [&shared](const PartCode& each) { return std::count(shared.begin(), shared.end(), each) > 0; });
+    if (changes.empty()) text += "  This choice needs no change of its own.\n";
+    text += changes_text(changes, code, style) + repair_evidence(shown, style);
   }
   return text;
 }
 
-std::string variant_fix_text(const VariantFix& fix, const std::string& scenario, const Style& style) {
+std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, const Style& style) {
   const RepairReport& report = fix.report;
   const std::string& name = fix.variant->name;
+  const std::string stop =
+      whole.status == ExitStatus::interrupted ? "the search was interrupted" : "the budget ended";
   std::string text =
-      headline(fix, name == "default" ? scenario : scenario + ", variant " + name + ",", style);
+      headline(fix, name == "default" ? whole.name : whole.name + ", variant " + name + ",", stop, style);
   if (report.outcome == RepairOutcome::inconclusive)
     text += titled_list("Change the scenario, because:", report.doubts, style);
-  for (std::size_t at = 0; at < fix.repairs.size(); ++at) {
-    const std::string title =
-        "Repair " + std::to_string(at + 1) + " (" + counted(report.repairs[at].size, "edit") + ")";
-    text.append("\n")
-        .append(inked(style, Ink::bold, title))
-        .append("\n")
-        .append(repair_body(fix.repairs[at], style));
-  }
-  text += titled_list("The obstacle is in a system that is not yours:", report.obstacles, style) +
-          choices_text(fix, style);
-  if (report.closest) {
-    std::vector<std::string> reasons;
-    for (const Remedy& change : report.closest->changes) reasons.push_back(change.reason);
-    text +=
-        titled_list("The closest design has no duplicate or loss under single faults, but still violates " +
-                        goal_labels(report.closest->screening.violated) + ":",
-                    reasons, style);
-  }
+  for (std::size_t at = 0; at < fix.repairs.size(); ++at)
+    text += repair_section("Repair " + std::to_string(at + 1), fix.repairs[at], style);
+  text += choices_text(fix, style);
+  if (fix.closest) text += repair_section("The closest design", *fix.closest, style);
   std::string note;
-  if (!report.violated_by_own_faults.empty()) {
-    note = "The file's own faults, which a search leaves out, still violate " +
-           goal_labels(report.violated_by_own_faults) + " in ackboard run. ";
-  }
+  if (report.outcome == RepairOutcome::passes && report.chosen_jobs > 0)
+    note = "The search injected faults at " + number_text(report.chosen_jobs) + " of its " +
+           counted(fix.variant->board.jobs, "job") + ".";
   if (report.unconfirmed > 0 && !fix.repairs.empty())
-    note += "There may be further repairs; --thorough confirms them.";
+    note = "There may be further repairs; --thorough confirms them.";
+  if (report.was_stopped && !fix.repairs.empty()) note = "There may be better repairs, because " + stop + ".";
   if (report.outcome == RepairOutcome::not_found && report.obstacles.empty()) {
     note =
         "The goals may be out of reach under these faults, or a repair may need a change that Ackboard does "
-        "not know. ackboard search explains the counterexample, and --thorough tries more changes.";
+        "not know. ackboard search explains the counterexample.";
+    if (report.has_untried)
+      note += " The limit on work ended this search with changes left to try; --thorough raises it.";
     if (!fix.variant->board.faults.empty())
       note += " Goals that count on the file's own faults need --with-faults.";
   }
@@ -171,15 +232,19 @@ std::string variant_fix_text(const VariantFix& fix, const std::string& scenario,
 std::string fix_text(const ScenarioFix& fix, const Style& style) {
   std::string text;
   bool has_repair = false;
+  std::string designs;  // the values of --accept
   for (const VariantFix& each : fix.variants) {
-    text.append(text.empty() ? "" : "\n").append(variant_fix_text(each, fix.name, style));
+    text.append(text.empty() ? "" : "\n").append(variant_fix_text(each, fix, style));
     has_repair = has_repair || !each.repairs.empty();
+    if (each.closest) designs = "closest";
+    if (!each.choices.empty()) designs = "at-least-once or at-most-once";
   }
   if (!fix.written.empty())
-    return text +
-           "\nWrote the first repair. Comments are unchanged; an imported value must change in its template "
+    return text + "\nWrote the " + (has_repair ? "first repair" : "accepted design") +
+           ". Comments are unchanged; an imported value must change in its template "
            "too.\nCheck it: ackboard search " +
            printable(file_word(fix.written)) + "\n";
+  if (!designs.empty()) text += "\nSave a partial repair with --out FILE --accept " + designs + ".\n";
   if (fix.was_asked_to_write)
     return has_repair ? text : text + "\nThere is no repair to write, so --out wrote no file.\n";
   return has_repair ? text + "\nSave the file with the first repair with --out FILE.\n" : text;

@@ -2,15 +2,22 @@
 """Times `ackboard fix` on each broken variant of the templates: repairs.py PROGRAM [REPETITIONS]
 
 Prints seconds of real time, each the least of the repetitions. The searches are of the repaired file.
+
+repairs.py PROGRAM --against OLD_PROGRAM times `fix` on three boards with real traffic, in processor time on one thread.
+It fails if one costs more than ten times the old program's search of the RabbitMQ template.
 """
 import json
+import os
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
-TEMPLATES = Path(__file__).resolve().parents[2] / "scenarios/designs"
+ROOT = Path(__file__).resolve().parents[2]
+TEMPLATES = ROOT / "scenarios/designs"
+LARGE_BOARDS = ("scenarios/idempotent-consumer.json", "tests/data/findings/search/stripe-random-arrivals.json",
+                "tests/data/findings/search/kafka-orders.json")
 
 
 def run(*arguments):
@@ -39,7 +46,28 @@ def measure(template, name):
         return [*times, seconds, run("search", repaired)[1]]
 
 
+def processor_time(*command):
+    before = os.times()
+    done = subprocess.run([*command, "--threads", "1"], capture_output=True, text=True, check=False)
+    if done.returncode not in (0, 1):
+        sys.exit(done.stdout + done.stderr)
+    after = os.times()
+    return after.children_user + after.children_system - before.children_user - before.children_system
+
+
+def large_boards_are_fast(old_program):
+    unit = processor_time(old_program, "search", TEMPLATES / "rabbitmq-postgres-card.json")
+    print(f"{'the old search':32}{unit:8.2f}")
+    times = []
+    for board in LARGE_BOARDS:
+        times.append(processor_time(sys.argv[1], "fix", ROOT / board))
+        print(f"{Path(board).stem:32}{times[-1]:8.2f} ({times[-1] / unit:4.1f}x)", flush=True)
+    return max(times) <= 10 * unit
+
+
 def main():
+    if sys.argv[2:3] == ["--against"]:
+        sys.exit(0 if large_boards_are_fast(sys.argv[3]) else 1)
     repetitions = int(sys.argv[2]) if len(sys.argv) > 2 else 1
     print(f"{'':48}faults 1     fix  search variant    search file")
     for template in sorted(TEMPLATES.glob("*.json")):

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <fstream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "io/document/document.hpp"
@@ -82,8 +83,11 @@ Json fixed(const std::string& text, const std::string& variant = "default", cons
   if (report["still_violated_by_own_faults"].empty())
     CHECK(ackboard_says({"run", out, "--variant", variant}).status != 1);
   CHECK(untouchable(variant_in(file_text(out), variant)) == untouchable(variant_in(text, variant)));
+  const auto rank = [](const Json& repair) {
+    return std::pair(repair["relies_on"].is_string(), repair["edits"].get<int>());
+  };
   for (std::size_t at = 1; at < report["repairs"].size(); ++at)
-    CHECK(report["repairs"][at - 1]["edits"] <= report["repairs"][at]["edits"]);
+    CHECK(rank(report["repairs"][at - 1]) <= rank(report["repairs"][at]));
   return report;
 }
 
@@ -138,7 +142,7 @@ TEST_CASE("fix writes the repair into the variant, and keeps the rest of the fil
   const Words command{"fix", mini_board(), "--variant", "every-delivery", "--faults", "1", "--out", out};
   const Answer answer = ackboard_says(command);
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "Margins: Safe while broker is down for up to 38 s"));
+  CHECK(says(answer.out, "Safe while broker is down for up to 38 s"));
   CHECK(says(answer.out, "Cost: 12 USD/mo (unchanged)"));
   const std::string after = file_text(out), expectation = R"( "expect": {"miss": "duplicates"}})";
   const std::size_t at = before.find(expectation);

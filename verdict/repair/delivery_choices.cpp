@@ -81,6 +81,20 @@ UncertainCalls uncertain_calls(const Variant& searched, const SearchOptions& opt
   return calls;
 }
 
+std::vector<std::string> effects_at(const Board& board, const std::vector<Remedy>& changes) {
+  std::vector<std::string> effects;
+  for (const Remedy& change : changes) {
+    for (const Part& part : board.parts) {
+      for (const BoardStep& step : part.steps) {
+        if (step.role == StepRole::calls &&
+            board.parts[index(board.links[index(step.link)].server)].drafted == change.part)
+          push_once(effects, board.effects_of(part)[step.effect].name);
+      }
+    }
+  }
+  return effects;
+}
+
 std::optional<Variant> with_relaxed_goals(const Variant& variant, const std::vector<std::string>& effects,
                                           bool allows_missing) {
   Variant relaxed = variant;

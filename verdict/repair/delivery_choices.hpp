@@ -9,6 +9,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "sim/search/search.hpp"
+#include "verdict/repair/remedy.hpp"
 
 namespace ackboard {
 
@@ -19,6 +20,9 @@ struct UncertainCalls {
   bool rule_out_repair = false;
 };
 UncertainCalls uncertain_calls(const Variant& searched, const SearchOptions& options);
+
+// The effects of the calls to the parts that these changes are about.
+std::vector<std::string> effects_at(const Board& board, const std::vector<Remedy>& changes);
 
 // The variant with goals that allow these effects to be missing, or else to be duplicated. The other effects
 // keep their goals.

@@ -71,6 +71,11 @@ std::size_t link_edit_count(const SharedList<Node>& before, const SharedList<Nod
 
 }  // namespace
 
+bool Remedy::is_among(const std::vector<Remedy>& changes) const {
+  return std::any_of(changes.begin(), changes.end(),
+                     [this](const Remedy& each) { return each.reason == reason; });
+}
+
 Symptoms symptoms_of(const MeasureKind* measure) {
   if (measure == nullptr || measure->name == "applied") return kUnapplied;
   if (measure->unit == Unit::money) return kTooCostly;

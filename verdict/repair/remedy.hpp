@@ -40,6 +40,7 @@ struct Remedy {
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {
     return part == other.part && topic == other.topic;
   }
+  [[nodiscard]] bool is_among(const std::vector<Remedy>& changes) const;
 };
 
 // The variant's document with the changes applied in their order.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/report.hpp"
 #include "verdict/repair/delivery_choices.hpp"
 
 namespace ackboard {
@@ -15,11 +14,12 @@ RepairReport search_repairs(const Variant& variant, const ScreenOptions& options
   RepairReport report{.repairs = search.run()};
   const Screening& original = search.original();
   report.violated = original.violated;
+  report.chosen_jobs = original.search.coverage.chosen_jobs;
   report.doubts = original.search.doubts;
   report.designs_tried = search.designs_tried() - 1;
   report.unconfirmed = search.unconfirmed();
-  if (original.failure && original.failure->counterexample == Violation::kOwnFaults)
-    report.violated_by_own_faults = original.violated;
+  report.has_untried = search.has_untried();
+  report.violated_by_own_faults = original.violated_in_run;
   if (!report.repairs.empty()) {
     report.outcome = RepairOutcome::repaired;
   } else if (original.passes) {
@@ -34,24 +34,21 @@ RepairReport search_repairs(const Variant& variant, const ScreenOptions& options
 }
 
 // A repair should pass under the variant's own faults too. If none does, one that passes the search and makes
-// that run no worse is the next best.
-RepairReport search_repairs_of_both(const Variant& variant, ScreenOptions options,
+// that run no worse is the next best. For that, this adds the goals that the run violates to `options`.
+RepairReport search_repairs_of_both(const Variant& variant, ScreenOptions& options,
                                     const RepairLimits& limits) {
   RepairReport report = search_repairs(variant, options, limits);
-  options.tolerated_in_run = std::exchange(report.violated_by_own_faults, {});
-  if (report.outcome != RepairOutcome::not_found || options.tolerated_in_run.empty() ||
-      options.keeps_faults || variant.board.faults.empty())
+  const MeasureList in_run = std::exchange(report.violated_by_own_faults, {});
+  if (report.outcome != RepairOutcome::not_found || in_run.empty() || options.keeps_faults ||
+      variant.board.faults.empty())
     return report;
+  options.tolerated_in_run = in_run;
+  if (limits.designs == 0) return report;
   RepairReport lenient = search_repairs(variant, options, limits);
   if (lenient.outcome != RepairOutcome::repaired) return report;
-  for (const Repair& repair : lenient.repairs) {
-    for (const GoalResult& result :
-         run_and_judge(repair.design.variant.board, options.search.seed, variant.goals).goals) {
-      MeasureList& violated = lenient.violated_by_own_faults;
-      if (!result.met && std::count(violated.begin(), violated.end(), result.goal.measure) == 0)
-        violated.push_back(result.goal.measure);
-    }
-  }
+  lenient.violated_by_own_faults.clear();
+  for (const Repair& repair : lenient.repairs)
+    add_missing(lenient.violated_by_own_faults, repair.screening.violated_in_run);
   return lenient;
 }
 
@@ -66,32 +63,72 @@ std::vector<Remedy> find_obstacles(const Variant& variant, const ScreenOptions& 
 }
 
 // Goals on time, cost and counts can be out of reach although duplicates and losses are not.
-std::optional<Repair> find_repair_of_harm(const Variant& variant, ScreenOptions options) {
+ScreenOptions tolerating_targets(const Variant& variant, ScreenOptions options) {
   for (const Variant& each : {variant, variant_to_search(variant, options.keeps_faults)}) {
     for (const Goal& goal : each.goals) {
-      if (!goal.is_implied && (!counts_harm(*goal.measure) || !goal.met_by(0)))
-        options.tolerated_in_run.push_back(goal.measure);
+      const MeasureKind& measure = *goal.measure;
+      if (goal.is_implied || goal.is_any() || measure.name == "applied" || measure.name == "settled" ||
+          (counts_harm(measure) && goal.met_by(0)))
+        continue;
+      options.tolerated_in_run.push_back(&measure);
+      options.tolerated_in_search.push_back(&measure);
     }
   }
-  if (options.tolerated_in_run.empty()) return std::nullopt;
-  options.tolerated_in_search = options.tolerated_in_run;
-  std::vector<Repair> repairs = RepairSearch(variant, options, {.confirms = false, .designs = 400}).run();
-  if (repairs.empty() || repairs.front().screening.violated.empty()) return std::nullopt;
+  return options;
+}
+
+// The result has no changes if the variant passes as it is.
+std::optional<Repair> best_design(const Variant& variant, const ScreenOptions& options, RepairLimits limits) {
+  limits.repairs = 1;
+  RepairSearch search(variant, options, limits);
+  std::vector<Repair> repairs = search.run();
+  if (search.original().passes)
+    return Repair{{}, {variant, variant_to_search(variant, options.keeps_faults)}, 0, search.original()};
+  if (repairs.empty()) return std::nullopt;
   return std::move(repairs.front());
 }
 
-void add_choices(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
+// Duplicates and losses come first, so that a goal that is out of reach, or a budget, hides neither choice.
+void add_choices(RepairReport& report, const Variant& variant, ScreenOptions strict, ScreenOptions lenient,
+                 bool is_thorough) {
+  strict.confirms_first_jobs = lenient.confirms_first_jobs = !is_thorough;
+  const auto relaxed = [&](bool is_at_most_once) {
+    return with_relaxed_goals(variant, report.uncertain_effects, is_at_most_once);
+  };
   for (const bool is_at_most_once : {false, true}) {
-    const std::optional<Variant> relaxed =
-        with_relaxed_goals(variant, report.uncertain_effects, is_at_most_once);
-    if (!relaxed) continue;
-    RepairSearch search(*relaxed, options, {.repairs = 1});
-    std::vector<Repair> repairs = search.run();
-    if (search.original().passes)
-      repairs.push_back(
-          {{}, {*relaxed, variant_to_search(*relaxed, options.keeps_faults)}, 0, search.original()});
-    if (!repairs.empty()) report.choices.push_back({is_at_most_once, std::move(repairs.front())});
+    const std::optional<Variant> goal = relaxed(is_at_most_once);
+    if (!goal) continue;
+    std::optional<Repair> found;
+    if (!report.choices.empty() && !report.choices.front().repair.changes.empty())
+      found = best_design(*goal, lenient, {.start = report.choices.front().repair.changes});
+    if (!found) found = best_design(*goal, lenient, {.is_thorough = is_thorough});
+    if (found) report.choices.push_back({is_at_most_once, std::move(*found)});
   }
+  for (auto& [is_at_most_once, repair] : report.choices) {
+    if (repair.screening.violated.empty() && repair.screening.violated_in_run.empty()) continue;
+    const RepairLimits limits{.is_thorough = is_thorough, .work = 2'000'000, .start = repair.changes};
+    if (std::optional<Repair> better = best_design(*relaxed(is_at_most_once), strict, limits))
+      repair = std::move(*better);
+  }
+}
+
+void add_obstacles_or_closest(RepairReport& report, const Variant& variant, const ScreenOptions& strict,
+                              const ScreenOptions& lenient) {
+  std::vector<Remedy> obstacles = find_obstacles(variant, strict);
+  if (obstacles.empty() && !lenient.tolerated_in_search.empty()) {
+    std::optional<Repair> closest = best_design(variant, lenient, {.designs = 400});
+    if (!closest) obstacles = find_obstacles(variant, lenient);
+    if (closest && !closest->changes.empty()) {
+      if (closest->screening.violated.empty() && closest->screening.violated_in_run.empty()) {
+        report.outcome = RepairOutcome::repaired;
+        report.repairs.push_back(std::move(*closest));
+      } else {
+        report.closest = std::move(closest);
+      }
+    }
+  }
+  report.uncertain_effects = effects_at(variant.board, obstacles);
+  for (Remedy& change : obstacles) report.obstacles.push_back(std::move(change.reason));
 }
 
 }  // namespace
@@ -101,30 +138,41 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
   if (!searched.doubts.empty()) return {.outcome = RepairOutcome::inconclusive, .doubts = searched.doubts};
   const UncertainCalls uncertain = uncertain_calls(searched, options.search);
   RepairLimits limits{.is_thorough = is_thorough};
-  if (uncertain.rule_out_repair) limits.allows = [](const Remedy&) { return false; };
-  RepairReport report = search_repairs_of_both(variant, options, limits);
-  if (report.outcome != RepairOutcome::not_found) return report;
-  if (uncertain.rule_out_repair) {
-    report.outcome = RepairOutcome::impossible;
-    report.obstacles = uncertain.obstacles;
-  } else {
-    for (Remedy& change : find_obstacles(variant, options))
-      report.obstacles.push_back(std::move(change.reason));
+  if (uncertain.rule_out_repair) limits.designs = 0;
+  ScreenOptions lenient = options;
+  RepairReport report = search_repairs_of_both(variant, lenient, limits);
+  if (report.outcome == RepairOutcome::not_found) {
+    lenient = tolerating_targets(variant, lenient);
+    if (uncertain.rule_out_repair) {
+      report.outcome = RepairOutcome::impossible;
+      report.obstacles = uncertain.obstacles;
+      report.uncertain_effects = uncertain.effects;
+    } else {
+      add_obstacles_or_closest(report, variant, options, lenient);
+    }
+    if (!report.uncertain_effects.empty()) add_choices(report, variant, options, lenient, is_thorough);
   }
-  if (report.obstacles.empty()) report.closest = find_repair_of_harm(variant, options);
-  const auto is_uncertain_call = [&uncertain](const std::string& obstacle) {
-    return std::count(uncertain.obstacles.begin(), uncertain.obstacles.end(), obstacle) > 0;
-  };
-  if (std::none_of(report.obstacles.begin(), report.obstacles.end(), is_uncertain_call)) return report;
-  report.uncertain_effects = uncertain.effects;
-  add_choices(report, variant, options);
+  report.was_stopped = options.search.is_stopped();
+  if (report.was_stopped &&
+      (report.outcome == RepairOutcome::impossible || report.outcome == RepairOutcome::not_found))
+    report.outcome = RepairOutcome::stopped;
   return report;
+}
+
+std::vector<Remedy> common_changes(const RepairReport& report) {
+  if (report.choices.size() < 2) return {};
+  std::vector<Remedy> common = report.choices.front().repair.changes;
+  std::erase_if(common, [&report](const Remedy& change) {
+    return !change.is_among(report.choices.back().repair.changes);
+  });
+  return common;
 }
 
 std::optional<QuickRepair> quick_repair(const Variant& variant, ScreenOptions options,
                                         bool (*allows)(const Remedy&), std::size_t designs) {
   options.samples_sets = true;
   options.search.progress = nullptr;
+  options.search.stage = nullptr;
   RepairLimits limits{.confirms = false, .work = 12'000'000, .designs = designs, .allows = allows};
   RepairSearch whole(variant, options, limits);
   std::vector<Repair> repairs = whole.run();

@@ -17,14 +17,14 @@ enum class RepairOutcome : std::uint8_t {
   impossible,  // no handler can meet the goals
   not_found,
   inconclusive,  // the variant itself cannot be judged; see RepairReport::doubts
-  stopped,       // by SearchOptions::stop, before a repair was confirmed
+  stopped,       // by SearchOptions::stop, before a repair was confirmed; there may be a choice already
   error,         // a bug in Ackboard, or too little memory
 };
 
 // A design that passes once a goal is relaxed. It is a decision for people, and never a repair.
 struct DeliveryChoice {
   bool is_at_most_once = false;  // otherwise it is at least once
-  Repair repair;                 // its document has the relaxed goals
+  Repair repair;                 // its document has the relaxed goals; it may leave screening.violated too
 };
 
 struct RepairReport {
@@ -40,7 +40,13 @@ struct RepairReport {
   // Goals that the repairs still violate under the variant's own faults, which a search leaves out.
   MeasureList violated_by_own_faults{};
   std::size_t designs_tried = 0, unconfirmed = 0;
+  std::uint32_t chosen_jobs = 0;  // of a variant that passes; see Coverage
+  bool was_stopped = false;       // by SearchOptions::stop
+  bool has_untried = false;       // see RepairSearch::has_untried()
 };
+
+// The changes that both choices have. They repair the effects that the choice is not about.
+std::vector<Remedy> common_changes(const RepairReport& report);
 
 // `variant` is as the file has it. The result does not depend on options.search.threads.
 RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, bool is_thorough);

@@ -10,7 +10,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::size_t kMostChanges = 12;
-constexpr std::size_t kMostConfirmations = 8;
+constexpr std::size_t kMostConfirmations = 8, kMostConfirmationsIfLarge = 4;
 // Work that goes into alternatives after the first promising repair, and that any search may spend on them.
 constexpr std::uint64_t kWorkForAlternatives = 2'000'000;
 constexpr std::uint64_t kThoroughFactor = 10;
@@ -22,7 +22,9 @@ bool has_topics_of(const std::vector<Remedy>& changes, const std::vector<Remedy>
   });
 }
 
-bool is_smaller(const Repair& one, const Repair& other) { return one.size < other.size; }
+bool is_better_repair(const Repair& one, const Repair& other) {
+  return std::pair(!one.reliance.empty(), one.size) < std::pair(!other.reliance.empty(), other.size);
+}
 
 }  // namespace
 
@@ -102,8 +104,9 @@ void RepairSearch::try_attempt(const Extension& attempt) {
 }
 
 void RepairSearch::add_promising(Repair repair) {
-  // Without its last change, the design is known to fail.
-  for (std::size_t at = repair.changes.size() - 1; at-- > 0;) {
+  // Without its last change, the design is known to fail, unless it is the start.
+  const std::size_t count = repair.changes.size();
+  for (std::size_t at = count == limits_.start.size() ? count : count - 1; at-- > 0;) {
     std::vector<Remedy> fewer = repair.changes;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
     std::optional<TriedDesign> design = screen_.read(changed_document(screen_.original(), fewer), fewer);
@@ -113,16 +116,21 @@ void RepairSearch::add_promising(Repair repair) {
     repair = {std::move(fewer), std::move(*design), size, std::move(screening)};
   }
   if (is_covered(repair.changes, repair.size)) return;
+  repair.reliance = screen_.reliance_of(repair.design, repair.changes);
+  const std::uint64_t factor = limits_.is_thorough                            ? 2 * kThoroughFactor
+                               : repair.reliance.empty() || !limits_.confirms ? 1
+                                                                              : 3;
   if (promising_.empty() && confirmed_.empty())
-    explore_until_ = screen_.work() + kWorkForAlternatives * (limits_.is_thorough ? 2 * kThoroughFactor : 1);
+    explore_until_ = screen_.work() + kWorkForAlternatives * factor;
   std::erase_if(promising_,
                 [&repair](const Repair& each) { return has_topics_of(each.changes, repair.changes); });
-  promising_.insert(std::upper_bound(promising_.begin(), promising_.end(), repair, is_smaller),
+  promising_.insert(std::upper_bound(promising_.begin(), promising_.end(), repair, is_better_repair),
                     std::move(repair));
 }
 
 void RepairSearch::explore() {
-  while (!queue_.empty() && !screen_.is_stopped() && (limits_.confirms || promising_.empty())) {
+  while (!queue_.empty() && !screen_.is_stopped()) {
+    if (!limits_.confirms && !promising_.empty() && promising_.front().reliance.empty()) return;
     if (seen_.size() > limits_.designs) return;
     const auto is_single = [](const Extension& each) { return each.changes.size() == 1; };
     // A single change is the likeliest to be the smallest repair, so all of those are tried.
@@ -133,12 +141,18 @@ void RepairSearch::explore() {
   }
 }
 
+Screening RepairSearch::confirm(const TriedDesign& design, const Screening& screened) {
+  Screening screening = screen_.confirm(design);
+  screening.violated_in_run = screened.violated_in_run;
+  return screening;
+}
+
 void RepairSearch::confirm_smallest() {
   Repair repair = std::move(promising_.front());
   promising_.erase(promising_.begin());
   const std::uint64_t before = screen_.work();
   const std::optional<Violation> known = screen_.replay_all(repair.design);
-  repair.screening = known ? Screening{known} : screen_.confirm(repair.design);
+  repair.screening = known ? Screening{known} : confirm(repair.design, repair.screening);
   if (repair.screening.passes) {
     // The next confirmation is likely to cost as much, and has to end within three times that.
     if (confirmed_.empty() && !limits_.is_thorough)
@@ -153,13 +167,18 @@ void RepairSearch::confirm_smallest() {
     explore_until_ = screen_.work() + (promising_.empty() ? limits_.work : kWorkForAlternatives);
 }
 
+void RepairSearch::begin_with(const TriedDesign& original) {
+  if (limits_.start.empty()) return extend(original, {}, *original_.failure, false);
+  try_attempt({limits_.start, *original_.failure, false, queued_++});
+}
+
 std::vector<Repair> RepairSearch::run() {
   const std::optional<TriedDesign> design = screen_.read(screen_.original().document, {});
   if (!design) return {};
   seen_.insert(document_text(design->variant.document));
   original_ = screen_.examine(*design, Timings::until_violation);
   // The screen gives up on runs that the complete search follows to their end.
-  if (limits_.confirms && !original_.failure) original_ = screen_.confirm(*design);
+  if (limits_.confirms && !original_.failure) original_ = confirm(*design, original_);
   if (!original_.failure) return {};
   screens_timings_ = !limits_.confirms || original_.search.result.timings.broken > 0;
   if (limits_.is_thorough) {
@@ -167,15 +186,17 @@ std::vector<Repair> RepairSearch::run() {
     limits_.designs *= kThoroughFactor;
   }
   explore_until_ = screen_.work() + limits_.work;
-  extend(*design, {}, *original_.failure, false);
-  const std::size_t most_confirmations = kMostConfirmations * (limits_.is_thorough ? kThoroughFactor : 1);
+  begin_with(*design);
+  const std::size_t most_confirmations =
+      (screen_.is_large() ? kMostConfirmationsIfLarge : kMostConfirmations) *
+      (limits_.is_thorough ? kThoroughFactor : 1);
   for (std::size_t count = 0; count < most_confirmations && confirmed_.size() < limits_.repairs; ++count) {
     explore();
     if (!limits_.confirms) return std::move(promising_);
     if (promising_.empty() || screen_.is_stopped() || screen_.work() > confirm_until_) break;
     confirm_smallest();
   }
-  std::stable_sort(confirmed_.begin(), confirmed_.end(), is_smaller);
+  std::stable_sort(confirmed_.begin(), confirmed_.end(), is_better_repair);
   if (confirmed_.size() == limits_.repairs) promising_.clear();
   return std::move(confirmed_);
 }

@@ -27,6 +27,7 @@ struct RepairLimits {
   std::uint64_t work = 30'000'000;  // see Screener::work(); until something passes the screen
   std::size_t designs = 1500;
   bool (*allows)(const Remedy&) = nullptr;  // null allows every change that is not foreign
+  std::vector<Remedy> start{};  // the search builds on these changes, and drops those that it does not need
 };
 
 struct Repair {
@@ -34,6 +35,7 @@ struct Repair {
   TriedDesign design;
   std::size_t size = 0;  // see edit_count()
   Screening screening;
+  std::string reliance{};  // see Screener::reliance_of()
 };
 
 class RepairSearch {
@@ -41,7 +43,8 @@ class RepairSearch {
   RepairSearch(const Variant& original, ScreenOptions options, const RepairLimits& limits)
       : screen_(original, std::move(options)), limits_(limits) {}
 
-  // Returns the repairs, smallest first. It returns none if the original passes or cannot be judged.
+  // Returns the repairs, smallest first, but those with a `reliance` last. It returns none if the original
+  // passes or cannot be judged.
   std::vector<Repair> run();
 
   // What run() found out about the original.
@@ -49,6 +52,8 @@ class RepairSearch {
   [[nodiscard]] std::size_t designs_tried() const { return seen_.size(); }
   // Designs that passed the screen, but for whose confirmation no budget was left.
   [[nodiscard]] std::size_t unconfirmed() const { return promising_.size(); }
+  // Whether the limits ended the search while it had changes left to try.
+  [[nodiscard]] bool has_untried() const { return !queue_.empty() || !promising_.empty(); }
 
  private:
   struct Extension {
@@ -66,7 +71,9 @@ class RepairSearch {
   void try_attempt(const Extension& attempt);
   void add_promising(Repair repair);
   [[nodiscard]] bool is_covered(const std::vector<Remedy>& changes, std::size_t size) const;
+  Screening confirm(const TriedDesign& design, const Screening& screened);
   void confirm_smallest();
+  void begin_with(const TriedDesign& original);
 
   Screener screen_;
   RepairLimits limits_;

@@ -3,8 +3,12 @@
 #include <algorithm>
 #include <atomic>
 
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/edit/line_diff.hpp"
 #include "io/edit/repaired_file.hpp"
+#include "io/edit/text_edit.hpp"
+#include "io/scenario/open_values.hpp"
 #include "io/text/quoted_text.hpp"
 #include "sim/report.hpp"
 #include "verdict/run_doubts.hpp"
@@ -46,17 +50,48 @@ std::vector<CostChange> cost_changes(const Variant& before, const Variant& after
   return {change_of("monthly_cost"), latency, change_of("record_peak")};
 }
 
-std::string text_with_repair(const std::string& text, std::uint64_t seed, const VariantFix& fix,
-                             const Repair& repair) {
-  return repaired_file(text, repair.design.variant, seed, fix.report.violated_by_own_faults.empty());
+// Traffic from --set only serves the search. Returns the variant with the traffic of the file, or nothing if
+// it has that already, or needs the other.
+std::optional<Variant> with_traffic_of_file(const std::string& text, Variant variant) {
+  const ReadResult read = read_scenario(text, {.variants = {variant.name}});
+  if (!read.scenario || has_open_values(read.scenario->variants.front())) return std::nullopt;
+  const Variant& filed = read.scenario->variants.front();
+  bool differs = false;
+  for (const Part& part : filed.board.parts) {
+    Node* users = variant.document.find("board")->find(part.drafted);
+    if (part.role != Role::publisher || users == nullptr) continue;
+    for (const char* name : {"jobs", "arrivals", "entities"}) {
+      const Node& stated = node_at(*filed.document.find("board")->find(part.drafted), name);
+      if (is_same_value(stated, node_at(*users, name))) continue;
+      differs = true;
+      set_member(*users, name, stated);
+    }
+  }
+  return differs ? reread(std::move(variant)) : std::nullopt;
+}
+
+std::string text_with_repair(const std::string& text, std::uint64_t seed, const Repair& repair) {
+  const Variant& variant = repair.design.variant;
+  return repaired_file(text, with_traffic_of_file(text, variant).value_or(variant), seed,
+                       repair.screening.violated_in_run.empty());
+}
+
+const Repair* repair_to_write(const RepairReport& report, std::string_view accepted) {
+  if (!report.repairs.empty()) return &report.repairs.front();
+  for (const DeliveryChoice& choice : report.choices) {
+    if (accepted == (choice.is_at_most_once ? "at-most-once" : "at-least-once")) return &choice.repair;
+  }
+  return accepted == "closest" && report.closest ? &*report.closest : nullptr;
 }
 
 ShownRepair shown_repair(const ScenarioFile& file, const VariantFix& fix, const Repair& repair,
                          const Context& context) {
   const std::uint64_t seed = file.scenario->seed;
-  const std::string name = printable(file.file), text = text_with_repair(file.text, seed, fix, repair);
+  const std::string name = printable(file.file), text = text_with_repair(file.text, seed, repair);
   return {&repair, "--- " + name + "\n+++ " + name + "\n" + diff_hunks(file.text, text),
-          cost_changes(*fix.variant, repair.design.variant, seed, context)};
+          cost_changes(*fix.variant, repair.design.variant, seed, context),
+          repair_code(fix.variant->board, repair.design.variant.board),
+          with_traffic_of_file(file.text, repair.design.variant).has_value()};
 }
 
 ScreenOptions screen_options(std::uint64_t seed, const SearchPolicy& settings, const Context& context,
@@ -83,7 +118,10 @@ std::optional<Repair> best_change(const Variant& variant, std::uint64_t seed, co
   first_part.spent = [&context](std::int64_t percent) { return context.should_stop(percent / 2); };
   RepairReport report = repair_variant(variant, seed, settings, false, first_part);
   if (!report.repairs.empty()) return std::move(report.repairs.front());
-  if (report.closest) return std::move(report.closest);
+  if (report.closest) {
+    add_missing(report.closest->screening.violated, report.closest->screening.violated_in_run);
+    return std::move(report.closest);
+  }
   std::atomic<std::uint64_t> schedules{0};
   const ScreenOptions options = screen_options(seed, settings, context, schedules);
   std::optional<QuickRepair> closest = quick_repair(variant, options);
@@ -114,17 +152,18 @@ ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings,
       each.repairs.push_back(shown_repair(file, each, repair, context));
     for (const DeliveryChoice& choice : each.report.choices)
       each.choices.push_back(shown_repair(file, each, choice.repair, context));
+    if (each.report.closest) each.closest = shown_repair(file, each, *each.report.closest, context);
     fix.status = worse(fix.status, status_of_outcome(each.report.outcome, context));
   }
   if (context.is_interrupted()) fix.status = worse(fix.status, ExitStatus::interrupted);
   return fix;
 }
 
-std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix) {
+std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix, std::string_view accepted) {
   std::string text = file.text;
   for (const VariantFix& each : fix.variants) {
-    if (!each.repairs.empty())
-      text = text_with_repair(text, file.scenario->seed, each, each.report.repairs.front());
+    if (const Repair* repair = repair_to_write(each.report, accepted))
+      text = text_with_repair(text, file.scenario->seed, *repair);
   }
   return text;
 }

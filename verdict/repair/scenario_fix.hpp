@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "io/scenario/scenario_file.hpp"
+#include "verdict/repair/code/code.hpp"
 #include "verdict/repair/repair.hpp"
 #include "verdict/search/scenario_search.hpp"
 
@@ -22,12 +23,15 @@ struct ShownRepair {
   const Repair* repair;
   std::string diff;  // unified, against the file
   std::vector<CostChange> costs;
+  std::vector<PartCode> code;
+  bool has_other_traffic;  // the search used traffic from --set, which the diff leaves out
 };
 
 struct VariantFix {
   const Variant* variant;
   RepairReport report;
   std::vector<ShownRepair> repairs{}, choices{};  // in the order of the report
+  std::optional<ShownRepair> closest{};
 };
 
 struct ScenarioFix {
@@ -43,8 +47,8 @@ struct ScenarioFix {
 RepairReport repair_variant(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
                             bool is_thorough, const Context& context);
 
-// The one change to offer: the first repair of repair_variant(), or else the closest design. That one has
-// passed only a screening, may leave screening.violated, and may change somebody else's system
+// The one change to offer: the first repair of repair_variant(), or else the closest design. That one may
+// have passed only a screening, may leave screening.violated, and may change somebody else's system
 // (Remedy::is_foreign).
 std::optional<Repair> best_change(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
                                   const Context& context);
@@ -54,7 +58,8 @@ std::optional<Repair> best_change(const Variant& variant, std::uint64_t seed, co
 ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings, bool is_thorough,
                          const Context& context);
 
-// The text of the file with the first repair of each variant.
-std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix);
+// The text of the file with the first repair of each variant. A variant without one gets the design that
+// `accepted` names, if it has that: "at-least-once", "at-most-once" or "closest".
+std::string repaired_text(const ScenarioFile& file, const ScenarioFix& fix, std::string_view accepted);
 
 }  // namespace ackboard

@@ -5,9 +5,13 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
+#include "io/document/node_edit.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "sim/report.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/enough_jobs.hpp"
+#include "verdict/repair/raised_limits.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -17,10 +21,6 @@ constexpr std::uint64_t kEventsOfOneSearch = 8'000'000;
 constexpr std::uint64_t kEventsOfOneRun = 2'000'000;
 constexpr std::uint64_t kEventsOfReading = 10'000;
 constexpr std::uint64_t kEventsPerProgress = 65'536;  // of run_and_judge()
-
-bool includes(const MeasureList& measures, const MeasureKind* measure) {
-  return std::find(measures.begin(), measures.end(), measure) != measures.end();
-}
 
 // A search passes only if the duplicates that no goal covers do not occur either.
 std::vector<Goal> goals_of_pass(const Variant& variant) {
@@ -98,6 +98,16 @@ std::optional<std::vector<Injection>> carried_over(std::vector<Injection> faults
 
 }  // namespace
 
+bool includes(const MeasureList& measures, const MeasureKind* measure) {
+  return std::find(measures.begin(), measures.end(), measure) != measures.end();
+}
+
+void add_missing(MeasureList& measures, const MeasureList& more) {
+  for (const MeasureKind* measure : more) {
+    if (!includes(measures, measure)) measures.push_back(measure);
+  }
+}
+
 Screener::Screener(const Variant& original, ScreenOptions options)
     : original_(original), options_(std::move(options)) {
   SearchOptions& search = options_.search;
@@ -106,6 +116,31 @@ Screener::Screener(const Variant& original, ScreenOptions options)
   search.given = nullptr;
   search.learned = nullptr;
   search.most_schedules = UINT64_MAX;
+  search.always_counts_work = true;
+  search.tries_all_jobs = search.needs_every_goal = false;
+  if (search.most_faults == 0) return;
+  size_ = size_of_search(variant_to_search(original, options_.keeps_faults), search);
+  if (size_.is_large || size_.single_faults * size_.events > kEventsOfOneSearch / 4) small_ = size_.first;
+}
+
+std::uint64_t Screener::run_length_of(const Variant& variant) const {
+  const std::uint32_t jobs = original_.board.jobs;
+  return variant.board.jobs >= jobs ? run_length_ : run_length_ * variant.board.jobs / jobs + 1;
+}
+
+const Variant* Screener::in_scope(const TriedDesign& design, Scope scope) {
+  if (scope.is_file()) return &design.searched;
+  for (const auto& [known, variant] : design.scopes) {
+    if (known == scope) return variant.get();
+  }
+  work_ += kEventsOfReading;
+  std::optional<Variant> variant = variant_in(design.searched, scope);
+  // The first jobs may fail without any fault, as when a batch never fills. That says nothing about the file.
+  if (variant && scope.traffic == Scope::Traffic::first_jobs &&
+      judge_schedule(variant->board, variant->goals, limited_options(*variant), {}) != 0)
+    variant.reset();
+  design.scopes.emplace_back(scope, variant ? std::make_shared<const Variant>(std::move(*variant)) : nullptr);
+  return design.scopes.back().second.get();
 }
 
 std::optional<TriedDesign> Screener::read(const Node& document, const std::vector<Remedy>& changes) {
@@ -136,9 +171,10 @@ std::optional<TriedDesign> Screener::read(const Node& document, const std::vecto
 Screening Screener::run_with_own_faults(const TriedDesign& design) {
   std::uint64_t polled = 0;
   const Variant& variant = design.variant;
+  const std::uint64_t most_events = kEventsOfOneRun + 2 * size_.events;
   const RunReport report = run_and_judge(
       variant.board, options_.search.seed, variant.goals,
-      [&](const RunProgress&) { return (polled += kEventsPerProgress) < kEventsOfOneRun && !is_stopped(); });
+      [&](const RunProgress&) { return (polled += kEventsPerProgress) < most_events && !is_stopped(); });
   work_ += std::max(report.outcome.events, polled);
   Screening screening;
   if (run_length_ == 0) {
@@ -151,10 +187,12 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
     const MeasureKind* measure = result.goal.measure;
     if (result.met) continue;
     screening.violated.push_back(measure);
+    add_missing(ever_violated_, {measure});
     if (!includes(options_.tolerated_in_run, measure) &&
         (!screening.failure || is_more_telling(measure, screening.failure->measure)))
       screening.failure = Violation{Violation::kOwnFaults, measure, result.value};
   }
+  screening.violated_in_run = screening.violated;
   for (std::size_t at = 0; at < original_hits_.size(); ++at) {
     if (original_hits_[at] > 0 && report.faults.at(at) == 0) return screening;  // it only dodges the fault
   }
@@ -171,8 +209,8 @@ SearchOptions Screener::limited_options(const Variant& variant) const {
   SearchOptions options = options_for(variant, options_.search);
   options.most_faults = 1;
   options.timings = Timings::none;
-  options.most_schedules = std::max<std::uint64_t>(kEventsOfOneSearch / run_length_, 1);
-  options.event_limit = run_length_ * 20 + 100'000;
+  options.most_schedules = std::max<std::uint64_t>(kEventsOfOneSearch / run_length_of(variant), 1);
+  options.event_limit = run_length_of(variant) * 20 + 100'000;
   // The default pause follows the longest lease, and a shorter lease must not weaken that assumption.
   options.assume.pause = std::max(assumed_pause(variant), assumed_pause(original_));
   return options;
@@ -185,24 +223,18 @@ bool Screener::fails(const Variant& variant, const Counterexample& known) {
   if (!faults || known.pause > options.assume.pause) return false;
   std::vector<Goal> goals = goals_of_pass(variant);
   std::erase_if(goals, [&known](const Goal& goal) { return goal.measure != known.measure; });
-  work_ += 2 * run_length_;
+  work_ += 2 * run_length_of(variant);
   const MissedGoals missed = judge_schedule(variant.board, goals, options, *faults);
   return (missed & (known.measure == nullptr ? kUnsettled : 1)) != 0;
 }
 
-bool Screener::fails(const TriedDesign& design, std::size_t counterexample, std::optional<Variant>& burst) {
-  const Counterexample& known = known_[counterexample];
-  if (!known.needs_burst) return fails(design.searched, known);
-  if (!burst) {
-    work_ += kEventsOfReading;
-    burst = with_enough_jobs(design.searched, options_.search.seed);
-  }
-  return burst && fails(*burst, known);
+bool Screener::fails(const TriedDesign& design, const Counterexample& known) {
+  const Variant* variant = in_scope(design, known.scope);
+  return variant != nullptr && fails(*variant, known);
 }
 
 bool Screener::improves_on(const TriedDesign& design, const Violation& failure) {
-  std::optional<Variant> burst;
-  if (failure.counterexample != Violation::kOwnFaults) return !fails(design, failure.counterexample, burst);
+  if (failure.counterexample != Violation::kOwnFaults) return !fails(design, known_[failure.counterexample]);
   const Screening run = run_with_own_faults(design);
   if (!run.failure) return run.passes;
   if (!includes(run.violated, failure.measure)) return true;
@@ -214,20 +246,20 @@ bool Screener::improves_on(const TriedDesign& design, const Violation& failure) 
 }
 
 std::optional<Violation> Screener::replay_all(const TriedDesign& design) {
-  std::optional<Variant> burst;
   for (std::size_t at = 0; at < known_.size(); ++at) {
-    if (fails(design, at, burst)) return Violation{at, known_[at].measure};
+    if (fails(design, known_[at])) return Violation{at, known_[at].measure};
   }
   return std::nullopt;
 }
 
 Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals, JudgedSearch search,
-                          bool is_burst) {
+                          Scope scope) {
   Screening screening{.search = std::move(search)};
   const SearchResult& result = screening.search.result;
   std::uint64_t runs = result.timings.safe + result.timings.broken;
   for (const SearchDepth& depth : result.depths) runs += depth.states;
-  work_ += runs * run_length_ / 2;
+  // The search of a large board simulates few of its schedules with the file's traffic.
+  work_ += std::min(runs * run_length_of(variant) / 2, size_.is_large ? kEventsOfOneSearch : UINT64_MAX);
   std::shared_ptr<const Board> board;
   for (const Break& found : result.breaks) {
     const auto at = static_cast<std::size_t>(std::countr_zero(found.bit));
@@ -236,16 +268,16 @@ Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals
     if (includes(options_.tolerated_in_search, measure)) continue;
     if (!screening.failure || is_more_telling(measure, screening.failure->measure))
       screening.failure = Violation{known_.size(), measure};
+    add_missing(ever_violated_, {measure});
     if (board == nullptr) board = std::make_shared<const Board>(variant.board);
-    known_.push_back(
-        {board, found.faults, measure, assumed_pause(variant), is_burst, found.fault_count() > 1});
+    known_.push_back({board, found.faults, measure, assumed_pause(variant), scope, found.fault_count() > 1});
     known_.back().is_long = !fails(variant, known_.back());
   }
   screening.passes = !screening.failure && result.fault.empty() && (result.exhausted || result.reached_limit);
   return screening;
 }
 
-Screening Screener::search_variant(const Variant& variant, const SearchOptions& options, bool is_burst) {
+Screening Screener::search_variant(const Variant& variant, const SearchOptions& options, Scope scope) {
   const std::vector<Goal> goals = goals_of_pass(variant);
   SearchResult result = search(variant.board, goals, options);
   // A run that the screen cut short, such as one that retries without a pause, may still end well.
@@ -259,57 +291,152 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
     work_ += options.event_limit;
     result = search(variant.board, goals, unlimited);
   }
-  return learn(variant, goals, {std::move(result)}, is_burst);
+  return learn(variant, goals, {std::move(result)}, scope);
 }
 
-Screening Screener::examine(const TriedDesign& design, Timings timings) {
-  Screening screening = run_with_own_faults(design);
-  const Variant& variant = design.searched;
-  if (!screening.passes || options_.search.most_faults == 0) return screening;
-  if (variant.goals.size() > kMostSearchedGoals) return {};
-  if (const std::optional<Violation> failure = replay_all(design)) return {failure};
-  // A change often only moves a counterexample to another job or moment, so its places are searched first.
+// A change often only moves a counterexample of several faults to another job or moment.
+Screening Screener::search_known_places(const TriedDesign& design) {
   for (const Counterexample& known : std::vector(known_)) {  // a copy, because a search adds to the list
-    const auto faults = carried_over(known.faults, *known.board, variant.board);
-    if (!known.is_set || known.needs_burst || !faults) continue;
-    SearchOptions alike = limited_options(variant);
+    if (!known.is_set || known.scope.traffic == Scope::Traffic::at_once) continue;
+    const Variant* variant = in_scope(design, known.scope);
+    const auto faults = carried_over(known.faults, *known.board, design.searched.board);
+    if (variant == nullptr || !faults) continue;
+    SearchOptions alike = limited_options(*variant);
     alike.most_faults = std::min(options_.search.most_faults, static_cast<std::uint32_t>(faults->size()));
     for (const Injection& fault : *faults) alike.only_alike.push_back(fault.point);
-    if (screening = search_variant(variant, alike, false); screening.failure) return screening;
+    if (Screening screening = search_variant(*variant, alike, known.scope); screening.failure)
+      return screening;
   }
-  const auto search_singles = [this, timings](const Variant& searched, bool is_burst) {
-    SearchOptions options = limited_options(searched);
-    options.timings = timings;
-    return search_variant(searched, options, is_burst);
+  return {};
+}
+
+Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
+  if (design.searched.goals.size() > kMostSearchedGoals) return {};
+  if (const std::optional<Violation> failure = replay_all(design)) return {failure};
+  if (Screening moved = search_known_places(design); moved.failure) return moved;
+  const auto search_in = [&](Scope scope, std::uint32_t faults) {
+    const Variant& variant = *in_scope(design, scope);
+    SearchOptions options = limited_options(variant);
+    options.most_faults = faults;
+    if (faults == 1) options.timings = timings;
+    Screening screening = search_variant(variant, options, scope);
+    if (!scope.is_file()) screening.first_jobs = variant.board.jobs;
+    return screening;
   };
-  screening = search_singles(variant, false);
+  Scope scope = in_scope(design, small_) != nullptr ? small_ : Scope{};
+  Screening screening = search_in(scope, 1);
+  if (screening.passes && !scope.is_file() && !size_.is_large) {
+    scope = {};
+    screening = search_in(scope, 1);
+  }
   if (!screening.passes) return screening;
-  if (const std::optional<Variant> burst = with_enough_jobs(variant, options_.search.seed)) {
-    if (Screening more = search_singles(*burst, true); !more.passes) return more;
+  const std::optional<Scope> burst = scope_with_enough_jobs(*in_scope(design, scope), options_.search.seed);
+  if (burst && in_scope(design, *burst) != nullptr) {
+    Screening more = search_in(*burst, 1);
+    if (!more.passes) return more;
+    add_missing(screening.violated, more.violated);
   }
   if (!options_.samples_sets || options_.search.most_faults < 2) return screening;
-  SearchOptions sets = limited_options(variant);
-  sets.most_faults = options_.search.most_faults;
   const SafeAndBroken counts = screening.search.result.timings;
-  screening = search_variant(variant, sets, false);
+  screening = search_in(scope, options_.search.most_faults);
   screening.search.result.timings = counts;
   return screening;
 }
 
-Screening Screener::confirm(const TriedDesign& design) {
+Screening Screener::examine(const TriedDesign& design, Timings timings) {
+  // One run of a large board can cost more than a search of its first jobs.
+  const bool runs_first = !size_.is_large || run_length_ == 0;
+  Screening run = runs_first ? run_with_own_faults(design) : Screening{};
+  if (options_.search.most_faults == 0 || (!size_.is_large && !run.passes)) return run;
+  Screening screening = search_scopes(design, timings);
+  if (screening.passes && !runs_first) run = run_with_own_faults(design);
+  screening.violated_in_run = run.violated_in_run;
+  if (size_.is_large) add_missing(screening.violated, run.violated);
+  return screening.passes && !run.passes ? std::move(run) : std::move(screening);
+}
+
+Screening Screener::search_completely(const Variant& searched, Scope of_searched) {
   SearchOptions options = options_.search;
   options.ends_at_violation = true;
-  JudgedSearch judged = judge_search(design.searched, options);
+  const auto [entry, is_new] = options_.searches->try_emplace(document_text(searched.document));
+  if (is_new) entry->second = judge_search(searched, options);
+  const JudgedSearch& judged = entry->second;
   const Conclusion conclusion = conclusion_of(judged);
-  const std::shared_ptr<const Variant> burst = judged.in_scope;
-  const Variant& variant = searched_variant(judged, design.searched);
-  Screening screening = learn(variant, variant.goals, std::move(judged), &variant == burst.get());
+  const Scope scope = judged.scope.is_file() ? of_searched : judged.scope;
+  const Variant& variant = searched_variant(judged, searched);
+  Screening screening = learn(variant, variant.goals, judged, scope);
   screening.passes = conclusion == Conclusion::pass;
   if (conclusion != Conclusion::inconclusive || goals_on_uncovered_duplicates(variant).empty())
     return screening;
   // The doubt may be a duplicate that no goal covers, which gives a counterexample to work with.
-  Screening duplicates = search_variant(variant, options_for(variant, options), &variant == burst.get());
+  Variant strict = searched;
+  for (const Goal& goal : goals_on_uncovered_duplicates(searched))
+    set_member(object_at(strict.document, "goals"), std::string(goal.measure->name), string_node("none"));
+  const std::optional<Variant> read = reread(std::move(strict));
+  if (!read || read->goals.size() > kMostSearchedGoals || !goals_on_uncovered_duplicates(*read).empty())
+    return screening;
+  Screening duplicates = search_completely(*read, of_searched);
   return duplicates.failure ? std::move(duplicates) : std::move(screening);
+}
+
+Screening Screener::confirm(const TriedDesign& design) {
+  const bool is_brief = options_.confirms_first_jobs && size_.is_large && in_scope(design, small_) != nullptr;
+  const Scope scope = is_brief ? small_ : Scope{};
+  std::optional<Variant> searched = *in_scope(design, scope);
+  MeasureList given_up;
+  // A search ends at a violation, so it starts again without each tolerated goal that it finds violated.
+  while (searched) {
+    Screening screening = search_completely(*searched, scope);
+    if (!scope.is_file()) screening.first_jobs = searched->board.jobs;
+    for (ExplainedMargin& margin : screening.search.margins) {
+      if (is_brief && margin.in_scope == nullptr)
+        margin.in_scope = std::make_shared<const Variant>(*searched);
+    }
+    if (screening.passes) screening.violated = given_up;
+    if (screening.passes || screening.failure || screening.violated.empty()) return screening;
+    for (const MeasureKind* measure : screening.violated) {
+      if (measure == nullptr || includes(given_up, measure)) return {};
+      given_up.push_back(measure);
+      set_member(object_at(searched->document, "goals"), std::string(measure->name), string_node("any"));
+    }
+    searched = reread(std::move(*searched));
+  }
+  return {};
+}
+
+std::string Screener::reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes) {
+  if (options_.search.most_faults == 0) return {};
+  const Variant* small = in_scope(design, small_);
+  const Variant& variant = small != nullptr ? *small : design.searched;
+  SearchOptions options = limited_options(variant);
+  const std::optional<Assumptions> longer =
+      outlasting_assumptions(original_.board, variant.board, changes, options.assumed(variant.board));
+  if (!longer) return {};
+  const auto sentence = [&longer](const MeasureKind& measure) {
+    return "It relies on short faults: with outages of up to " + exact_text(*longer->outage) +
+           ", pauses of up to " + exact_text(*longer->pause) + " and client retries within " +
+           exact_text(*longer->retry_within) + ", " + in_quotes(measure.label) + " is violated again.";
+  };
+  for (Counterexample known : known_) {
+    for (Injection& fault : known.faults) {
+      if (const Assumption assumption = assumption_of(fault)) fault.amount = *(*longer.*assumption);
+    }
+    if (known.measure != nullptr && counts_harm(*known.measure) && fails(design, known))
+      return sentence(*known.measure);
+  }
+  std::vector<Goal> goals = goals_of_pass(variant);
+  std::erase_if(goals, [this](const Goal& goal) {
+    return !counts_harm(*goal.measure) || !includes(ever_violated_, goal.measure) ||
+           includes(options_.tolerated_in_search, goal.measure);
+  });
+  if (goals.empty()) return {};
+  options.assume = *longer;
+  options.timings = Timings::until_violation;
+  options.event_limit = run_length_of(variant) * 4 + 10'000;
+  const SearchResult result = search(variant.board, goals, options);
+  work_ += (result.schedules() + result.timings.all()) * run_length_of(variant) / 2;
+  if (result.breaks.empty() || result.breaks.front().bit == kUnsettled) return {};
+  return sentence(*goals[static_cast<std::size_t>(std::countr_zero(result.breaks.front().bit))].measure);
 }
 
 }  // namespace ackboard

@@ -3,8 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "verdict/repair/remedy.hpp"
@@ -14,6 +17,9 @@ namespace ackboard {
 
 using MeasureList = std::vector<const MeasureKind*>;
 
+bool includes(const MeasureList& measures, const MeasureKind* measure);
+void add_missing(MeasureList& measures, const MeasureList& more);
+
 struct ScreenOptions {
   SearchOptions search{};     // with most_faults 0, only the run with the variant's own faults is checked
   bool keeps_faults = false;  // the search injects the variant's own faults too
@@ -21,11 +27,19 @@ struct ScreenOptions {
   // leaves them to Screener::confirm().
   bool samples_sets = false;
   MeasureList tolerated_in_run{}, tolerated_in_search{};  // goals that may stay violated
+  // On a large board, Screener::confirm() searches only the first jobs. That is never enough for a repair.
+  bool confirms_first_jobs = false;
+  // The complete searches so far, by document. Copies of these options share them, so they must keep
+  // `search`.
+  std::shared_ptr<std::map<std::string, JudgedSearch>> searches =
+      std::make_shared<std::map<std::string, JudgedSearch>>();
 };
 
 struct TriedDesign {
   Variant variant;   // with the changes, and with its own faults
   Variant searched;  // from variant_to_search()
+  // Caches `searched` with other traffic. A variant is null if its scope is of no use.
+  mutable std::vector<std::pair<Scope, std::shared_ptr<const Variant>>> scopes{};
 };
 
 // One violated goal, and the faults that violate it.
@@ -38,9 +52,11 @@ struct Violation {
 
 struct Screening {
   std::optional<Violation> failure{};
-  bool passes = false;     // without a failure, false means that the design could not be judged
-  JudgedSearch search{};   // the deepest search of the design
-  MeasureList violated{};  // in the last run or search, tolerated goals included
+  bool passes = false;            // without a failure, false means that the design could not be judged
+  JudgedSearch search{};          // the deepest search of the design
+  MeasureList violated{};         // in the last run or search, tolerated goals included
+  MeasureList violated_in_run{};  // under the variant's own faults, tolerated goals included
+  std::uint32_t first_jobs = 0;   // not 0: the search was only of a board with so many jobs
 };
 
 class Screener {
@@ -50,6 +66,7 @@ class Screener {
   [[nodiscard]] const Variant& original() const { return original_; }
   // An estimate of the effort so far, in simulated events. It is the same on every machine.
   [[nodiscard]] std::uint64_t work() const { return work_; }
+  [[nodiscard]] bool is_large() const { return size_.is_large; }
   [[nodiscard]] bool is_stopped() const { return options_.search.stop && options_.search.stop(); }
 
   // Nothing if the reader rejects the document, or notes that a changed parameter has no effect on this
@@ -62,8 +79,12 @@ class Screener {
   std::optional<Violation> replay_all(const TriedDesign& design);
   // Runs the design with its own faults, replays the known counterexamples and searches single faults.
   Screening examine(const TriedDesign& design, Timings timings);
-  // The complete search of `ackboard search`, up to the first violation. Precondition: examine() passed.
+  // The complete search of `ackboard search`, up to the first violation of a goal that is not tolerated.
+  // Precondition: examine() passed.
   Screening confirm(const TriedDesign& design);
+  // If a duplicate or a loss returns once faults outlast the timers and limits that the changes raise, this
+  // is a sentence that says so. Otherwise it is empty.
+  std::string reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes);
 
  private:
   struct Counterexample {
@@ -71,7 +92,7 @@ class Screener {
     std::vector<Injection> faults;
     const MeasureKind* measure;
     Duration pause;  // that the search assumed
-    bool needs_burst;
+    Scope scope;
     bool is_set;           // it has several faults, so a search of single faults does not find it
     bool is_long = false;  // the violation comes after the screen's limit on events
   };
@@ -80,14 +101,22 @@ class Screener {
   [[nodiscard]] Duration assumed_pause(const Variant& variant) const;
   [[nodiscard]] SearchOptions limited_options(const Variant& variant) const;
   bool fails(const Variant& variant, const Counterexample& known);
-  bool fails(const TriedDesign& design, std::size_t counterexample, std::optional<Variant>& burst);
-  Screening search_variant(const Variant& variant, const SearchOptions& options, bool is_burst);
-  Screening learn(const Variant& variant, const std::vector<Goal>& goals, JudgedSearch search, bool is_burst);
+  bool fails(const TriedDesign& design, const Counterexample& known);
+  [[nodiscard]] std::uint64_t run_length_of(const Variant& variant) const;
+  const Variant* in_scope(const TriedDesign& design, Scope scope);
+  Screening search_known_places(const TriedDesign& design);
+  Screening search_scopes(const TriedDesign& design, Timings timings);
+  Screening search_variant(const Variant& variant, const SearchOptions& options, Scope scope);
+  Screening search_completely(const Variant& searched, Scope of_searched);
+  Screening learn(const Variant& variant, const std::vector<Goal>& goals, JudgedSearch search, Scope scope);
 
   const Variant& original_;
   ScreenOptions options_;
   std::vector<std::uint32_t> original_hits_;  // of the variant's own faults
   std::uint64_t run_length_ = 0;              // of the original, in events
+  SearchSize size_;                           // of the original
+  Scope small_;                               // the traffic that is searched first
+  MeasureList ever_violated_;                 // by any design
   std::vector<Counterexample> known_;
   std::uint64_t work_ = 0;
 };

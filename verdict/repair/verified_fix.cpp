@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "io/document/document.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
@@ -49,11 +50,15 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOpt
   std::string tried = options.most_faults == 0 ? "the same run" : tried_schedules_text(result);
   if (tried.empty()) return std::nullopt;
   if (result.timings.safe > 0 && result.timings.broken == 0) tried += " and their races";
+  const bool is_whole = screening.first_jobs == 0;
+  if (!is_whole) tried += " at the first " + number_text(screening.first_jobs) + " jobs";
+  const char* passes = is_whole ? "every goal passes." : "the goals on duplicates and losses pass.";
   VerifiedFix fix{{}, settings_of(found->repair), "Checked by simulating " + tried + " with this change: "};
   for (const Remedy& change : found->repair.changes) fix.advice.push_back(change.reason);
-  fix.evidence += screening.violated.empty() ? "every goal passes."
+  fix.evidence += screening.violated.empty() ? passes
                                              : "it fixes " + goal_labels(found->fixed) + ", but not " +
                                                    goal_labels(screening.violated) + ".";
+  if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
   return fix;
 }
 

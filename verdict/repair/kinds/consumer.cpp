@@ -103,9 +103,11 @@ void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, 
       runs_out ? later(
                      "wait {1} before retrying a failed message, so that an outage does not use up every "
                      "<attempt>.")
-               : later(
-                     "wait {1} before retrying a failed message, so that the worker does not retry in a "
-                     "tight loop.");
+      : params.requeue_after > 0s
+          ? later("wait {1} before retrying a failed message, so that the fault is over by then.")
+          : later(
+                "wait {1} before retrying a failed message, so that the worker does not retry in a "
+                "tight loop.");
   for (const Duration pause : {Duration{2s}, Duration{15s}, Duration{2min}, Duration{15min}}) {
     if (pause <= params.requeue_after) continue;
     proposals.set("requeue_after", exact_text(pause), kUnapplied, why);

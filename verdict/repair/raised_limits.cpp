@@ -1,0 +1,68 @@
+#include "verdict/repair/raised_limits.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "sim/parts/broker.hpp"
+#include "sim/parts/consumer.hpp"
+#include "sim/search/margins.hpp"
+
+namespace ackboard {
+namespace {
+
+Value value_on(const Board& board, const std::string& part_name, std::string_view param) {
+  const std::optional<PartId> id = board.find_part(part_name);
+  const ParamSpec* spec = id ? find_param(board.parts[index(*id)], param) : nullptr;
+  return spec != nullptr ? spec->get(board.parts[index(*id)].params) : Value{};
+}
+
+template <typename Amount>
+bool is_raised(const Value& old, const Value& now) {
+  return std::holds_alternative<Amount>(old) && std::holds_alternative<Amount>(now) &&
+         std::get<Amount>(now) > std::get<Amount>(old);
+}
+
+constexpr std::int64_t kLargestFactor = 64;
+
+// How often a retry delay passes before the attempts run out. A short backoff is good practice by itself, so
+// it counts once.
+std::int64_t repeats_of_delay(const Board& board, const std::string& worker, Duration delay) {
+  const PartId id = board.find_part(worker).value_or(PartId{});
+  const Link& link = board.links[index(board.parts[index(id)].links.front())];
+  const std::int64_t attempts = link.has_positions
+                                    ? board.params<ConsumerParams>(id).gives_up_after.value_or(1)
+                                    : board.params<BrokerParams>(link.server).tries;
+  return delay <= 2s || attempts > kLargestFactor ? 1 : attempts;
+}
+
+}  // namespace
+
+std::optional<Assumptions> outlasting_assumptions(const Board& before, const Board& after,
+                                                  const std::vector<Remedy>& changes,
+                                                  const Assumptions& assumed) {
+  Duration timer{};
+  std::int64_t factor = 1;
+  for (const Remedy& change : changes) {
+    for (const ParamSetting& setting : change.settings) {
+      const std::string& name = setting.name;
+      const Value old = value_on(before, change.part, name), now = value_on(after, change.part, name);
+      if (is_raised<Duration>(old, now) && std::get<Duration>(now) <= kLongestMargin) {
+        const Duration raised = std::get<Duration>(now);
+        timer = std::max(
+            timer, raised * (name == "requeue_after" ? repeats_of_delay(after, change.part, raised) : 1));
+      }
+      if ((name == "tries" || name == "gives_up_after" || name == "publishes") &&
+          is_raised<std::int64_t>(old, now))
+        factor = std::clamp(option_number(now) / option_number(old) + 1, factor, kLargestFactor);
+    }
+  }
+  if (timer == 0s && factor == 1) return std::nullopt;
+  Assumptions longer = assumed;
+  for (std::optional<Duration>* each : {&longer.outage, &longer.pause, &longer.retry_within}) {
+    // Zero rules such faults out.
+    if (**each > 0s && **each < kLongestMargin) **each = (**each + 2 * timer) * factor;
+  }
+  return longer;
+}
+
+}  // namespace ackboard
