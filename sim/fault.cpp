@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "sim/search/assumptions.hpp"
+#include "sim/assumptions.hpp"
 
 namespace ackboard {
 namespace {

@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "io/document/document.hpp"
+#include "sim/assumptions.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
-#include "sim/search/assumptions.hpp"
 
 namespace ackboard {
 

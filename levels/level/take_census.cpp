@@ -14,7 +14,7 @@
 #include "levels/level/census.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/level/judge.hpp"
-#include "sim/search/run_on_threads.hpp"
+#include "sim/run_on_threads.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/assumptions.hpp"
 #include "sim/board.hpp"
 #include "sim/fault.hpp"
-#include "sim/search/assumptions.hpp"
 #include "sim/selector_params.hpp"
 
 namespace ackboard {

@@ -9,9 +9,9 @@
 #include <optional>
 #include <utility>
 
+#include "sim/run_on_threads.hpp"
 #include "sim/search/depth_sum.hpp"
 #include "sim/search/explorer.hpp"
-#include "sim/search/run_on_threads.hpp"
 #include "sim/search/search_node.hpp"
 #include "sim/search/timings.hpp"
 

@@ -26,9 +26,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/assumptions.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
-#include "sim/search/assumptions.hpp"
 
 namespace ackboard {
 

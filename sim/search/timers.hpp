@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "sim/search/assumptions.hpp"
+#include "sim/assumptions.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {

@@ -4,9 +4,9 @@
 #include <memory>
 
 #include "sim/parts/consumer.hpp"
+#include "sim/run_on_threads.hpp"
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/races.hpp"
-#include "sim/search/run_on_threads.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
-#include "sim/search/run_on_threads.hpp"
 
 namespace ackboard {
 namespace {

@@ -6,7 +6,7 @@
 #include "io/document/spot.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
-#include "sim/search/run_on_threads.hpp"
+#include "sim/run_on_threads.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "io/values/goal_text.hpp"
-#include "sim/search/run_on_threads.hpp"
+#include "sim/run_on_threads.hpp"
 #include "sim/search/search.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/run_verdict.hpp"

@@ -1,4 +1,4 @@
-#include "sim/search/assumptions.hpp"
+#include "sim/assumptions.hpp"
 
 #include <algorithm>
 
