@@ -8,6 +8,7 @@
 #include "explain/story/story.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/search/probes.hpp"
 #include "sim/search/timers.hpp"
 #include "verdict/run_doubts.hpp"
 
@@ -90,6 +91,23 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, const s
                      " (add \"" + name + "\": \"none\", or \"any\" to allow them)");
   }
   return doubts;
+}
+
+void doubt_cut_off_pauses(const Variant& variant, const SearchOptions& options, SearchResult& result,
+                          std::vector<std::string>& doubts) {
+  if (variant.board.until == kEndless || result.breaks.empty() || !options.excuses_pauses) return;
+  Board endless = variant.board;
+  endless.until = kEndless;
+  const auto is_cut_off = [&](const Break& found) {
+    return (found.bit & goals_on_harm(variant.goals, Ending::until)) == 0 &&
+           std::any_of(found.faults.begin(), found.faults.end(), is_pause) &&
+           judge_schedule(endless, variant.goals, options, found.faults) == 0;
+  };
+  if (!std::all_of(result.breaks.begin(), result.breaks.end(), is_cut_off)) return;
+  result.breaks.clear();
+  doubts.push_back("\"until\" ends a run before it has recovered from the default pause of " +
+                   exact_text(options.assumed(variant.board).pause.value_or(0s)) +
+                   "; raise it, or assume a shorter pause");
 }
 
 std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOptions& options,

@@ -31,6 +31,7 @@ namespace {
 
 // The limits on the work of timed pairs, in simulated events.
 constexpr std::uint64_t kEventsOfOneJob = 10'000'000, kEventsOfTwoJobs = 2'000'000;
+constexpr std::uint64_t kSchedulesOfFirstJobs = 60'000;
 
 using Searcher = std::function<SearchResult(const Board&, const std::vector<Goal>&, const SearchOptions&)>;
 
@@ -89,10 +90,13 @@ class StagedSearch {
   }
 
   JudgedSearch run() {
-    size_.is_large ? search_large_file() : search_file();
+    // Small boards only speed up the first counterexample of a search that tries every job anyway.
+    size_.chooses_jobs || (size_.is_large && !options_.needs_every_goal) ? search_large_file()
+                                                                         : search_file();
     if (options_.parts > 1) return std::move(judged_);  // the merge runs the other stages
     options_.given = nullptr;
     options_.learned = nullptr;
+    if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
     if (passes()) search_burst();
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
@@ -110,7 +114,8 @@ class StagedSearch {
 
   [[nodiscard]] bool passes() const { return conclusion_of(judged_) == Conclusion::pass; }
   [[nodiscard]] bool goes_on() const {
-    return passes() || (options_.needs_every_goal && judged_.result.exhausted);
+    const SearchResult& result = judged_.result;
+    return result.exhausted && result.fault.empty() && (result.breaks.empty() || options_.needs_every_goal);
   }
   [[nodiscard]] Stage file() const { return {{}, {std::shared_ptr<void>(), &file_}}; }
 
@@ -126,6 +131,7 @@ class StagedSearch {
   // The first stage that does not pass decides the result, but a counterexample outweighs a doubt.
   SearchResult judge(const Stage& stage, const SearchOptions& options, const Searcher& searcher = search) {
     JudgedSearch found = search_with_duplicates(*stage.variant, options, searcher);
+    doubt_cut_off_pauses(*stage.variant, options, found.result, found.doubts);
     SearchResult result = found.result;
     if (result.endless && result.breaks.empty())
       found.doubts.emplace_back(
@@ -134,10 +140,12 @@ class StagedSearch {
     found.scope = stage.scope;
     if (!stage.scope.is_file()) found.in_scope = stage.variant;
     found.draws = judged_.draws;
-    if (judged_.result.breaks.empty()) {
+    if (passes() || (judged_.result.breaks.empty() && !result.breaks.empty())) {
       judged_ = std::move(found);
     } else {
       judged_.result.exhausted = result.exhausted || result.endless;
+      judged_.result.fault = result.fault;
+      judged_.result.out_of_memory = result.out_of_memory;
       judged_.later_failures.push_back(std::move(found));
     }
     return result;
@@ -153,11 +161,14 @@ class StagedSearch {
   // The smallest boards go first, so that a counterexample comes early and has few jobs.
   void search_large_file() {
     judge(file(), with_faults_up_to(0, options_));
-    for (std::uint32_t faults = 1; faults <= std::min(options_.most_faults, 2U); ++faults) {
-      for (std::uint32_t jobs = 1; jobs <= 2 && passes(); ++jobs) {
-        if (const Stage stage = small(scope_of_first(file_.board, jobs)); stage.variant != nullptr)
-          judge(stage, with_faults_up_to(faults, options_));
-      }
+    const auto try_first = [this](std::uint32_t jobs, std::uint32_t faults) {
+      const Stage stage = passes() ? small(scope_of_first(file_.board, jobs)) : Stage{};
+      if (stage.variant != nullptr) judge(stage, with_faults_up_to(faults, options_));
+    };
+    try_first(1, 1);
+    if (options_.most_faults >= 2) {
+      try_first(2, 1);
+      try_first(1, 2);
     }
     const SearchResult first = goes_on() ? search_first_jobs() : SearchResult{};
     SearchResult whole = goes_on() ? search_traffic(file(), size_, options_) : SearchResult{};
@@ -168,11 +179,34 @@ class StagedSearch {
     judged_.result = std::move(whole);
   }
 
+  // Two jobs show how many pairs to expect of more: a tight retry loop has many injection points.
   SearchResult search_first_jobs() {
-    first_ = small(size_.first);
-    if (first_.variant == nullptr) return {};
-    coverage_.first_jobs = first_.variant->board.jobs;
-    return judge(first_, options_);
+    SearchResult result;
+    const auto search_first = [&](std::uint32_t jobs) {
+      Stage stage = small(scope_of_first(file_.board, jobs));
+      if (stage.variant == nullptr) return;
+      first_ = std::move(stage);
+      coverage_.first_jobs = first_.variant->board.jobs;
+      result = judge(first_, options_);
+    };
+    search_first(2);
+    std::uint32_t jobs = size_.first.is_file() ? file_.board.jobs : size_.first.jobs;
+    while (jobs > 2 && result.schedules() * jobs * jobs / 4 > kSchedulesOfFirstJobs) --jobs;
+    if (jobs > 2 && goes_on()) search_first(jobs);
+    return result;
+  }
+
+  // The first jobs have no backlog and no goals on time, so pairs also meet the file's traffic.
+  void search_pairs_on_traffic() {
+    const SearchResult before = judged_.result;
+    if (options_.most_faults < 2 || (before.depths.size() > 2 && before.depths[2].total)) return;
+    coverage_.has_pairs_at_last_job = true;
+    judge(file(), options_,
+          [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+            SearchResult result = search_pairs_at_last_job(board, goals, with);
+            result.depths.insert(result.depths.begin(), {before.depths.at(0), before.depths.at(1)});
+            return result;
+          });
   }
 
   // The pairs and larger sets of the first jobs stand for those of the file.
@@ -230,8 +264,14 @@ class StagedSearch {
     if (one.variant == nullptr) one = first_.variant != nullptr ? first_ : file();
     time_pairs(one, kEventsOfOneJob);
     const std::optional<Scope> scope = passes() ? scope_of_two_jobs(file_) : std::nullopt;
-    if (const Stage two = scope ? small(*scope) : Stage{}; two.variant != nullptr)
-      time_pairs(two, kEventsOfTwoJobs);
+    const Stage two = scope ? small(*scope) : Stage{};
+    if (two.variant == nullptr) return;
+    // One fault harms more of these jobs than of the file's, so a bound above zero does not apply.
+    Variant burst = *two.variant;
+    for (Goal& goal : burst.goals) {
+      if (counts_harm(*goal.measure) && goal.met_by(1)) goal.most.reset();
+    }
+    time_pairs({two.scope, std::make_shared<const Variant>(std::move(burst))}, kEventsOfTwoJobs);
   }
 
   void time_pairs(const Stage& stage, std::uint64_t most_events) {
@@ -308,6 +348,14 @@ JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {
   // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the caller keeps it alive
   return search.in_scope != nullptr ? *search.in_scope : variant;
+}
+
+FaultCounts single_faults_by_place(const JudgedSearch& search) {
+  FaultCounts sum = search.result.depths.size() > 1 ? search.result.depths[1].places : FaultCounts{};
+  for (const JudgedSearch& stage : search.later_failures) {
+    for (const auto& [places, counts] : single_faults_by_place(stage)) sum[places] += counts;
+  }
+  return sum;
 }
 
 Conclusion conclusion_of(const JudgedSearch& search) {

@@ -20,6 +20,7 @@ struct Coverage {
   std::uint32_t first_jobs = 0;    // on the largest board with only the file's first jobs
   std::uint32_t jobs_at_once = 0;  // in the burst (enough_jobs.hpp)
   std::uint32_t timed_jobs = 0;    // on the largest board with timed pairs
+  bool has_pairs_at_last_job = false;
   bool stopped_early = false;  // a counterexample ended a large search before it had checked the other goals
 };
 
@@ -53,6 +54,10 @@ SearchOptions options_for(const Variant& variant, SearchOptions options);
 // searched_variant().
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& options);
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant);
+
+// Sums up the deciding stage and the later failures.
+using FaultCounts = decltype(SearchDepth::places);
+FaultCounts single_faults_by_place(const JudgedSearch& search);
 
 Conclusion conclusion_of(const JudgedSearch& search);
 

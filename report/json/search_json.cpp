@@ -1,5 +1,7 @@
 #include "report/json/search_json.hpp"
 
+#include <algorithm>
+
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 #include "report/json/run_json.hpp"
@@ -72,15 +74,17 @@ Json break_json(const BrokenGoal& broken, const Variant& variant, const SearchOp
                {"causes", broken.causes},
                {"also_broken", std::move(others)}};
   if (!broken.scope.is_file())
-    json[broken.scope.traffic == Scope::Traffic::at_once ? "jobs_at_once" : "first_jobs"] = broken.scope.jobs;
+    json[broken.scope.traffic == Scope::Traffic::at_once ? "jobs_at_once" : "first_jobs"] =
+        variant.board.jobs;
   if (!broken.is_counted) json["counted"] = false;
   return json;
 }
 
-Json places_json(const SearchResult& result) {
+Json places_json(const JudgedSearch& search) {
   Json rows = Json::array();
-  for (const SearchDepth& depth : result.depths) {
-    for (const auto& [places, counts] : depth.places) {
+  const std::vector<SearchDepth>& depths = search.result.depths;
+  for (std::size_t size = 1; size < std::max<std::size_t>(depths.size(), 2); ++size) {
+    for (const auto& [places, counts] : size == 1 ? single_faults_by_place(search) : depths[size].places) {
       Json faults = Json::array();
       for (const FaultPlace& place : places) faults.push_back({{"kind", place.kind}, {"place", place.place}});
       rows.push_back({{"faults", std::move(faults)}, {"safe", counts.safe}, {"broken", counts.broken}});
@@ -142,7 +146,7 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
       {"inconclusive_because", search.doubts},
       {"depths", depths_json(search.result)},
       {"breaks", std::move(breaks)},
-      {"places", places_json(search.result)},
+      {"places", places_json(search)},
       {"timings",
        {{"schedules", search.result.timings.safe + search.result.timings.broken},
         {"broken", search.result.timings.broken}}},

@@ -35,12 +35,15 @@ class ProbeFinder {
         simulation_(board) {}
 
   std::vector<Probe> find(std::span<const Injection> before) {
-    simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
+    simulation_.reset({.seed = options_.seed});
     simulation_.inject(before);
     simulation_.watch(&points_);
     EventQueue<Event>& queue = simulation_.state().queue;
     const bool is_timed = !before.empty() && before.back().point.question == Question::moment;
-    for (bool is_new = true; !queue.empty();) {
+    std::uint64_t events_left = 10 * usual_run_length(board_);  // once the jobs have arrived
+    const auto has_arrived = [this](JobId job) { return simulation_.state().jobs[index(job)].place > 0; };
+    for (bool is_new = true; !queue.empty() && events_left > 0;) {
+      if (std::all_of(jobs_.begin(), jobs_.end(), has_arrived)) --events_left;
       const Event event = queue.next();
       points_.clear();
       if (!simulation_.step()) break;

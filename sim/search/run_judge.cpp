@@ -6,13 +6,6 @@
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
-namespace {
-
-bool has_long_assumptions(const Assumptions& assumed) {
-  return assumed.outage > kLongFault || assumed.pause > kLongFault;
-}
-
-}  // namespace
 
 RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                    const JobCycle* cycle)
@@ -21,7 +14,7 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
       options_(options),
       cycle_(cycle),
       event_limit_(options.event_limit != 0 ? options.event_limit : default_event_limit(board)),
-      has_long_faults_(has_long_assumptions(options.assumed(board))),
+      has_long_faults_(std::max(options.assumed(board).outage, options.assumed(board).pause) > kLongFault),
       may_loop_(board.faults.empty() && board.until == kEndless),
       judges_settled_(std::any_of(goals.begin(), goals.end(),
                                   [](const Goal& goal) { return goal.measure->name == "settled"; })),
@@ -34,7 +27,6 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
 }
 
 MissedGoals RunJudge::excused_goals(std::span<const Injection> faults) const {
-  const auto is_pause = [](const Injection& fault) { return assumption_of(fault) == &Assumptions::pause; };
   return excusable_ != 0 && std::any_of(faults.begin(), faults.end(), is_pause) ? excusable_ : 0;
 }
 
@@ -43,6 +35,11 @@ RunOptions RunJudge::run_options() const {
 }
 
 std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, const How& how) {
+  last_ending_ = Ending::until;
+  // A dead letter is not harmed by waiting for a redrive that the run does not reach.
+  if (!faults.empty() && is_moment_of(faults.back().point, Signal::dead_letters_back) &&
+      faults.back().at >= later(kStart, board_.until))
+    return 0;
   start(faults, how.last_hits_at);
   const std::uint64_t first_event = simulation_.state().counters.events;
   simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));

@@ -21,6 +21,7 @@ using Situations = std::unordered_set<std::uint64_t>;  // only looked up, never 
 // Which assumption limits how long the fault lasts. Null if it has no duration.
 using Assumption = std::optional<Duration> Assumptions::*;
 Assumption assumption_of(const Injection& fault);
+inline bool is_pause(const Injection& fault) { return assumption_of(fault) == &Assumptions::pause; }
 
 // Marks a run that neither finishes nor reaches `until`. It has endless injection points.
 inline constexpr MissedGoals kEndlessRun = MissedGoals{1} << kMostSearchedGoals;

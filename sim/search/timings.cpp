@@ -48,7 +48,7 @@ void add_crashes_during_write(const Board& board, SearchOptions options, const P
   Time first = kNever;
   for (const Probe& probe : probes) first = std::min(first, probe.fault.at);
   for (const Probe& probe : probes) {
-    if (probe.fault.at == first && first != kNever && assumption_of(probe.fault) != &Assumptions::pause)
+    if (probe.fault.at == first && first != kNever && !is_pause(probe.fault))
       tasks.push_back({{slow.fault}, probe});
   }
 }
@@ -94,7 +94,7 @@ std::vector<TimingTask> timing_tasks(const Board& board, const SearchOptions& op
   // No later job takes turns with the last one, so a stall uses up its delivery attempts soonest.
   if (are_jobs_alike) {
     for (const Probe& probe : probes_at(board, options, {JobId{board.jobs - 1}})) {
-      if (probe.fault.point.question == Question::moment && assumption_of(probe.fault) == &Assumptions::pause)
+      if (probe.fault.point.question == Question::moment && is_pause(probe.fault))
         tasks.push_back({{}, probe});
     }
   }

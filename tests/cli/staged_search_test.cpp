@@ -138,6 +138,30 @@ TEST_CASE("the default pause gives a margin for a goal on time, and an assumed p
   result_of(1, patched(timed, R"({"goals": {"latency_max": "< 1 s"}})"));  // an outage still counts
 }
 
+TEST_CASE("a goal on time that only a pair violates fails on long traffic too", "[large]") {
+  const std::string timed = inbox(R"({"board": {"shop": {"arrivals": "every 1 min"}},
+    "goals": {"latency_max": "< 15 s"}, "search": {"assume": {"outage": "10 s"}}})");
+  const json result = result_of(1, timed);
+  CHECK(result.at("breaks").at(0).at("measure") == "latency_max");
+  CHECK(result.at("breaks").at(0).at("faults").size() == 2);
+}
+
+TEST_CASE("until does not turn the default pause or a later redrive into a failure", "[large]") {
+  const json cut_off = result_of(3, inbox(R"({"board": {"shop": {"jobs": 2}}, "until": "10 s"})"));
+  CHECK(contains(cut_off.at("inconclusive_because").dump(), "default pause of 15 s"));
+  result_of(0,
+            inbox(R"({"board": {"shop": {"jobs": 1}}, "until": "70 s", "goals": {"dead_lettered": "none"}})"),
+            {"--faults", "1"});
+}
+
+TEST_CASE("jobs that the timed stage adds do not count against a bound above zero", "[large]") {
+  result_of(0, R"({"version": 1, "name": "tolerant", "board": {
+    "shop": {"kind": "users", "jobs": 2, "arrivals": "every 60 s"}, "worker": {"kind": "worker"},
+    "topic": {"kind": "broker", "product": "kafka-librdkafka", "partitions": 6, "begins_at": "earliest"}},
+    "links": [{"from": "shop", "to": "topic", "protocol": "kafka"}, {"from": "topic", "to": "worker", "protocol": "kafka"}],
+    "goals": {"duplicates": "<= 3", "lost_writes": "none"}})");
+}
+
 TEST_CASE("a margin is below a stall that does harm although a longer one does not") {
   const json result = result_of(0, finding("search/margin-too-long"), {"--faults", "1"});
   CHECK(margin_of(result, "pause", "db") < 22'682);

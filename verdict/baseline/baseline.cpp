@@ -158,7 +158,7 @@ class Comparing {
     const bool is_told = std::any_of(variant.checks.begin(), variant.checks.end(),
                                      [](const Check& check) { return !check.regression.empty(); });
     if (!was_failing || is_told) return;
-    const std::vector<std::string> unsafe = newly_unsafe_faults(before, variant.search->result);
+    const std::vector<std::string> unsafe = newly_unsafe_faults(before, *variant.search);
     if (!unsafe.empty()) lose("faults that were safe in the baseline now violate a goal: " + listed(unsafe));
   }
 

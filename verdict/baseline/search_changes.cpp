@@ -34,21 +34,19 @@ std::vector<std::string> shrunk_margins(const Json& before, const std::vector<Ex
   return shrunk;
 }
 
-std::vector<std::string> newly_unsafe_faults(const Json& before, const SearchResult& now) {
+std::vector<std::string> newly_unsafe_faults(const Json& before, const JudgedSearch& now) {
   std::vector<std::string> unsafe;
-  for (const SearchDepth& depth : now.depths) {
-    for (const auto& [places, counts] : depth.places) {
-      if (places.size() != 1 || counts.broken == 0) continue;
-      const std::string kind(places[0].kind), place(places[0].place);
-      const Json* old =
-          find_by(member_of(before, "places"), "faults", Json::array({{{"kind", kind}, {"place", place}}}));
-      if (old != nullptr && member_of(*old, "broken") == 0)
-        unsafe.push_back(std::string(kind).append(" at ").append(place));
-    }
+  for (const auto& [places, counts] : single_faults_by_place(now)) {
+    if (counts.broken == 0) continue;
+    const std::string kind(places[0].kind), place(places[0].place);
+    const Json* old =
+        find_by(member_of(before, "places"), "faults", Json::array({{{"kind", kind}, {"place", place}}}));
+    if (old != nullptr && member_of(*old, "broken") == 0)
+      unsafe.push_back(std::string(kind).append(" at ").append(place));
   }
   const Json& old_timings = member_of(before, "timings");
   if (member_of(old_timings, "schedules") > 0 && member_of(old_timings, "broken") == 0 &&
-      now.timings.broken > 0)
+      now.result.timings.broken > 0)
     unsafe.emplace_back("races or other timings");
   return unsafe;
 }

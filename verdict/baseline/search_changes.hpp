@@ -6,6 +6,7 @@
 
 #include "io/json/json.hpp"
 #include "verdict/margin_words.hpp"
+#include "verdict/search_verdict.hpp"
 
 namespace ackboard {
 
@@ -13,6 +14,6 @@ namespace ackboard {
 std::vector<std::string> shrunk_margins(const Json& before, const std::vector<ExplainedMargin>& now);
 
 // "crash after effect at payments", for each single fault that was always safe and now violates a goal.
-std::vector<std::string> newly_unsafe_faults(const Json& before, const SearchResult& now);
+std::vector<std::string> newly_unsafe_faults(const Json& before, const JudgedSearch& now);
 
 }  // namespace ackboard

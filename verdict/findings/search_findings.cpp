@@ -111,7 +111,7 @@ void add_counterexample(Check& check, const BrokenGoal& broken, const VariantSea
   check.message = violation_words(broken, search.variant->board);
   if (!broken.scope.is_file()) {
     check.message += ", with " + scope_words(broken.scope, broken.variant->board);
-    if (broken.scope.traffic == Scope::Traffic::first_jobs) check.first_jobs = broken.scope.jobs;
+    if (broken.scope.traffic == Scope::Traffic::first_jobs) check.first_jobs = broken.variant->board.jobs;
   }
   check.faults = broken.faults;
   check.fault_count = broken.found.fault_count();

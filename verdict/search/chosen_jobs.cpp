@@ -13,7 +13,7 @@ namespace {
 
 // Work is counted in simulated events, so that the result is the same on every machine.
 constexpr std::uint64_t kEventsAtChosenJobs = 30'000'000, kEventsOfMargins = 2'000'000,
-                        kEventsOfTrafficMargins = 30'000'000;
+                        kEventsOfPairs = 10'000'000, kEventsOfTrafficMargins = 30'000'000;
 constexpr std::size_t kMostChosenJobs = 64;
 // Each thread holds several copies of the state.
 constexpr std::size_t kMostJobsOnAllThreads = 100'000;
@@ -74,14 +74,17 @@ std::vector<Probe> with_first_moments(std::vector<Probe> probes) {
   return probes;
 }
 
-void add_judged(SearchResult& result, const Board& board, const Probe& probe, MissedGoals missed) {
-  const SafeAndBroken one{missed == 0 ? 1U : 0U, missed == 0 ? 0U : 1U};
-  result.add({missed, {probe.fault}, {}, !probe.is_searched});
-  if (!probe.is_searched) return result.timings += one;
+void add_judged(SearchResult& result, const Board& board, const Schedule& faults, MissedGoals missed,
+                bool is_timing) {
+  const SafeAndBroken one = (missed & ~kEndlessRun) == 0 ? SafeAndBroken{1, 0} : SafeAndBroken{0, 1};
+  result.add({missed, faults, {}, is_timing});
+  if (is_timing) return result.timings += one;
+  PlaceCodes codes;
+  for (const Injection& fault : faults) codes = codes.with(code_of(fault.point));
   SearchDepth& depth = result.depths.back();
   depth.states = ++depth.schedules;
   depth.broken += one.broken;
-  depth.places[{place_of(board, probe.fault.point)}] += one;
+  depth.places[codes.places(board)] += one;
 }
 
 }  // namespace
@@ -133,13 +136,44 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
       return !judges[thread]->ask_to_stop();
     });
     for (std::size_t at = 0; at < probes.size(); ++at) {
-      if (missed[at]) add_judged(result, board, probes[at], *missed[at] & ~kEndlessRun);
+      if (missed[at]) add_judged(result, board, {probes[at].fault}, *missed[at], !probes[at].is_searched);
     }
     if (options.progress) options.progress(1);
   }
   for (const auto& judge : judges) {
     if (result.fault.empty()) result.fault = judge->fault();
   }
+  return result;
+}
+
+SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal>& goals,
+                                      const SearchOptions& options) {
+  const auto faults_after = [&](const Schedule& before) {
+    SearchOptions next = options;
+    next.kinds = options.kinds_after(board, before);
+    std::vector<Probe> probes;
+    if (!next.kinds.empty()) probes = probes_at(board, next, {JobId{board.jobs - 1}}, before);
+    std::erase_if(probes, [](const Probe& probe) { return !probe.is_searched; });
+    return probes;
+  };
+  SearchResult result;
+  result.depths.emplace_back();
+  RunJudge judge(board, goals, options);
+  const std::vector<Probe> firsts = faults_after({});
+  if (options.stage) options.stage("pairs", firsts.size());
+  for (const Probe& first : firsts) {
+    if (!result.breaks.empty() || judge.ask_to_stop()) break;
+    const std::uint64_t most_work = judge.work() + kEventsOfPairs / firsts.size();
+    for (const Probe& second : faults_after({first.fault})) {
+      if (judge.work() > most_work) break;
+      if (second.fault.point == first.fault.point) continue;
+      const Schedule pair{first.fault, second.fault};
+      add_judged(result, board, pair, judge.judge(pair, {.last_hits_at = second.at}).value_or(0), false);
+    }
+    if (options.progress) options.progress(1);
+  }
+  result.exhausted = !judge.was_stopped();
+  result.fault = judge.fault();
   return result;
 }
 

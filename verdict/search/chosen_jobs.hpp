@@ -24,6 +24,11 @@ std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, const Sea
 SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
                             const std::vector<JobId>& jobs);
 
+// The pairs at the injection points of the last job, for a fixed amount of work. They are the result's only
+// depth.
+SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal>& goals,
+                                      const SearchOptions& options);
+
 // Every fault at the first and the last job, and then at other jobs for a fixed amount of work.
 MarginPlan margin_plan(const Board& board, const SearchOptions& options);
 // Checks the margins of a smaller board against long traffic, with one fault of each kind and component per

@@ -24,7 +24,8 @@ void find_fixes(ScenarioSearch& search, const Context& context) {
     for (const BrokenGoal& broken : each.broken)
       options.most_faults =
           std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.fault_count()));
-    each.fix = fix_for_search(*each.variant, options);
+    each.fix = fix_for_search(each.scope.traffic == Scope::Traffic::first_jobs ? *each.stated : *each.variant,
+                              options);
   }
 }
 
@@ -73,9 +74,14 @@ void add_broken_goals(VariantSearch& one, const JudgedSearch& stage, const Searc
   for (const Break& found : stage.result.breaks) {
     BrokenGoal broken = broken_goal(searched_variant(stage, *one.stated), options, found);
     broken.scope = stage.scope;
-    if (std::none_of(one.broken.begin(), one.broken.end(),
-                     [&](const BrokenGoal& known) { return measure_of(known) == measure_of(broken); }))
+    const auto known = std::find_if(one.broken.begin(), one.broken.end(), [&](const BrokenGoal& each) {
+      return measure_of(each) == measure_of(broken);
+    });
+    if (known == one.broken.end()) {
       one.broken.push_back(std::move(broken));
+    } else if (found.fault_count() < known->found.fault_count()) {
+      *known = std::move(broken);
+    }
   }
 }
 

@@ -28,8 +28,8 @@ std::string scope_of_search(const SearchOptions& options) {
   std::string text = "Fault kinds: " + names_of_kinds(options.kinds);
   if (options.most_faults == 1) return text + ", one at a time. --faults 2 tries pairs.";
   if (options.kinds_together.empty()) return text + ", up to " + most + " in one run.";
-  return text + ". Timed pairs combine all kinds. Other sets have up to " + most + " of " +
-         names_of_kinds(options.kinds_together) +
+  return text + ". Timed pairs vary the start and duration of any two. Other sets have up to " + most +
+         " of " + names_of_kinds(options.kinds_together) +
          (is_tried(options, {"slow"}) ? ", or slow with crash." : ".");
 }
 
@@ -61,7 +61,7 @@ void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& s
                         const SearchOptions& options) {
   if (search.coverage.chosen_jobs > 0 || (search.coverage.first_jobs > 0 && options.most_faults > 1))
     add_once(limits,
-             "Goals and limits that depend on the traffic were checked with single faults only. --all-jobs "
+             "Goals and limits that depend on the traffic were checked at some jobs only. --all-jobs "
              "tries every fault and pair at every job.");
   if (search.result.has_more_timed_pairs)
     add_once(limits, "Timed pairs reached their limit on work. --all-timings tries the rest.");

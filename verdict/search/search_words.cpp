@@ -49,7 +49,9 @@ std::string tried_timings_text(const SearchResult& result) {
 std::string coverage_words(const JudgedSearch& search, const Board& file) {
   const Coverage& covered = search.coverage;
   const std::size_t depths = search.result.depths.size();
-  const std::string all = file.jobs == 1 ? "the only job" : "all " + number_text(file.jobs) + " jobs";
+  const std::string all = file.jobs == 1   ? "the only job"
+                          : file.jobs == 2 ? "both jobs"
+                                           : "all " + number_text(file.jobs) + " jobs";
   const bool has_all_pairs = depths > 2 && search.result.depths[2].total;
   std::string text = std::string("single faults ") + (has_all_pairs ? "and pairs at " : "at ") +
                      (covered.chosen_jobs == 0
@@ -58,10 +60,11 @@ std::string coverage_words(const JudgedSearch& search, const Board& file) {
   if (!has_all_pairs && (depths > 2 || covered.chosen_jobs > 0))
     text += std::string(depths > 2 ? "; races and pairs" : "; races") + " at the first " +
             number_text(covered.first_jobs);
+  if (covered.has_pairs_at_last_job) text += "; some pairs at the last";
   if (covered.jobs_at_once > 0) text += "; a burst of " + number_text(covered.jobs_at_once);
   if (covered.timed_jobs > 0)
     text += std::string(search.result.has_more_timed_pairs ? "; some" : ";") + " timed pairs with " +
-            (covered.timed_jobs > 1 ? "up to " : "") + counted(covered.timed_jobs, "job");
+            counted(covered.timed_jobs, "job");
   return text + ".";
 }
 
