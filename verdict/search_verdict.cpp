@@ -223,7 +223,7 @@ class StagedSearch {
 
   SearchResult search_traffic(const Stage& stage, const SearchSize& size, const SearchOptions& options) {
     if (!size.chooses_jobs) return judge(stage, options);
-    const std::vector<JobId> jobs = choose_jobs(stage.variant->board, options.seed, size);
+    const std::vector<JobId> jobs = choose_jobs(stage.variant->board, options, size);
     if (stage.scope.is_file()) coverage_.chosen_jobs = static_cast<std::uint32_t>(jobs.size());
     return judge(stage, options,
                  [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {

@@ -16,13 +16,13 @@ namespace ackboard {
 namespace {
 
 constexpr const char* kFixFooter =
-    "Prints up to three repairs, smallest first. Each has passed the same search as\n"
+    "Prints up to three repairs, best first. Each has passed the same search as\n"
     "ackboard search with these options. A repair changes your own handlers, queues and\n"
     "stores. It never changes goals, faults, traffic, assumptions or somebody else's system.\n"
     "If an effect or a goal is beyond repair, it repairs the rest and shows your choices.\n\n"
     "Without --variant, it repairs the variants that should pass. If they all do, it repairs\n"
     "those that are expected to fail.\n\n"
-    "Exit status: 0 if every variant passes or has a repair, 1 if one has none, 3 if one is\n"
+    "Exit status: 0 if every variant passes or has a complete repair, 1 if not, 3 if one is\n"
     "inconclusive, 5 if --budget ended first. See ackboard --help for the others.\n\n"
     "Example:\n"
     "  ackboard fix scenarios/mini-board.json --variant every-delivery --out fixed.json";

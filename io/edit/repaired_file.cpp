@@ -42,11 +42,11 @@ Scenario only_variant(const std::string& text, const std::string& name) {
 }  // namespace
 
 std::string repaired_file(const std::string& text, const Variant& repaired, std::uint64_t seed,
-                          bool passes_run) {
+                          bool passes_run, bool passes_search) {
   const Scenario scenario = only_variant(text, repaired.name);
   const Variant& filed = scenario.variants.front();
   Node wanted = repaired.document;
-  if (Node* search = wanted.find("search"); search != nullptr && filed.search_expects_miss) {
+  if (Node* search = wanted.find("search"); search != nullptr && filed.search_expects_miss && passes_search) {
     set_member(*search, "expect", {});
     if (search->members.empty()) set_member(wanted, "search", {});
   }

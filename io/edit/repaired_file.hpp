@@ -14,6 +14,6 @@ namespace ackboard {
 //
 // Throws std::logic_error if the result is not read back as `repaired`.
 std::string repaired_file(const std::string& text, const Variant& repaired, std::uint64_t seed,
-                          bool passes_run);
+                          bool passes_run, bool passes_search);
 
 }  // namespace ackboard

@@ -57,7 +57,7 @@ std::string still_violated_text(const Screening& screening, const Style& style) 
   std::erase_if(in_run, [&screening](const MeasureKind* each) { return includes(screening.violated, each); });
   std::vector<std::string> sentences;
   if (!screening.violated.empty())
-    sentences.push_back("It still violates " + goal_labels(screening.violated) +
+    sentences.push_back("This design still violates " + goal_labels(screening.violated) +
                         ", which the check below leaves out.");
   if (!in_run.empty())
     sentences.push_back("With the file's own faults, ackboard run still violates " + goal_labels(in_run) +
@@ -83,11 +83,11 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
                         (timings.empty() ? "." : ", nor in " + timings + "."),
                     style.columns);
   if (repair.screening.first_jobs > 0) {
-    text +=
-        paragraph("  Covered: ",
-                  "only the first " + counted(repair.screening.first_jobs, "job") +
-                      ", without the goals on time and counts. --thorough also searches the file's traffic.",
-                  style.columns);
+    text += paragraph(
+        "  Covered: ",
+        "only the first " + counted(repair.screening.first_jobs, "job") +
+            ", and single faults at the busiest job. --thorough runs the whole search, with margins.",
+        style.columns);
   } else if (search.coverage.first_jobs > 0) {
     text += paragraph("  Covered: ", coverage_words(search, repair.design.searched.board), style.columns);
   }
@@ -232,19 +232,20 @@ std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, co
 std::string fix_text(const ScenarioFix& fix, const Style& style) {
   std::string text;
   bool has_repair = false;
-  std::string designs;  // the values of --accept
+  std::vector<std::string> designs;  // the values of --accept
   for (const VariantFix& each : fix.variants) {
     text.append(text.empty() ? "" : "\n").append(variant_fix_text(each, fix, style));
     has_repair = has_repair || !each.repairs.empty();
-    if (each.closest) designs = "closest";
-    if (!each.choices.empty()) designs = "at-least-once or at-most-once";
+    if (each.closest) add_once(designs, "closest");
+    for (const DeliveryChoice& choice : each.report.choices)
+      add_once(designs, choice.is_at_most_once ? "at-most-once" : "at-least-once");
   }
   if (!fix.written.empty())
     return text + "\nWrote the " + (has_repair ? "first repair" : "accepted design") +
            ". Comments are unchanged; an imported value must change in its template "
            "too.\nCheck it: ackboard search " +
            printable(file_word(fix.written)) + "\n";
-  if (!designs.empty()) text += "\nSave a partial repair with --out FILE --accept " + designs + ".\n";
+  if (!designs.empty()) text += "\nSave a design with --out FILE --accept " + joined(designs, " or ") + ".\n";
   if (fix.was_asked_to_write)
     return has_repair ? text : text + "\nThere is no repair to write, so --out wrote no file.\n";
   return has_repair ? text + "\nSave the file with the first repair with --out FILE.\n" : text;

@@ -112,7 +112,7 @@ TEST_CASE("what hits at random hits the same in the counterexample, whatever idl
 
 TEST_CASE("a goal that counts on the faults of the file is shown with all of them and all jobs") {
   const Found all = found(ackboard::testing::source_path("scenarios/poison.json"),
-                          {"--with-faults", "--variant", "no-limit", "--faults", "1"});
+                          {"--with-faults", "--variant", "no-limit", "--faults", "1", "--set", "search={}"});
   CHECK(all.report["counterexample"]["jobs"] == 5);
 }
 
@@ -143,8 +143,8 @@ TEST_CASE("fewer jobs are no counterexample of too many") {
   const ackboard::TemporaryFolder folder;
   const std::string out = folder.file("broken.json");
   const std::string poison = source_path("scenarios/poison.json");
-  REQUIRE(ackboard_says({"search", poison, "--variant", "set-aside", "--set", R"(goals={"applied":"4"})",
-                         "--faults", "1", "--out", out})
+  REQUIRE(ackboard_says({"search", poison, "--set", "search={}", "--variant", "set-aside", "--set",
+                         R"(goals={"applied":"4"})", "--faults", "1", "--out", out})
               .status == 1);
   const auto json = nlohmann::json::parse(ackboard_says({"run", "--format", "json", out}).out)["files"][0];
   CHECK(json["variants"][0]["measures"]["applied"]["value"] == 5);  // as the search says; one job applies 1
@@ -205,8 +205,8 @@ TEST_CASE("the job that decided a goal is told, with what befell it") {
 
 TEST_CASE("where the file's faults hit too, the story is one that the further fault brought about") {
   const std::string poison = source_path("scenarios/poison.json");
-  const Answer aside =
-      ackboard_says({"search", poison, "--with-faults", "--variant", "set-aside", "--faults", "1"});
+  const Answer aside = ackboard_says(
+      {"search", poison, "--set", "search={}", "--with-faults", "--variant", "set-aside", "--faults", "1"});
   INFO(aside.out);
   CHECK(says(aside.out, "Dead-lettered is 2, expected exactly 1."));
   CHECK(says(aside.out,
@@ -267,7 +267,7 @@ TEST_CASE("a run that never finishes is told as one that goes on, and without a 
              "Deliveries (goal: at most 9); the search stopped before the final value was known."));
   CHECK(says(bounded.out, "(0.101 s, 0.252 s and so on)"));
   const Answer open = ackboard_says({"search", "-", "--faults", "1", "--kinds", "lose"}, endless);
-  CHECK(contains(open.error, "default never finishes, even without a fault"));
+  CHECK(contains(open.error, "at the start of a run that never finishes"));
   CHECK(says(open.out, "Job 1 was delivered again and again: "));
 }
 

@@ -47,7 +47,7 @@ const std::string kNoFaults = "faults=[]";
 TEST_CASE("search says that a board holds, and how much was tried") {
   const Answer answer = search_says({});
   CHECK(answer.status == 0);
-  CHECK(answer.error == "Searching id-check: 201 single faults and about 8,500 pairs.\n");
+  CHECK(answer.error == "Searching id-check: 201 single faults, then pairs.\n");
   CHECK(
       says(answer.out, "PASS: mini-board, variant id-check: no violation in all 201 single faults and all"));
   CHECK_FALSE(says(answer.out, "incomplete"));
@@ -176,8 +176,8 @@ TEST_CASE("a set of three faults that breaks a goal is called that") {
 TEST_CASE("goals that count on the faults of the file are told to be such") {
   const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/poison.json";
   const std::string hint = "The goals may depend on the file's own faults, which were disabled.";
-  CHECK(says(search_says({"--faults", "1"}, file).out, hint));
-  CHECK(!says(search_says({"--faults", "1", "--with-faults"}, file).out, hint));
+  CHECK(says(search_says({"--faults", "1", "--set", "search={}"}, file).out, hint));
+  CHECK(!says(search_says({"--faults", "1", "--with-faults", "--set", "search={}"}, file).out, hint));
   CHECK(!says(search_says({"--variant", "every-delivery"}).out, hint));
 }
 
@@ -239,7 +239,7 @@ TEST_CASE("where there is no terminal, progress is a line now and then, without 
   const Answer answer =
       shell_says(search + " | sed 's/^/turned off: /' & unset ACKBOARD_NO_PROGRESS; " + search + "; wait");
   INFO(answer.out);
-  CHECK(contains(answer.out, "schedules, "));
+  CHECK(contains(answer.out, "] larger sets: "));
   CHECK_FALSE(contains(answer.out, "turned off: ["));
   CHECK(std::none_of(answer.out.begin(), answer.out.end(),
                      [](char c) { return c != '\n' && c < ' ' && c >= 0; }));

@@ -59,6 +59,19 @@ TEST_CASE("fix ranks a repair that only outwaits the assumed pause last", "[larg
           contains(repair["relies_on"].dump(), "Lost writes"));
 }
 
+TEST_CASE("fix ranks a repair that only postpones a dead letter last", "[large]") {
+  const Json repairs = fix_report({finding("fix-outwaits-the-outage"), "--faults", "1"}, 0)["repairs"];
+  CHECK(contains(repairs.at(0).at("diff").dump(), "redrive_every"));
+  CHECK(contains(repairs.back().at("relies_on").dump(), "Applied"));
+}
+
+TEST_CASE("the at-least-once choice loses nothing under the file's traffic", "[large]") {
+  const TemporaryFolder folder;
+  const std::string out = folder.file("fixed.json");
+  fix_report({finding("choice-overflows-the-queue"), "--out", out, "--accept", "at-least-once"}, 1);
+  CHECK(ackboard_says({"search", out}).status == 0);
+}
+
 TEST_CASE("fix repairs the ledger and the status, and leaves a choice for the mail", "[large]") {
   const TemporaryFolder folder;
   const std::string out = folder.file("fixed.json");

@@ -24,7 +24,7 @@ std::string inbox(const std::string& patch = "{}") {
   return patched(R"({"version": 1, "name": "inbox",
     "board": {"shop": {"kind": "users", "jobs": 500, "arrivals": "poisson 5/s"},
               "queue": {"kind": "broker", "tries": 20, "dead_letter_queue": true},
-              "worker": {"kind": "worker", "requeue_after": "2 s", "handler": "id_check"}, "db": {"kind": "database"}},
+              "worker": {"kind": "worker", "prefetch": 2, "requeue_after": "2 s", "handler": "id_check"}, "db": {"kind": "database"}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "db", "protocol": "sql"}],
     "goals": {"duplicates": "none", "lost_writes": "none"}})",
@@ -101,6 +101,12 @@ TEST_CASE("a queue limit that only the file's traffic reaches fails the search o
   CHECK((margin > 25 && margin < 40));
 }
 
+TEST_CASE("the search finds the one burst of arrivals that overflows a queue", "[large]") {
+  const json result = result_of(1, finding("search/one-burst-overflows"));
+  CHECK(result.at("breaks").at(0).at("measure") == "lost_writes");
+  CHECK(result.at("chosen_jobs") < 100);
+}
+
 TEST_CASE("a known failure on long traffic hides no new one from a baseline", "[large]") {
   const TemporaryFolder folder;
   const std::string known = inbox(R"({"board": {"worker": {"handler": ["effect", "ack"]}}})"),
@@ -125,7 +131,7 @@ TEST_CASE("all pairs are tried up to a million, and beyond that on request", "[l
         .at("schedules")
         .get<int>();
   };
-  CHECK(pairs(50, {}) == pairs(50, {"--all-jobs"}));
+  CHECK(pairs(49, {}) == pairs(49, {"--all-jobs"}));
   CHECK(pairs(80, {}) < 100'000);
   CHECK(pairs(80, {"--all-jobs"}) > 1'000'000);
 }

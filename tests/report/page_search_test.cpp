@@ -32,7 +32,7 @@ TEST_CASE("a page lists the margins of a variant that passes its search", "[page
   const std::string section = search_section(page_of(InboxScenario{}));
   CHECK(contains(section, "pass</span>: no goal is violated by 36 single faults, nor by "));
   CHECK(contains(section, "<li>Safe while a client retries within 1 h; then db has forgotten"));
-  CHECK(contains(section, "<li>The search found no other limit below 30 d.</li>"));
+  CHECK(contains(section, "<li>No other outage, pause or delay that was tried has a limit below 30 d.</li>"));
   CHECK(contains(section, "client retries within 10 min"));
 }
 
@@ -56,12 +56,10 @@ TEST_CASE("a page says when the search fails only with more jobs", "[page]") {
   CHECK(contains(search_section(page), "with 2 jobs at once, Order kept: no (goal: yes)"));
 }
 
-TEST_CASE("a page does not search a large board, and gives the command", "[page]") {
+TEST_CASE("a page searches long traffic at chosen jobs", "[page][large]") {
   const std::string section = search_section(page_of(idempotent_consumer()));
-  CHECK(contains(section, "No search ran"));
-  CHECK(contains(
-      section,
-      "<code>ackboard search idempotent-consumer.json --variant id-check --seed 1 --faults 1</code>"));
+  CHECK(contains(section, "pass</span>: no goal is violated by "));
+  CHECK(contains(section, " of 2,000 jobs"));
   CHECK_FALSE(contains(section, "every-delivery"));  // its run fails already
 }
 

@@ -51,9 +51,10 @@ std::optional<Assumptions> outlasting_assumptions(const Board& before, const Boa
         timer = std::max(
             timer, raised * (name == "requeue_after" ? repeats_of_delay(after, change.part, raised) : 1));
       }
-      if ((name == "tries" || name == "gives_up_after" || name == "publishes") &&
+      if ((name == "tries" || name == "gives_up_after" || name == "publishes" || name == "length_limit") &&
           is_raised<std::int64_t>(old, now))
-        factor = std::clamp(option_number(now) / option_number(old) + 1, factor, kLargestFactor);
+        factor = std::clamp(option_number(now) / std::max<std::int64_t>(option_number(old), 1) + 1, factor,
+                            kLargestFactor);
     }
   }
   if (timer == 0s && factor == 1) return std::nullopt;

@@ -73,7 +73,7 @@ std::optional<Variant> with_traffic_of_file(const std::string& text, Variant var
 std::string text_with_repair(const std::string& text, std::uint64_t seed, const Repair& repair) {
   const Variant& variant = repair.design.variant;
   return repaired_file(text, with_traffic_of_file(text, variant).value_or(variant), seed,
-                       repair.screening.violated_in_run.empty());
+                       repair.screening.violated_in_run.empty(), repair.screening.violated.empty());
 }
 
 const Repair* repair_to_write(const RepairReport& report, std::string_view accepted) {

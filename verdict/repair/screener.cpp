@@ -12,6 +12,7 @@
 #include "sim/search/run_judge.hpp"
 #include "verdict/enough_jobs.hpp"
 #include "verdict/repair/raised_limits.hpp"
+#include "verdict/search/chosen_jobs.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -56,6 +57,8 @@ bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
   const auto rank = [](const MeasureKind* measure) { return measure != nullptr && counts_harm(*measure); };
   return rank(one) && !rank(other);
 }
+
+bool is_on_outcomes(const MeasureKind& measure) { return counts_harm(measure) || measure.name == "applied"; }
 
 const std::vector<BoardStep>& steps_at_queue(const Board& board, std::uint8_t queue) {
   static const std::vector<BoardStep> kNoSteps;
@@ -116,7 +119,6 @@ Screener::Screener(const Variant& original, ScreenOptions options)
   search.given = nullptr;
   search.learned = nullptr;
   search.most_schedules = UINT64_MAX;
-  search.always_counts_work = true;
   search.tries_all_jobs = search.needs_every_goal = false;
   if (search.most_faults == 0) return;
   size_ = size_of_search(variant_to_search(original, options_.keeps_faults), search);
@@ -383,16 +385,25 @@ Screening Screener::confirm(const TriedDesign& design) {
   const bool is_brief = options_.confirms_first_jobs && size_.is_large && in_scope(design, small_) != nullptr;
   const Scope scope = is_brief ? small_ : Scope{};
   std::optional<Variant> searched = *in_scope(design, scope);
+  Screening traffic;
+  if (is_brief) {
+    const Variant& file = design.searched;
+    const SearchOptions options = options_for(file, options_.search);
+    const std::vector<Goal> goals = goals_of_pass(file);
+    traffic = learn(file, goals,
+                    {search_at_jobs(file.board, goals, options, {busiest_job(file.board, options)})}, {});
+    if (!traffic.passes) return traffic;
+  }
   MeasureList given_up;
   // A search ends at a violation, so it starts again without each tolerated goal that it finds violated.
   while (searched) {
     Screening screening = search_completely(*searched, scope);
     if (!scope.is_file()) screening.first_jobs = searched->board.jobs;
-    for (ExplainedMargin& margin : screening.search.margins) {
-      if (is_brief && margin.in_scope == nullptr)
-        margin.in_scope = std::make_shared<const Variant>(*searched);
+    if (is_brief) screening.search.margins.clear();  // the file's traffic can shorten them
+    if (screening.passes) {
+      screening.violated = given_up;
+      add_missing(screening.violated, traffic.violated);
     }
-    if (screening.passes) screening.violated = given_up;
     if (screening.passes || screening.failure || screening.violated.empty()) return screening;
     for (const MeasureKind* measure : screening.violated) {
       if (measure == nullptr || includes(given_up, measure)) return {};
@@ -413,7 +424,7 @@ std::string Screener::reliance_of(const TriedDesign& design, const std::vector<R
       outlasting_assumptions(original_.board, variant.board, changes, options.assumed(variant.board));
   if (!longer) return {};
   const auto sentence = [&longer](const MeasureKind& measure) {
-    return "It relies on short faults: with outages of up to " + exact_text(*longer->outage) +
+    return "This repair relies on short faults: with outages of up to " + exact_text(*longer->outage) +
            ", pauses of up to " + exact_text(*longer->pause) + " and client retries within " +
            exact_text(*longer->retry_within) + ", " + in_quotes(measure.label) + " is violated again.";
   };
@@ -421,12 +432,12 @@ std::string Screener::reliance_of(const TriedDesign& design, const std::vector<R
     for (Injection& fault : known.faults) {
       if (const Assumption assumption = assumption_of(fault)) fault.amount = *(*longer.*assumption);
     }
-    if (known.measure != nullptr && counts_harm(*known.measure) && fails(design, known))
+    if (known.measure != nullptr && is_on_outcomes(*known.measure) && fails(design, known))
       return sentence(*known.measure);
   }
   std::vector<Goal> goals = goals_of_pass(variant);
   std::erase_if(goals, [this](const Goal& goal) {
-    return !counts_harm(*goal.measure) || !includes(ever_violated_, goal.measure) ||
+    return !is_on_outcomes(*goal.measure) || !includes(ever_violated_, goal.measure) ||
            includes(options_.tolerated_in_search, goal.measure);
   });
   if (goals.empty()) return {};
@@ -435,8 +446,12 @@ std::string Screener::reliance_of(const TriedDesign& design, const std::vector<R
   options.event_limit = run_length_of(variant) * 4 + 10'000;
   const SearchResult result = search(variant.board, goals, options);
   work_ += (result.schedules() + result.timings.all()) * run_length_of(variant) / 2;
-  if (result.breaks.empty() || result.breaks.front().bit == kUnsettled) return {};
-  return sentence(*goals[static_cast<std::size_t>(std::countr_zero(result.breaks.front().bit))].measure);
+  for (const Break& found : result.breaks) {
+    // A job is also unapplied if the limit on events has cut its run short.
+    if ((judge_schedule(variant.board, goals, options, found.faults) & kUnsettled) == 0)
+      return sentence(*goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure);
+  }
+  return {};
 }
 
 }  // namespace ackboard

@@ -27,7 +27,8 @@ struct ScreenOptions {
   // leaves them to Screener::confirm().
   bool samples_sets = false;
   MeasureList tolerated_in_run{}, tolerated_in_search{};  // goals that may stay violated
-  // On a large board, Screener::confirm() searches only the first jobs. That is never enough for a repair.
+  // On a large board, Screener::confirm() searches only the first jobs and the busiest one. That is never
+  // enough for a repair.
   bool confirms_first_jobs = false;
   // The complete searches so far, by document. Copies of these options share them, so they must keep
   // `search`.

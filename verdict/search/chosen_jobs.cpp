@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/parts/broker.hpp"
 #include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
 
@@ -26,9 +27,42 @@ struct JobWithMost {
   }
 };
 
-std::vector<JobId> extreme_jobs(const Board& board, std::uint64_t seed) {
+// The jobs after which arrivals fill each length limit soonest, and after which most arrive during a pause
+// and during an outage.
+std::vector<JobId> jobs_before_bursts(const Board& board, const State& state, const Assumptions& assumed) {
+  std::vector<std::pair<Time, JobId>> arrivals;
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    if (state.jobs[job].place > 0) arrivals.emplace_back(state.jobs[job].first_published, JobId{job});
+  }
+  std::sort(arrivals.begin(), arrivals.end());
+  std::vector<JobId> jobs;
+  for (const Part& part : board.parts) {
+    const auto* broker = std::any_cast<BrokerParams>(&part.params);
+    const std::int64_t limit = broker != nullptr ? broker->length_limit.value_or(0) : 0;
+    if (limit == 0 || limit >= std::ssize(arrivals)) continue;
+    JobWithMost soonest;
+    for (auto from = arrivals.begin(), to = from + static_cast<std::ptrdiff_t>(limit); to != arrivals.end();
+         ++from, ++to)
+      soonest.offer(UINT64_MAX - static_cast<std::uint64_t>((to->first - from->first).count()), from->second);
+    jobs.push_back(soonest.job);
+    // A consumer may hold one message that the limit does not count.
+    if (index(soonest.job) > 0) jobs.push_back(JobId{job_number(soonest.job) - 2});
+  }
+  for (const std::optional<Duration>& window : {assumed.pause, assumed.outage}) {
+    JobWithMost most;
+    for (std::size_t from = 0, to = 0; from < arrivals.size(); ++from) {
+      while (to < arrivals.size() && arrivals[to].first - arrivals[from].first <= window) ++to;
+      most.offer(to - from, arrivals[from].second);
+    }
+    jobs.push_back(most.job);
+  }
+  return jobs;
+}
+
+// The last job comes first, and then the one at which a fault causes the longest backlog.
+std::vector<JobId> extreme_jobs(const Board& board, const SearchOptions& options) {
   Simulation simulation(board);
-  simulation.reset({.seed = seed, .event_limit = 10 * usual_run_length(board)});
+  simulation.reset({.seed = options.seed, .event_limit = 10 * usual_run_length(board)});
   const State& state = simulation.state();
   JobWithMost backlog, latency, batch;
   while (!state.queue.empty()) {
@@ -47,7 +81,10 @@ std::vector<JobId> extreme_jobs(const Board& board, std::uint64_t seed) {
     const Duration took = state.effects[row].first - state.jobs[index(job)].first_published;
     if (took > 0s) latency.offer(static_cast<std::uint64_t>(took.count()), job);
   }
-  return {JobId{board.jobs - 1}, backlog.job, latency.job, batch.job};
+  std::vector<JobId> jobs = jobs_before_bursts(board, state, options.assumed(board));
+  jobs.insert(jobs.begin(), JobId{board.jobs - 1});
+  jobs.insert(jobs.end(), {backlog.job, latency.job, batch.job});
+  return jobs;
 }
 
 // The faults while this job is under way, in the order of time.
@@ -95,24 +132,28 @@ std::size_t batch_size(const State& state, const AttemptRow& row) {
   return size;
 }
 
-std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, std::size_t count) {
+std::vector<JobId> choose_jobs(const Board& board, const SearchOptions& options, std::size_t count) {
   std::vector<JobId> jobs = first_jobs(board, 1);
   const auto add = [&jobs](JobId job) {
     if (std::find(jobs.begin(), jobs.end(), job) == jobs.end()) jobs.push_back(job);
   };
-  for (const JobId job : extreme_jobs(board, seed)) add(job);
-  const Stream sample(seed, hash_name("chosen jobs"), Purpose::fault);
+  for (const JobId job : extreme_jobs(board, options)) add(job);
+  const Stream sample(options.seed, hash_name("chosen jobs"), Purpose::fault);
   for (std::uint64_t draw = 0; jobs.size() < std::min<std::size_t>(count, board.jobs); ++draw)
     add(JobId{static_cast<std::uint32_t>(sample.bits(draw, 0, 0) % board.jobs)});
   return jobs;
 }
 
-std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, const SearchSize& size) {
+std::vector<JobId> choose_jobs(const Board& board, const SearchOptions& options, const SearchSize& size) {
   const std::uint64_t work_per_job =
       (size.single_faults / board.jobs + 3 * board.parts.size()) * size.events + 1;
   return choose_jobs(
-      board, seed,
+      board, options,
       static_cast<std::size_t>(std::min<std::uint64_t>(kEventsAtChosenJobs / work_per_job, kMostChosenJobs)));
+}
+
+JobId busiest_job(const Board& board, const SearchOptions& options) {
+  return extreme_jobs(board, options).at(1);
 }
 
 SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
@@ -178,7 +219,7 @@ SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal
 }
 
 MarginPlan margin_plan(const Board& board, const SearchOptions& options) {
-  const std::vector<JobId> jobs = choose_jobs(board, options.seed, kMostChosenJobs);
+  const std::vector<JobId> jobs = choose_jobs(board, options, kMostChosenJobs);
   // The last job has the consumers to itself, so it uses up its attempts soonest.
   const auto others = jobs.begin() + std::min(std::ssize(first_jobs(board, 1)) + 1, std::ssize(jobs));
   MarginPlan plan{probes_at(board, options, {jobs.begin(), others}), 0, kEventsOfMargins,
@@ -194,7 +235,7 @@ MarginPlan margin_plan_of_traffic(const Board& board, const SearchOptions& optio
                                   std::vector<Margin> known) {
   constexpr std::size_t kRequiredJobs = 3, kJobs = 12;
   MarginPlan plan{{}, 0, kEventsOfTrafficMargins, {}, std::move(known)};
-  const std::vector<JobId> jobs = choose_jobs(board, options.seed, kJobs);
+  const std::vector<JobId> jobs = choose_jobs(board, options, kJobs);
   for (std::size_t at = 0; at < jobs.size() && !options.is_stopped(); ++at) {
     for (const Probe& probe : with_first_moments(probes_during(board, options, jobs[at]))) {
       const Question question = probe.fault.point.question;

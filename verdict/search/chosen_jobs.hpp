@@ -12,12 +12,16 @@ namespace ackboard {
 // The number of deliveries in the worker's batch.
 std::size_t batch_size(const State& state, const AttemptRow& row);
 
-// The jobs at which a fault tells most: the first of each producer, the last, the one that meets the deepest
-// backlog, the slowest and one of the fullest batch. A seeded sample fills the list up to `count`.
-std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, std::size_t count);
+// The jobs at which a fault tells most: the first of each producer, the last, those before the densest
+// arrivals, the one that meets the deepest backlog, the slowest and one of the fullest batch. A seeded sample
+// fills the list up to `count`.
+std::vector<JobId> choose_jobs(const Board& board, const SearchOptions& options, std::size_t count);
 
 // As many as fit a fixed amount of work.
-std::vector<JobId> choose_jobs(const Board& board, std::uint64_t seed, const SearchSize& size);
+std::vector<JobId> choose_jobs(const Board& board, const SearchOptions& options, const SearchSize& size);
+
+// The job before the densest arrivals.
+JobId busiest_job(const Board& board, const SearchOptions& options);
 
 // Each fault at each injection point of these jobs, and one outage and pause of each component that they
 // meet. It ends after the first job with a counterexample, unless the options need every goal.

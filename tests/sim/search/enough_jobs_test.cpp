@@ -58,7 +58,7 @@ TEST_CASE("a burst does not fail a goal on speed or on the number of jobs") {
     "goals": {"applied": 1, "effects": 1}, "search": {"assume": {"pause": "1 s"}}})");
   const JudgedSearch judged = judge_search(variant, usual_search(1));
   CHECK(conclusion_of(judged) == Conclusion::pass);
-  REQUIRE(judged.in_scope != nullptr);
+  CHECK(judged.coverage.jobs_at_once == 4);
   CHECK(searched_variant(judged, variant).board.jobs == 1);
   const Variant burst =
       with_enough_jobs(one_job(R"({"board": {"worker": {"batch": 4}}, "goals": {"latency_max": "< 20 ms"}})"),

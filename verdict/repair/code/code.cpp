@@ -25,19 +25,22 @@ class StepCode {
   [[nodiscard]] std::string text() const {
     switch (step_.role) {
       case StepRole::opens:
-        return "BEGIN;";
+        return param_text(server_, "isolation") == "serializable" ? product_code(board_, server_, "isolation")
+                                                                  : "BEGIN;";
       case StepRole::closes:
         return "COMMIT;";
       case StepRole::looks_up:
-        return at_store("SELECT 1 FROM processed" + where() + "  -- a row: skip the job",
-                        "EXISTS <" + key_ + ">", "GetItem <" + key_ + ">, ConsistentRead=true");
+        return at_store("SELECT 1 FROM processed" + where() + "\n  -- a row: " + skip(),
+                        "EXISTS " + stored_key(), "GetItem " + stored_key() + ", ConsistentRead=true");
       case StepRole::records:
         return at_store("INSERT INTO processed VALUES (:consumer, :" + key_ +
-                            ") ON CONFLICT DO NOTHING;\n  -- no row inserted: skip the job",
-                        "SET <" + key_ + "> 1 NX", "PutItem <" + key_ + "> if attribute_not_exists(id)");
+                            ") ON CONFLICT DO NOTHING;\n  -- no row inserted: " + skip(),
+                        "SET " + stored_key() + " 1 NX",
+                        "PutItem " + stored_key() + " if attribute_not_exists(id)");
       case StepRole::saves:
-        return at_store("UPDATE processed SET result = :result" + where(), "SET <" + key_ + "> <result>",
-                        "UpdateItem <" + key_ + "> with the result");
+        return at_store("UPDATE processed SET result = :result" + where(),
+                        "SET " + stored_key() + " <result>",
+                        "UpdateItem " + stored_key() + " with the result");
       case StepRole::applies:
         return effect();
       case StepRole::calls:
@@ -47,7 +50,9 @@ class StepCode {
                    ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
                    : "publish the outgoing message";
       case StepRole::acknowledges:
-        return product_code(board_, worker_, "ack");
+        return param_text(worker_, "transactional") == "true"
+                   ? "sendOffsetsToTransaction(...), then commitTransaction()"
+                   : product_code(board_, worker_, "ack");
       case StepRole::custom:
         break;
     }
@@ -60,6 +65,19 @@ class StepCode {
                                      const std::string& dynamodb) const {
     if (server_.kind->name != "cache") return sql;
     return param_text(server_, "product") == "dynamodb" ? dynamodb : redis;
+  }
+
+  [[nodiscard]] std::string stored_key() const {
+    return (board_.key_spaces[step_.key_space].subscriber > 0 && board_.queues.size() > 1 ? "<consumer>:<"
+                                                                                          : "<") +
+           key_ + ">";
+  }
+
+  [[nodiscard]] std::string skip() const {
+    const bool saves =
+        has_step(std::any_cast<const ConsumerParams&>(worker_.params).handler, StepRole::saves);
+    return std::string(step_.is_inside ? "ROLLBACK and " : "") + "skip the job" +
+           (saves ? ", unless its result is null" : "");
   }
 
   [[nodiscard]] std::string where() const { return " WHERE consumer = :consumer AND key = :" + key_ + ";"; }
@@ -117,8 +135,9 @@ class StepCode {
         "INSERT INTO claims (key, owner, expires) VALUES (:" + key_ + ", :owner, " + expiry() +
             ")\n  ON CONFLICT (key) DO UPDATE SET owner = :owner, expires = excluded.expires\n  WHERE "
             "claims.expires < now();",
-        "SET <" + key_ + "> <owner> NX" + expiry(),
-        "PutItem <" + key_ + ">, expires = " + expiry() + ", if attribute_not_exists(id) OR expires < :now");
+        "SET " + stored_key() + " <owner> NX" + expiry(),
+        "PutItem " + stored_key() + ", expires = " + expiry() +
+            ", if attribute_not_exists(id) OR expires < :now");
     text += "\n  done already: skip the job; claimed by another: " + option("on_busy").second;
     const std::string release = option("release").second;
     if (release == "never") return text;
@@ -128,8 +147,8 @@ class StepCode {
 
   [[nodiscard]] std::string complete() const {
     return at_store("UPDATE claims SET owner = 'done', expires = " + expiry() + " WHERE key = :" + key_ + ";",
-                    "SET <" + key_ + "> done" + expiry(),
-                    "PutItem <" + key_ + ">, done, expires = " + expiry());
+                    "SET " + stored_key() + " done" + expiry(),
+                    "PutItem " + stored_key() + ", done, expires = " + expiry());
   }
 
   const Board& board_;
@@ -155,8 +174,9 @@ std::string handler_code(const Board& board, const Part& before, const Part& aft
   }
   if (text.find("INTO processed") != std::string::npos &&
       (has_new_database || !has_step(old, StepRole::records)))
-    text.insert(0,
-                "CREATE TABLE processed (consumer text, key text, PRIMARY KEY (consumer, key));  -- once\n");
+    text.insert(0, std::string("CREATE TABLE processed (consumer text, key text, ") +
+                       (has_step(now, StepRole::saves) ? "result text, " : "") +
+                       "PRIMARY KEY (consumer, key));  -- once\n");
   return text;
 }
 

@@ -23,6 +23,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"aws-lambda", "lists_failures",
      "event source mapping: FunctionResponseTypes=[ReportBatchItemFailures]\nreturn {\"batchItemFailures\": "
      "[{\"itemIdentifier\": messageId}]}"},
+    {"aws-lambda", "on_failure", "on failure: raise the error, or list the message in batchItemFailures"},
     {"aws-lambda", "timeout", "function configuration: Timeout={2}"},
 
     {"rabbitmq", "ack", "basic.ack"},
@@ -49,7 +50,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"sqs", "lease", "queue attribute: VisibilityTimeout={2}"},
     {"sqs", "message_groups", "SendMessage(MessageGroupId=<one constant>)"},
     {"sqs", "on_failure", "on failure: ChangeMessageVisibility(VisibilityTimeout=0)"},
-    {"sqs", "prefetch", "ReceiveMessage(MaxNumberOfMessages={1})"},
+    {"sqs", "prefetch", "call ReceiveMessage only while fewer than {1} messages are in flight"},
     {"sqs", "redrive_every",
      "every {1}: aws sqs start-message-move-task --source-arn <dead-letter queue ARN>"},
     {"sqs", "renew_every", "every {1}: ChangeMessageVisibility"},
@@ -57,7 +58,8 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"sqs", "tries", "RedrivePolicy: maxReceiveCount={1}"},
 
     {"kafka-librdkafka", "ack", "commit(message)"},
-    {"kafka-librdkafka", "auto_ack", "enable.auto.offset.store=false"},
+    {"kafka-librdkafka", "auto_ack",
+     "enable.auto.offset.store=false, and store_offsets(message) after the work"},
     {"kafka-librdkafka", "batch", "consume(num_messages={1})"},
     {"kafka", "ack", "commitSync({partition: offset + 1})"},
     {"kafka", "auto_ack", "enable.auto.commit=false"},
@@ -103,8 +105,8 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"pubsub", "tries", "subscription: --max-delivery-attempts={1}"},
 
     {"jetstream", "ack", "msg.Ack()"},
-    {"jetstream", "ack_covers_earlier", "consumer: AckPolicy = AckExplicit"},
-    {"jetstream", "auto_ack", "consumer: AckPolicy = AckExplicit"},
+    {"jetstream", "ack_covers_earlier", "consumer: AckPolicy = AckExplicitPolicy"},
+    {"jetstream", "auto_ack", "consumer: AckPolicy = AckExplicitPolicy"},
     {"jetstream", "dead_letter_queue",
      "store $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.<stream>.<consumer> in a stream"},
     {"jetstream", "drops_repeats_for", "stream: Duplicates = {2}s"},
@@ -125,8 +127,8 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"beanstalkd", "outlives_crash", "beanstalkd -b <directory>"},
     {"beanstalkd", "renew_every", "every {1}: touch <id>"},
 
-    {"celery", "ack", "return from the task, with acks_late=True"},
-    {"celery", "auto_ack", "acks_late=True"},
+    {"celery", "ack", "return from the task, with acks_late=True and task_reject_on_worker_lost=True"},
+    {"celery", "auto_ack", "acks_late=True and task_reject_on_worker_lost=True"},
     {"celery", "lease", "broker_transport_options[\"visibility_timeout\"] = {2}"},
     {"celery", "on_failure", "on failure: raise Reject(requeue=True)"},
     {"celery", "outlives_crash", "redis.conf: appendonly yes"},
@@ -141,11 +143,12 @@ constexpr ProductSpelling kProductSpellings[] = {
      "every {1}: POST /repos/<owner>/<repo>/hooks/<hook>/deliveries/<failed delivery>/attempts"},
     {"stripe", "redrive_every", "every {1}: GET /v1/events?delivery_success=false, and handle each event"},
     {"webhook", "ack", "respond with HTTP 200"},
-    {"webhook", "dead_letter_queue", "the sender lists its failed deliveries"},
+    {"webhook", "dead_letter_queue", "fetch the failed deliveries from the sender"},
     {"webhook", "on_failure", "on failure: respond with HTTP 500"},
 
     {"paypal", "key", "PayPal-Request-Id"},
     {"checkout_com", "key", "Cko-Idempotency-Key"},
+    {"cache", "unique_record", "write the key only if it is absent, as with SET NX"},
     {"cache", "record_kept_for", "write the key without an expiry"},
 
     {"", "ack", "acknowledge the message"},
