@@ -30,7 +30,7 @@ SearchOptions options_for(const Variant& variant, SearchOptions options) {
 namespace {
 
 // The limits on the work of timed pairs, in simulated events.
-constexpr std::uint64_t kEventsOfOneJob = 10'000'000, kEventsOfTwoJobs = 2'000'000;
+constexpr std::uint64_t kEventsOfOneJob = 8'000'000, kEventsOfTwoJobs = 2'000'000;
 constexpr std::uint64_t kSchedulesOfFirstJobs = 60'000;
 
 using Searcher = std::function<SearchResult(const Board&, const std::vector<Goal>&, const SearchOptions&)>;

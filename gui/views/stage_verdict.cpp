@@ -127,8 +127,7 @@ class VerdictPainter {
     heading(has_crashes ? say("Survives any single fault") : say("Survives any single lost message"),
             Star::faults);
     const std::optional<FinishedSearch>& found = levels_.found();
-    std::uint64_t tried = levels_.search().judged(),
-                  all = std::max<std::uint64_t>(levels_.search().all(), tried), broken = 0;
+    std::uint64_t tried = tried_, all = std::max(all_, tried), broken = 0;
     if (found && found->result.depths.size() > 1) {
       all = tried = found->result.depths[1].schedules;
       broken = fails_only_by_timing(found->result) ? 1 : found->result.depths[1].broken;
@@ -139,7 +138,7 @@ class VerdictPainter {
     // A phone has no room for a second line.
     if (found && d_.layout.is_stacked && holds(found->result))
       words = say("{1} faults tried, no harm", {all});
-    if (!found && levels_.search().stage() > 1)
+    if (!found && is_past_single_faults_)
       words = say("Races and other timings: {1} of {2} tried", {tried, all});
     if (each > 1) words += " " + say("(each square is {1})", {each});
     if (found) words += broken_goals(*found);
@@ -350,6 +349,9 @@ class VerdictPainter {
   Signs signs_;
   const LevelPlay& levels_;
   const BoardRun& run_;
+  // The search runs on another thread, and the text that is drawn must be the text that was measured.
+  std::uint64_t tried_ = levels_.search().judged(), all_ = levels_.search().all();
+  bool is_past_single_faults_ = levels_.search().stage() > 1;
   Box box_;
   float left_ = 0, y_ = 0, zoom_ = 1;
   std::size_t square_rows_ = 4;

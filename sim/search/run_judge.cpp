@@ -164,7 +164,7 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   Counters before;
   Time since{};
   std::uint64_t next_exchange = 0;
-  std::size_t first_live = 0, unpolled_bytes = 0;
+  std::size_t first_live = 0, pending = 0, unpolled_bytes = 0;
   // A state that keeps growing cannot recur, and takes long to hash.
   const std::size_t submissions = state.submissions.size();
   // Nor can it recur this soon while an old event is pending, such as the end of a long fault.
@@ -176,15 +176,16 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   if (newest - oldest > 3 * most_events) return std::nullopt;
   for (std::uint64_t event = 0; event < most_events && rows < 64 * most_events; ++event) {
     simulation_.state().queue.drop_cancelled();
-    const Simulation::StateHash hash = simulation_.recurrence_hash(first_live);
-    rows += state.deliveries.size() - first_live;
-    if (event > 0 && hash == kept) {
-      if (state.counters.draws != before.draws) return std::nullopt;
+    // A loop draws no random numbers, so most states need no hash.
+    const bool may_recur = event > 0 && state.counters.draws == before.draws && state.queue.live() == pending;
+    const auto hash = may_recur || event == next_exchange ? simulation_.recurrence_hash(first_live) : kept;
+    rows += may_recur ? state.deliveries.size() - first_live + board_.jobs / 4 : 0;
+    if (may_recur && hash == kept)
       return Loop{state.now - since, state.counters.events - before.events,
                   state.counters.effects != before.effects};
-    }
     if (event == next_exchange) {
       kept = hash;
+      pending = state.queue.live();
       before = state.counters;
       since = state.now;
       next_exchange = 2 * event + 1;

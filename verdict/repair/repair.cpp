@@ -106,6 +106,7 @@ void add_choices(RepairReport& report, const Variant& variant, ScreenOptions str
   }
   for (auto& [is_at_most_once, repair] : report.choices) {
     if (repair.screening.violated.empty() && repair.screening.violated_in_run.empty()) continue;
+    if (repair.screening.first_jobs > 0) continue;  // each further design would need the long traffic
     const RepairLimits limits{.is_thorough = is_thorough, .work = 2'000'000, .start = repair.changes};
     if (std::optional<Repair> better = best_design(*relaxed(is_at_most_once), strict, limits))
       repair = std::move(*better);

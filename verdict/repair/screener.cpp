@@ -390,8 +390,11 @@ Screening Screener::confirm(const TriedDesign& design) {
     const Variant& file = design.searched;
     const SearchOptions options = options_for(file, options_.search);
     const std::vector<Goal> goals = goals_of_pass(file);
-    traffic = learn(file, goals,
-                    {search_at_jobs(file.board, goals, options, {busiest_job(file.board, options)})}, {});
+    const auto [entry, is_new] =
+        options_.searches->try_emplace("busiest job of " + document_text(file.document));
+    if (is_new)
+      entry->second = {search_at_jobs(file.board, goals, options, {busiest_job(file.board, options)})};
+    traffic = learn(file, goals, entry->second, {});
     if (!traffic.passes) return traffic;
   }
   MeasureList given_up;

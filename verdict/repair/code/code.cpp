@@ -50,7 +50,8 @@ class StepCode {
                    ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
                    : "publish the outgoing message";
       case StepRole::acknowledges:
-        return param_text(worker_, "transactional") == "true"
+        return param_text(board_.parts[index(board_.links[index(worker_.links.front())].server)],
+                          "transactional") == "true"
                    ? "sendOffsetsToTransaction(...), then commitTransaction()"
                    : product_code(board_, worker_, "ack");
       case StepRole::custom:
