@@ -42,7 +42,8 @@ def main():
     for path in [ROOT / "cli/starter.json", *sorted(ROOT.glob("scenarios/designs/*.json"))]:
         show(path.stem, both, [path])
     for jobs in (20, 2000, 20000):
-        show(f"{jobs} random arrivals", both if jobs == 20 else new, [*RANDOM_TRAFFIC, "--set", f"board.shop.jobs={jobs}"])
+        show(f"{jobs} random arrivals", both if jobs == 20 else new,
+             [*RANDOM_TRAFFIC, "--set", f"board.shop.jobs={jobs}"])
     for file in LARGE:
         show(pathlib.Path(file).stem, new, [file])
 
