@@ -10,6 +10,7 @@
 #include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/search/chosen_jobs.hpp"
+#include "verdict/search/disruptions.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -31,6 +32,8 @@ namespace {
 
 // The limits on the work of timed pairs, in simulated events.
 constexpr std::uint64_t kEventsOfOneJob = 8'000'000, kEventsOfTwoJobs = 2'000'000;
+constexpr std::uint64_t kFaultsOfOneService = 60;  // single faults of one job
+constexpr std::uint64_t kEventsOfStormAtOneJob = 300'000, kEventsOfStorm = 9'000'000;
 constexpr std::uint64_t kSchedulesOfFirstJobs = 60'000;
 
 using Searcher = std::function<SearchResult(const Board&, const std::vector<Goal>&, const SearchOptions&)>;
@@ -80,6 +83,14 @@ JudgedSearch judge_open(const Variant& variant, SearchOptions options) {
   return judged;
 }
 
+// A limit that comes from the traffic can be a little lower at a job that was not tried.
+Duration with_reserve(const Margin& margin, const Assumptions& assumed) {
+  const Duration safe = margin.safe_up_to, least = (assumed.*margin.assumption).value_or(0s);
+  if (margin.limit.faults.empty()) return safe;
+  const Duration unit = safe < 10s ? 100ms : safe < 10min ? 1s : safe < 10h ? 1min : Duration{1h};
+  return std::max((safe - safe / 10) / unit * unit, safe >= least ? least : 0s);
+}
+
 class StagedSearch {
  public:
   StagedSearch(const Variant& variant, SearchOptions options)
@@ -90,6 +101,7 @@ class StagedSearch {
   }
 
   JudgedSearch run() {
+    if (has_retry_storm()) return std::move(judged_);
     // Small boards only speed up the first counterexample of a search that tries every job anyway.
     size_.chooses_jobs || (size_.is_large && !options_.needs_every_goal) ? search_large_file()
                                                                          : search_file();
@@ -151,6 +163,27 @@ class StagedSearch {
     return result;
   }
 
+  // Each redelivery has injection points, so a storm of them has millions of pairs and slow runs. Such a
+  // board only gets the single faults of its first job.
+  bool has_retry_storm() {
+    const bool has_long_pairs = options_.most_faults >= 2 && file_.assume.outage > kUsualRestart;
+    if (options_.tries_all_jobs || size_.is_endless || !(size_.chooses_jobs || has_long_pairs)) return false;
+    const Stage one = small(scope_of_first(file_.board, 1));
+    std::optional<std::string> doubt;
+    if (one.variant != nullptr)
+      doubt = doubt_about_retry_storm(one.variant->board, options_, kEventsOfStormAtOneJob);
+    if (!doubt) doubt = doubt_about_retry_storm(file_.board, options_, kEventsOfStorm + size_.events);
+    if (!doubt) return false;
+    SearchOptions singles = with_faults_up_to(1, options_);
+    singles.timings = Timings::none;
+    SearchResult result = judge(file(), with_faults_up_to(0, options_));
+    if (passes() && one.variant != nullptr && !options_.needs_every_goal) judge(one, singles);
+    if (passes()) judged_.result = std::move(result);
+    judged_.coverage.stopped_early = !judged_.result.breaks.empty();
+    if (!judged_.coverage.stopped_early) judged_.doubts.push_back(std::move(*doubt));
+    return true;
+  }
+
   void search_file() {
     SearchResult whole = judge(file(), options_);
     if (whole.skipped_pairs && goes_on()) add_sets(whole, search_first_jobs());
@@ -192,7 +225,7 @@ class StagedSearch {
     search_first(2);
     std::uint32_t jobs = size_.first.is_file() ? file_.board.jobs : size_.first.jobs;
     while (jobs > 2 && result.schedules() * jobs * jobs / 4 > kSchedulesOfFirstJobs) --jobs;
-    if (jobs > 2 && goes_on()) search_first(jobs);
+    if (jobs > 2 && goes_on() && !result.skipped_pairs) search_first(jobs);
     return result;
   }
 
@@ -262,7 +295,18 @@ class StagedSearch {
   void search_pairs_in_time() {
     Stage one = small(scope_of_first(file_.board, 1));
     if (one.variant == nullptr) one = first_.variant != nullptr ? first_ : file();
-    time_pairs(one, kEventsOfOneJob);
+    // A job that passes more services has more first faults, more second ones and longer runs.
+    const std::uint64_t faults =
+        std::clamp<std::uint64_t>(size_.single_faults / std::max(file_.board.jobs, 1U), kFaultsOfOneService,
+                                  (options_.times_pairs_briefly ? 1 : 3) * kFaultsOfOneService);
+    time_pairs(one, kEventsOfOneJob / kFaultsOfOneService * faults / kFaultsOfOneService * faults /
+                        kFaultsOfOneService * faults);
+    if (passes() && file_.board.jobs > 2) {
+      add_timed_pairs(file(),
+                      [this](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+                        return search_back_to_back(board, goals, with, coverage_.has_pairs_at_last_job);
+                      });
+    }
     const std::optional<Scope> scope = passes() ? scope_of_two_jobs(file_) : std::nullopt;
     const Stage two = scope ? small(*scope) : Stage{};
     if (two.variant == nullptr) return;
@@ -276,11 +320,17 @@ class StagedSearch {
 
   void time_pairs(const Stage& stage, std::uint64_t most_events) {
     coverage_.timed_jobs = stage.variant->board.jobs;
+    add_timed_pairs(
+        stage, [most_events](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+          return search_timed_pairs(board, goals, with, with.tries_all_timings ? UINT64_MAX : most_events);
+        });
+  }
+
+  void add_timed_pairs(const Stage& stage, const Searcher& searcher) {
     const SearchResult before = judged_.result;
     judged_.result = judge(
         stage, options_, [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
-          SearchResult result =
-              search_timed_pairs(board, goals, with, with.tries_all_timings ? UINT64_MAX : most_events);
+          SearchResult result = searcher(board, goals, with);
           result.depths = before.depths;
           result.timings += before.timings;
           result.timed_pairs += before.timed_pairs;
@@ -316,6 +366,7 @@ class StagedSearch {
       explained.safe_up_to = margin.safe_up_to;
       if (at < plan.known.size() && margin.limit.faults == plan.known[at].limit.faults) continue;
       explained = explain_margin(variant, options_.seed, margin);
+      if (!plan.known.empty()) explained.safe_up_to = with_reserve(margin, options_.assumed(variant.board));
       if (!stage.scope.is_file()) explained.in_scope = stage.variant;
       // Margins try faults that the other stages do not. One that fails within the assumptions is a
       // counterexample.

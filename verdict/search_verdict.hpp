@@ -48,6 +48,7 @@ SearchOptions options_for(const Variant& variant, SearchOptions options);
 // - tries_all_jobs: every single fault and pair on the file's traffic, however many there are;
 // - tries_all_timings: timed pairs without pruning and without a limit on work;
 // - always_counts_work: chosen jobs on a large board, even if it has under kMostSchedulesInFull schedules;
+// - times_pairs_briefly: a pipeline gets no more work for timed pairs than one service;
 // - needs_every_goal: a large search goes on after a counterexample, so that it hides no other.
 //
 // Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of

@@ -203,7 +203,7 @@ Shrunk with_fewest_jobs(const Variant& variant, const SearchOptions& options, co
         side_missed(fewer->board, fewer->goals, options, found.bit, same->faults) == side) {
       return {std::move(*fewer), same->faults, ShrinkEnd::finished};
     }
-    schedules += (schedules_of(result) + 1) * (1 + jobs / kJobsOfQuickRun);
+    schedules += (schedules_of(result) + 1) * (jobs < kJobsOfQuickRun ? 1 : jobs / 5);
   }
   return {variant, found.faults, ShrinkEnd::finished};
 }

@@ -62,9 +62,9 @@ struct SearchOptions {
   Assumptions assume{};
   bool excuses_pauses = false;  // a run with a pause is not judged by the goals on time
   Timings timings = Timings::none;
-  // These four set the plan of judge_search(); see verdict/search_verdict.hpp.
+  // These set the plan of judge_search(); see verdict/search_verdict.hpp.
   bool tries_all_jobs = false, tries_all_timings = false, always_counts_work = false,
-       needs_every_goal = false;
+       needs_every_goal = false, times_pairs_briefly = false;
   std::uint64_t most_pairs = UINT64_MAX;  // if there are more, the search ends before them
   // True skips the remaining phases (timings, more faults) once a goal is violated.
   bool ends_at_violation = false;

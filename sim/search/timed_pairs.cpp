@@ -1,12 +1,25 @@
 #include "sim/search/timed_pairs.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 
+#include "sim/search/fault_places.hpp"
 #include "sim/search/probes.hpp"
 
 namespace ackboard {
 namespace {
+
+// Spreads a limited amount of work: the kinds and places take turns, each with times from all over the run.
+std::multimap<std::size_t, Injection> in_turns(const Schedule& faults) {
+  std::size_t stride = faults.size() * 5 / 8 + 1;
+  while (std::gcd(stride, faults.size()) > 1) ++stride;
+  std::map<PlaceCode, std::size_t> rounds;
+  std::multimap<std::size_t, Injection> turns;
+  for (std::size_t at = 0; turns.size() < faults.size(); at = (at + stride) % faults.size())
+    turns.emplace(rounds[code_of(faults[at].point)]++, faults[at]);
+  return turns;
+}
 
 class PairTimer {
  public:
@@ -24,14 +37,10 @@ class PairTimer {
     if (options_.stage) options_.stage("timed pairs", longest_.size() + shorter_.size());
     // The first schedule that meets a situation stands for the others, so the longest faults go first.
     for (const Schedule* firsts : {&longest_, &shorter_}) {
-      // This stride spreads a limited amount of work over the whole run and over all kinds.
-      std::size_t stride = firsts->size() * 5 / 8 + 1;
-      while (std::gcd(stride, firsts->size()) > 1) ++stride;
-      for (std::uint64_t at = 0; at < firsts->size() && goes_on(); ++at) {
-        if (is_past(most_events)) break;
+      for (const auto& [round, first] : in_turns(*firsts)) {
+        if (!goes_on() || is_past(most_events)) break;
         // A first fault that starts a tight retry loop must not use up the work of all others.
-        extend({(*firsts)[static_cast<std::size_t>(at * stride % firsts->size())]},
-               judge_.work() + most_events / 32);
+        extend({first}, judge_.work() + most_events / 32);
         if (options_.progress) options_.progress(1);
       }
     }

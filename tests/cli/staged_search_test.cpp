@@ -107,6 +107,23 @@ TEST_CASE("the search finds the one burst of arrivals that overflows a queue", "
   CHECK(result.at("chosen_jobs") < 100);
 }
 
+TEST_CASE("two faults in a row overflow a queue that holds the backlog of one", "[large]") {
+  CHECK(counterexample_of(finding("search/two-backlogs-add-up")).at("faults").size() == 2);
+}
+
+TEST_CASE("timed pairs reach the last service of a pipeline", "[large]") {
+  const json result = result_of(
+      1, patched(finding("search/late-retry-in-a-pipeline"), R"({"board": {"shop": {"jobs": 1}}})"));
+  CHECK(result.at("timed_pairs").at("broken") > 0);
+  CHECK(result.at("breaks").at(0).at("measure") == "duplicates");
+}
+
+TEST_CASE("a storm of redeliveries makes a search inconclusive, and hides no plain failure", "[large]") {
+  const std::string storm = finding("search/retry-storm");
+  CHECK(contains(result_of(3, storm).at("inconclusive_because").dump(), "requeue_after"));
+  result_of(1, patched(storm, R"({"board": {"worker": {"handler": ["effect", "call", "ack"]}}})"));
+}
+
 TEST_CASE("a known failure on long traffic hides no new one from a baseline", "[large]") {
   const TemporaryFolder folder;
   const std::string known = inbox(R"({"board": {"worker": {"handler": ["effect", "ack"]}}})"),

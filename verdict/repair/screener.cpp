@@ -360,6 +360,7 @@ Screening Screener::examine(const TriedDesign& design, Timings timings) {
 Screening Screener::search_completely(const Variant& searched, Scope of_searched) {
   SearchOptions options = options_.search;
   options.ends_at_violation = true;
+  options.times_pairs_briefly = !of_searched.is_file();
   const auto [entry, is_new] = options_.searches->try_emplace(document_text(searched.document));
   if (is_new) entry->second = judge_search(searched, options);
   const JudgedSearch& judged = entry->second;

@@ -46,6 +46,14 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOpt
   const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
   if (!found) return std::nullopt;
   const Screening& screening = found->repair.screening;
+  // A change that only moves a pair of faults to another moment passes the screen.
+  if (options.most_faults >= 2 && screening.violated.empty()) {
+    SearchOptions whole = options;
+    whole.most_faults = 2;
+    whole.tries_all_jobs = whole.needs_every_goal = false;
+    if (conclusion_of(judge_search(found->repair.design.searched, whole)) == Conclusion::fail)
+      return std::nullopt;
+  }
   const SearchResult& result = screening.search.result;
   std::string tried = options.most_faults == 0 ? "the same run" : tried_schedules_text(result);
   if (tried.empty()) return std::nullopt;

@@ -87,20 +87,6 @@ std::vector<JobId> extreme_jobs(const Board& board, const SearchOptions& options
   return jobs;
 }
 
-// The faults while this job is under way, in the order of time.
-std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job) {
-  SearchOptions all_kinds = options;
-  all_kinds.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
-  std::vector<Probe> probes = probes_at(board, all_kinds, {job});
-  probes.erase(probes.begin(), std::find_if(probes.begin(), probes.end(), [job](const Probe& probe) {
-                 return probe.fault.point.job == job;
-               }));
-  std::erase_if(probes, [&](const Probe& probe) {
-    return kind_that_hits(board, options.kinds, probe.fault.point) == nullptr;
-  });
-  return probes;
-}
-
 // Of the faults at a moment, keeps the first of each kind and place.
 std::vector<Probe> with_first_moments(std::vector<Probe> probes) {
   std::set<std::pair<PlaceCode, bool>> seen;
@@ -125,6 +111,19 @@ void add_judged(SearchResult& result, const Board& board, const Schedule& faults
 }
 
 }  // namespace
+
+std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job) {
+  SearchOptions all_kinds = options;
+  all_kinds.kinds.assign(searched_fault_kinds().begin(), searched_fault_kinds().end());
+  std::vector<Probe> probes = probes_at(board, all_kinds, {job});
+  probes.erase(probes.begin(), std::find_if(probes.begin(), probes.end(), [job](const Probe& probe) {
+                 return probe.fault.point.job == job;
+               }));
+  std::erase_if(probes, [&](const Probe& probe) {
+    return kind_that_hits(board, options.kinds, probe.fault.point) == nullptr;
+  });
+  return probes;
+}
 
 std::size_t batch_size(const State& state, const AttemptRow& row) {
   std::size_t size = 0;

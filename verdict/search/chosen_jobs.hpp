@@ -9,6 +9,9 @@
 
 namespace ackboard {
 
+// The faults while this job is under way, in the order of time.
+std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job);
+
 // The number of deliveries in the worker's batch.
 std::size_t batch_size(const State& state, const AttemptRow& row);
 

@@ -97,21 +97,21 @@ bool write_counterexample(const std::string& file, ScenarioSearch& search, const
   const BrokenGoal& broken = of->broken.front();
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
-  const Shrunk shrunk = shrink(*of->variant, options, broken.found, most_work(*of));
+  const Shrunk shrunk = shrink(*broken.variant, options, broken.found, most_work(*of));
   const std::string text = text_of(shrunk, broken, search);
   check_counterexample(text, broken);
   if (const std::string fault = write_whole_file(file, text, FileKind::counterexample); !fault.empty()) {
     search.not_written = printable(fault);
     return false;
   }
-  search.written = {
-      file,
-      of,
-      shrunk.variant.board.jobs,
-      of->scope.traffic == Scope::Traffic::first_jobs ? of->stated->board.jobs : of->variant->board.jobs,
-      words_of(shrunk),
-      shrunk.end,
-      most_work(*of)};
+  search.written = {file,
+                    of,
+                    shrunk.variant.board.jobs,
+                    broken.scope.traffic == Scope::Traffic::first_jobs ? of->stated->board.jobs
+                                                                       : broken.variant->board.jobs,
+                    words_of(shrunk),
+                    shrunk.end,
+                    most_work(*of)};
   return true;
 }
 
@@ -119,7 +119,7 @@ std::string counterexample_text(const ScenarioSearch& search) {
   const VariantSearch* of = first_failed_variant(search);
   if (of == nullptr) return {};
   const BrokenGoal& broken = of->broken.front();
-  return text_of({*of->variant, broken.found.faults}, broken, search);
+  return text_of({*broken.variant, broken.found.faults}, broken, search);
 }
 
 }  // namespace ackboard

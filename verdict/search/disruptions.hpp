@@ -1,0 +1,22 @@
+// Outages and pauses of whole components under the file's traffic.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/search/search.hpp"
+
+namespace ackboard {
+
+// Starts each outage or pause before the densest arrivals, and a second one as it ends, so that their
+// backlogs add up. They count as timed pairs. Two outages are judged by every goal if `judges_time`.
+SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& goals,
+                                 const SearchOptions& options, bool judges_time);
+
+// Says why the board cannot be searched, if the redeliveries during one outage take more than `most_events`.
+std::optional<std::string> doubt_about_retry_storm(const Board& board, const SearchOptions& options,
+                                                   std::uint64_t most_events);
+
+}  // namespace ackboard
