@@ -129,6 +129,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .pushes = true,
      .lacks = "length_limit unsettled_limit",
      .longest_lease = 5min,
+     .promises_order = false,
      .limit_needs_dead_letters = true,
      .max_renewal = 5min},
     {.facts = {"pubsub",

@@ -1,0 +1,32 @@
+// Boards on which a preset once differed from its product. The files are in tests/data/findings/model.
+#include <string>
+
+#include "tests/support/boards.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::model_findings_test {
+namespace {
+
+// Returns the finding without its variants. `parts` patches its board, and `faults` replaces its faults.
+std::string model(const std::string& name, const std::string& parts = "", const std::string& faults = "") {
+  return patched(finding("model/" + name), R"({"variants": null, "board": {)" + parts + "}" +
+                                               (faults.empty() ? "" : R"(, "faults": )" + faults) + "}");
+}
+
+Answer answer_to(const std::string& command, const std::string& scenario) {
+  return ackboard_says({command, "-"}, scenario);
+}
+
+}  // namespace
+
+TEST_CASE("Service Bus guarantees order only with sessions") {
+  const Answer answer = answer_to("run", model("service-bus-order"));
+  CHECK(answer.status != 0);
+  CHECK(says(answer.out, "service-bus does not guarantee order"));
+  CHECK(answer_to("run", model("service-bus-order", R"("q": {"message_groups": 1})")).status == 0);
+}
+
+}  // namespace ackboard::testing::model_findings_test
