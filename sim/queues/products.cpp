@@ -48,6 +48,7 @@ struct QueueProduct {
   Duration max_renewal = kEndless;
   Duration response_timeout = 10s;
   std::span<const Duration> retry_schedule{};
+  std::optional<std::int64_t> unsettled_limit{};
 };
 
 // Stripe and Shopify publish only how long they retry. These pauses add up to 3 days and to 4 hours.
@@ -152,7 +153,7 @@ constexpr QueueProduct kQueueProducts[] = {
                "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
                "`fetch`.",
-               "measured on nats-server 2.9.10"},
+               "measured on nats-server 2.9.10; the default `MaxAckPending` is from its source"},
      .kind = "lease",
      .requeue_to = RequeueTo::front,
      .late_ack = LateAck::accepted,
@@ -160,7 +161,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .saves_acks_after = 300ms,
      .buffer = "500",
      .lacks = "message_groups",
-     .checks_tries_at_read = true},
+     .checks_tries_at_read = true,
+     .unsettled_limit = 1000},
     {.facts = {"beanstalkd",
                "beanstalkd. `lease` is the time to run (TTR). A late delete counts unless another client has "
                "reserved the job. Without `-b`, jobs are kept only in memory.",
@@ -333,6 +335,7 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.names_messages = product.names_messages;
   params.sweep_limit = product.sweep_limit;
   params.overshoot = product.overshoot;
+  params.unsettled_limit = product.unsettled_limit;
   params.ack_timeout_cancels = product.ack_timeout_cancels;
   params.checks_tries_at_read = product.checks_tries_at_read;
   params.drops_repeats_for = product.drops_repeats_for;

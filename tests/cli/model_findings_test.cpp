@@ -29,4 +29,11 @@ TEST_CASE("Service Bus guarantees order only with sessions") {
   CHECK(answer_to("run", model("service-bus-order", R"("q": {"message_groups": 1})")).status == 0);
 }
 
+TEST_CASE("JetStream has at most 1,000 unacknowledged messages by default") {
+  CHECK(run_board(model("jetstream-pending")).time("completion_time") / 1s == 50);
+  CHECK(run_board(model("jetstream-pending", R"("q": {"unsettled_limit": 5000})")).time("completion_time") /
+            1s ==
+        10);
+}
+
 }  // namespace ackboard::testing::model_findings_test
