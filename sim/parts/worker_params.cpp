@@ -10,9 +10,9 @@ namespace {
 
 constexpr ProductFacts kRuntimes[] = {
     {"aws-lambda",
-     "AWS Lambda with an event source mapping. Five invocations run at once, each with a batch of 10 and a "
-     "timeout of 3 s. After an error or a timeout, SQS redelivers the batch when its visibility timeout "
-     "ends.",
+     "AWS Lambda with an event source mapping. Five invocations run at once, each with a timeout of 3 s and "
+     "a batch of 10, or 100 from Kafka and RabbitMQ. After an error or a timeout, SQS redelivers the batch "
+     "when its visibility timeout ends.",
      "Lambda developer guide; not measured"}};
 constexpr std::string_view kRuntimeNames[] = {kRuntimes[0].name};
 
@@ -90,6 +90,9 @@ void adapt_consumer(Board& board, PartId id) {
   const auto& broker = board.params<BrokerParams>(link_of(board, index(id)).server);
   const QueueKind& queues = kind_of_queues(broker);
   adapt_preset(board, part, params.handler);
+  constexpr std::int64_t kBatchOutsideSqs = 100;
+  if (params.runtime && !params.states_batch && !queues.is_timed())
+    params.batch = std::min(kBatchOutsideSqs, params.prefetch.value_or(kBatchOutsideSqs));
   if (params.runtime && !params.states_on_failure && !queues.is_timed())
     params.on_failure = OnFailure::requeue;
   if (broker.product && !params.states_on_failure)
