@@ -347,6 +347,11 @@ class LostWrite {
     if (last.has(What::suppressed))
       return say_skipped_by_claim(draft_, chronicle_, track_, last) ? finish(message.gone)
                                                                     : tell_recorded_first(message, last);
+    if (is_acknowledged_for_crash(consumer, last)) {
+      say_stop(draft_.clause(), chronicle_, last);
+      draft_.clause().say("it was acknowledged anyway, because `acks_on_crash` is on");
+      return finish(message.gone);
+    }
     if (is_acknowledged_after_failure(last)) {
       say_acknowledged_after_failure(last);
       say_nothing_left(message);
@@ -365,6 +370,14 @@ class LostWrite {
     if (last.has(What::attempt_stopped)) say_stop(draft_.clause(), chronicle_, last);
     say_nothing_left(message);
     return finish(message.gone);
+  }
+
+  // A handler whose last step is `ack` cannot have sent the acknowledgment of an unfinished job itself.
+  [[nodiscard]] bool is_acknowledged_for_crash(const Part& consumer, const DeliveryTrack& delivery) const {
+    const Entry& stop = chronicle_[chronicle_[delivery[What::attempt_stopped]].cause];
+    return std::any_cast<const ConsumerParams&>(consumer.params).acks_on_crash.value_or(false) &&
+           consumer.steps.back().role == StepRole::acknowledges && stop.what == What::crashed &&
+           stop.cause == delivery[What::acknowledged];
   }
 
   static bool is_acknowledged_after_failure(const DeliveryTrack& delivery) {

@@ -169,9 +169,14 @@ bool Attempt::crashes_at(bool after) {
   FaultPoint point = point_at(Question::step_boundary);
   point.after = after;
   const auto verdict = simulation_.hit(point);
-  if (verdict.hits)
-    simulation_.crash(part_id_, verdict.amount, row_.entry, crashed_at_step(row_.step, after));
+  if (verdict.hits) crash(verdict.amount, after);
   return verdict.hits;
+}
+
+[[gnu::noinline]] void Attempt::crash(Duration restart_after, bool after) {
+  if (params_.acks_on_crash.value_or(false) && !row_.acknowledged && row_.batch == kNone)
+    Subscription(*this).acknowledge(row_, true);
+  simulation_.crash(part_id_, restart_after, row_.entry, crashed_at_step(row_.step, after));
 }
 
 // Each step has a draw of its own, except that the steps with an exponential `handling_time` share one.
@@ -255,8 +260,7 @@ void Attempt::on_timer(Signal signal) {
 
 void Attempt::end_failed() {
   const auto then = OnFailure{row_.failure};
-  if (then == OnFailure::crash)
-    return simulation_.crash(part_id_, kUsualRestart, row_.entry, crashed_at_step(row_.step, false));
+  if (then == OnFailure::crash) return crash(kUsualRestart, false);
   if (row_.batch == kNone) {
     Subscription(*this).settle_failed(row_, then);
     return row_.is_active() ? end() : void();

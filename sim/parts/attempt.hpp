@@ -34,6 +34,7 @@ class Attempt : ConsumerContext {
   bool complete_step(const BoardStep& step, const Errand& errand);
   bool finish_step(const BoardStep& step, StepResult result);
   bool crashes_at(bool after);
+  void crash(Duration restart_after, bool after);
   void fail(OnFailure then);
   [[nodiscard]] bool is_past_cleanup(const BoardStep& step) const;
   void clean_up(std::uint8_t steps);

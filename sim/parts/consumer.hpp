@@ -73,6 +73,7 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::optional<Duration> timeout;
   Survives outlives_crash = Survives::everything;
   bool states_batch = false;
+  std::optional<bool> acks_on_crash;  // not set: the default of its broker's product
 };
 
 // What an acknowledgment event means to the broker.

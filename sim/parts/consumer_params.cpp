@@ -265,6 +265,14 @@ void add_connection_params(std::vector<ParamSpec>& all) {
     std::any_cast<ConsumerParams&>(params).states_on_failure = true;
   };
   all.push_back(on_failure);
+  all.push_back(consumer_param<&ConsumerParams::acks_on_crash>(
+      {.name = "acks_on_crash",
+       .type = ParamType::boolean,
+       .meaning = "If true, a crash at a step acknowledges that delivery, as a parent process does for a "
+                  "killed child. A crash at a time kills the parent too, and acknowledges nothing.",
+       .source = "Celery does so unless task_reject_on_worker_lost is set",
+       .unset = "true for celery-redis, otherwise false",
+       .in_vain = of_handler<acknowledges_otherwise>}));
   all.push_back(consumer_param<&ConsumerParams::requeue_after>(
       {.name = "requeue_after",
        .type = ParamType::duration,

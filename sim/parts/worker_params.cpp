@@ -98,6 +98,8 @@ void adapt_consumer(Board& board, PartId id) {
   if (broker.product && !params.states_on_failure)
     params.on_failure = usual_on_failure(*broker.product).value_or(params.on_failure);
   if (broker.product && !params.max_renewal) params.max_renewal = usual_max_renewal(*broker.product);
+  const ClientDefaults client = client_defaults(broker.product);
+  if (client.acks_on_crash && !params.acks_on_crash.has_value()) params.acks_on_crash = true;
   if (!queues.is_sender) return;
   params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request

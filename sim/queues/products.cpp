@@ -49,6 +49,7 @@ struct QueueProduct {
   Duration response_timeout = 10s;
   std::span<const Duration> retry_schedule{};
   std::optional<std::int64_t> unsettled_limit{};
+  ClientDefaults client{};
 };
 
 // Stripe and Shopify publish only how long they retry. These pauses add up to 3 days and to 4 hours.
@@ -177,7 +178,8 @@ constexpr QueueProduct kQueueProducts[] = {
                "Celery on Redis with `acks_late`. `lease` is `visibility_timeout`. A sweep requeues up to 10 "
                "expired "
                "tasks about every 100 s, and a late acknowledgment does not remove them from the queue. "
-               "Without `appendonly`, tasks are kept only in memory.",
+               "Without `appendonly`, tasks are kept only in memory. A task whose child process is killed is "
+               "acknowledged; see the worker's `acks_on_crash`.",
                "Celery docs; kombu's Redis transport and PR 2558; not measured"},
      .kind = "lease",
      .lease = 1h,
@@ -188,7 +190,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .buffer = "4 per worker",
      .lacks = "drops_repeats_for length_limit unsettled_limit message_groups",
      .on_failure = OnFailure::ack,
-     .sweep_limit = 10},
+     .sweep_limit = 10,
+     .client = {.acks_on_crash = true}},
     {.facts = {"redis-streams",
                "Redis Streams with a consumer group. `lease` is the minimum idle time of `XAUTOCLAIM`. A "
                "late `XACK` counts. Without `appendonly`, messages are kept only in memory.",
@@ -303,6 +306,10 @@ Duration longest_lease(std::int64_t product) {
 
 std::optional<OnFailure> usual_on_failure(std::int64_t product) {
   return kQueueProducts[static_cast<std::size_t>(product)].on_failure;
+}
+
+ClientDefaults client_defaults(std::optional<std::int64_t> product) {
+  return product ? kQueueProducts[static_cast<std::size_t>(*product)].client : ClientDefaults{};
 }
 
 Duration usual_max_renewal(std::int64_t product) {

@@ -29,6 +29,12 @@ Duration longest_lease(std::int64_t product);
 enum class OnFailure : std::uint8_t;
 std::optional<OnFailure> usual_on_failure(std::int64_t product);
 
+// Further defaults of a product's usual client library.
+struct ClientDefaults {
+  bool acks_on_crash = false;
+};
+ClientDefaults client_defaults(std::optional<std::int64_t> product);
+
 // How long its usual clients renew a lease. kEndless: without a limit.
 Duration usual_max_renewal(std::int64_t product);
 

@@ -42,4 +42,14 @@ TEST_CASE("Lambda takes batches of 100 from Kafka") {
   CHECK(answer_to("run", model("lambda-kafka", R"("w": {"prefetch": 20})")).status == 0);
 }
 
+TEST_CASE("Celery acknowledges a task whose child process is killed") {
+  const std::string name = "celery-crash";
+  CHECK(run_board(model(name)).count("lost_writes") == 1);
+  CHECK(says(answer_to("explain", model(name)).out, "because `acks_on_crash` is on"));
+  CHECK(run_board(model(name, R"("w": {"acks_on_crash": false})")).count("applied") == 1);
+  const Run whole = run_board(model(name, "", R"([{"kind": "crash", "part": "w", "at": "8 ms"}])"));
+  CHECK(whole.count("deliveries") == 2);
+  CHECK(whole.count("applied") == 1);
+}
+
 }  // namespace ackboard::testing::model_findings_test

@@ -128,6 +128,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"beanstalkd", "renew_every", "every {1}: touch <id>"},
 
     {"celery", "ack", "return from the task, with acks_late=True and task_reject_on_worker_lost=True"},
+    {"celery", "acks_on_crash", "task_reject_on_worker_lost = True"},
     {"celery", "auto_ack", "acks_late=True and task_reject_on_worker_lost=True"},
     {"celery", "lease", "broker_transport_options[\"visibility_timeout\"] = {2}"},
     {"celery", "on_failure", "on failure: raise Reject(requeue=True)"},

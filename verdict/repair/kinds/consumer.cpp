@@ -21,6 +21,8 @@ constexpr Tuning kOfEveryConsumer[] = {
     {"auto_ack", "false", kUnapplied,
      later("let the handler send the <ack> instead of the client library, so that a message that was only "
            "received is redelivered.")},
+    {"acks_on_crash", "false", kUnapplied,
+     later("requeue a task whose process is killed, so that a crash does not lose it."), "true"},
     {"batch", kLower, kAnyHarm | kTooSlow, kSmallerBatch},
     {"lists_failures", "true", kDuplicated | kUnapplied,
      later("report which messages of a batch failed, so that only those are redelivered.")},
