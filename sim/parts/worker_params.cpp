@@ -75,6 +75,9 @@ void add_worker_params(std::vector<ParamSpec>& all) {
 
 Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param) {
   const auto& params = std::any_cast<const ConsumerParams&>(board.parts[part].params);
+  if (param == "handler" && params.handler.preset == "powertools")
+    return "assumes that `event_key_jmespath` selects the business ID; without it, Powertools hashes the "
+           "whole SQS record, which changes with each delivery";
   if (param != "product" || !params.runtime) return {};
   if (params.timeout > 15min) return "is simulated, but AWS allows a timeout of at most 15 min";
   const auto& broker = board.params<BrokerParams>(link_of(board, part).server);

@@ -52,4 +52,9 @@ TEST_CASE("Celery acknowledges a task whose child process is killed") {
   CHECK(whole.count("applied") == 1);
 }
 
+TEST_CASE("a note says which key the Powertools preset assumes") {
+  CHECK(says(answer_to("check", model("powertools-key")).error, "event_key_jmespath"));
+  CHECK(run_board(model("powertools-key")).count("duplicates") == 0);
+}
+
 }  // namespace ackboard::testing::model_findings_test
