@@ -259,6 +259,8 @@ class TemplateReader {
     const bool is_sam = values_.type_of(resource.name) == "AWS::Serverless::Function";
     const std::string key = is_sam ? "DeadLetterQueue" : "DeadLetterConfig";
     function.async_dead_letters = presence(inherited(key), key);
+    function.capacity_provider = presence(inherited("CapacityProviderConfig"), "CapacityProviderConfig");
+    function.durable = presence(inherited("DurableConfig"), "DurableConfig");
     return function;
   }
 

@@ -149,6 +149,10 @@ Sentences omissions_of(const std::string& file, const ImportedQueue& queue) {
     leave_out(mapping.filter, true,
               "the scenario handles every message. Lambda deletes those that do not match.");
     leave_out(mapping.pollers, true, "the scenario's concurrency does not depend on pollers.");
+    leave_out(mapping.function.capacity_provider, true,
+              "the scenario kills a function at its timeout. On Managed Instances, its code can keep running "
+              "beside the retry.");
+    leave_out(mapping.function.durable, true, "the scenario has no checkpoints or replays.");
     if (can_be_throttled(consumer.numbers))
       leave_out(mapping.function.reserved_concurrency, true,
                 "the scenario limits concurrency, but never throttles.");

@@ -44,7 +44,7 @@ struct Queue : Resource {
 };
 
 struct Function : Resource {
-  Property timeout, reserved_concurrency, async_dead_letters;
+  Property timeout, reserved_concurrency, async_dead_letters, capacity_provider, durable;
 };
 
 // An event source mapping.

@@ -234,6 +234,8 @@ class TerraformReader {
     function.reserved_concurrency =
         without_marker(attribute_of(instance, "reserved_concurrent_executions"), "-1");
     function.async_dead_letters = attribute_of(instance, "dead_letter_config");
+    function.capacity_provider = attribute_of(instance, "capacity_provider_config");
+    function.durable = attribute_of(instance, "durable_config");
     return function;
   }
 

@@ -90,6 +90,12 @@ Answer check(const std::string& scenario, const std::string& infrastructure, con
 
 }  // namespace
 
+TEST_CASE("an import lists Managed Instances and durable functions as not modeled") {
+  CHECK_THAT(Imported(sam("", "CapacityProviderConfig: {Arn: p}")).files, Contains("CapacityProviderConfig"));
+  CHECK_THAT(Imported(sam("", "DurableConfig: {ExecutionTimeout: 900}")).files, Contains("DurableConfig"));
+  CHECK_THAT(Imported(sam("")).files, !Contains("DurableConfig"));
+}
+
 TEST_CASE("an import fills in AWS's defaults, and says what follows from them") {
   const Imported imported(sam(""));
   CHECK(imported.status == 0);
