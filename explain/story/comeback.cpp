@@ -96,6 +96,11 @@ class Comeback {
                  {broker_words(chronicle_.board(), chronicle_[cause].part), at_time(cause)});
       return;
     }
+    if (chronicle_[cause].what == What::lease_ended || chronicle_[cause].what == What::returned) {
+      draft_.say("{1} was requeued {2} with all later messages of its group",
+                 {job_words(chronicle_[cause].job), at_time(cause)});
+      return;
+    }
     if (chronicle_[cause].what == What::partition_moved)
       return say_rebalance(draft_, chronicle_, delivery_, cause);
     if (chronicle_.part_of(delivery_.given_back()).queue_kind->has_positions) {

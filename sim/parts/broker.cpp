@@ -66,6 +66,7 @@ void leave_out(const QueueKind& kind, BrokerParams& params) {
   }
   if (!kind.lives_by_connections()) params.ack_timeout_cancels = false;
   if (params.sweep == Duration::zero()) params.sweep_limit = std::nullopt;
+  if (!kind.is_timed() || !params.message_groups) params.redelivers_group = false;
   if (kind.is_timed()) return;
   params.checks_tries_at_read = false;
   params.returns_after = usual.returns_after;

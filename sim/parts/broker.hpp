@@ -105,6 +105,7 @@ struct BrokerParams : Machine {
   SharedList<Duration> retry_schedule;
   std::optional<Duration> redrive_every;  // not set: dead letters stay
   bool states_tries = false;
+  bool redelivers_group = false;
 };
 
 struct BrokerState {

@@ -151,6 +151,8 @@ void Broker::send_batch(LinkId link, QueueId queue) {
   std::int64_t left = client.batch;
   if (kind_.is_read && !params_.pushes && over.prefetch > client.workers * client.batch)
     left = std::max(left, std::min<std::int64_t>(over.prefetch, kMostPerReceive));
+  // Pub/Sub's clients handle a key's messages in turn, which several simulated workers would not do.
+  if (params_.redelivers_group && client.workers == 1) left = over.prefetch;
   Groups in_batch;
   for (; left > 0 && has_room(link); --left) {
     ReadySet* const waiting = next_ready(queue, &in_batch);

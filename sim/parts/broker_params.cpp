@@ -153,6 +153,12 @@ Sentence needs_a_queue_that_refuses(const Board& board, std::size_t part) {
   return params.overflow == Overflow::refuses ? "" : "does nothing: it needs \"overflow\": \"refuses\"";
 }
 
+Sentence needs_leases_and_groups(const Board& board, std::size_t part) {
+  if (Sentence why = needs_leases(board, part); !why.empty()) return why;
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  return params.message_groups ? "" : "does nothing without \"message_groups\"";
+}
+
 // Details of the limits in which one product differs from the others.
 void add_product_quirks(std::vector<ParamSpec>& all) {
   all.push_back(param<BrokerParams, &BrokerParams::ack_timeout_cancels>(
@@ -190,6 +196,15 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
        .source = "Celery on Redis: 10 (kombu's restore_visible)",
        .unset = "no limit",
        .in_vain = needs_a_sweep}));
+  all.push_back(param<BrokerParams, &BrokerParams::redelivers_group>(
+      {.name = "redelivers_group",
+       .type = ParamType::boolean,
+       .standard = false,
+       .meaning = "Lease broker: if true, a redelivery also repeats the later messages of its group, even "
+                  "acknowledged ones. A consumer with one worker receives as many of a group as its "
+                  "`prefetch` allows.",
+       .source = "true for Pub/Sub ordering keys; not measured",
+       .in_vain = needs_leases_and_groups}));
 }
 
 // What a queue does with messages of its own accord.

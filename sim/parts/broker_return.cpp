@@ -88,6 +88,23 @@ void Broker::on_negative_acknowledgment(DeliveryId delivery, AcknowledgmentAux k
   if (!params_.counts_given_back) ++message.spared;
   if (params_.returns_after > Duration::zero()) return kind_.on_delayed(*this, delivery);
   give_back(delivery_row(delivery).message, take_back(delivery, What::returned, cause), true);
+  give_back_followers(delivery_row(delivery).message);
+}
+
+[[gnu::noinline]] void Broker::give_back_followers(MessageId message) {
+  const MessageRow& first = message_row(message);
+  if (!params_.redelivers_group || first.state != MessageState::ready) return;
+  const std::vector<MessageId>& places = simulation_.state().places;
+  for (std::size_t place = first.place + 1; place < places.size(); ++place) {
+    const MessageId id = places[place];
+    const MessageRow& row = message_row(id);
+    if (row.place != place || row.queue != first.queue || row.partition != first.partition) continue;
+    if (row.deliveries == 0) return;
+    if (row.state == MessageState::settled)
+      hold_again(id, note(What::reopened, id, row.deliveries, first.entry));
+    if (row.state == MessageState::unsettled)
+      give_back(id, take_back(row.latest, What::returned, first.entry));
+  }
 }
 
 void Broker::settle(DeliveryId delivery, EntryId cause, EntryId with) {

@@ -64,6 +64,8 @@ class Broker {
   EntryId take_back(DeliveryId delivery, What how, EntryId cause);
   // Back into its queue, or away after the last try.
   void give_back(MessageId message, EntryId cause, bool by_handler = false);
+  // With `redelivers_group`, requeues the delivered messages that follow a requeued one in its group.
+  void give_back_followers(MessageId message);
   void let_go_of(MessageId message, MessageState state, EntryId cause);
   // The opposite: its latest delivery had been settled, and is not any more.
   void hold_again(MessageId message, EntryId cause);

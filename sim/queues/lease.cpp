@@ -92,6 +92,7 @@ void end_lease(Broker& broker, DeliveryId delivery) {
       broker.simulation().note_of(What::lease_ended, broker.id(), static_cast<std::uint32_t>(delivery),
                                   message.entry, std::uint8_t{row.is_delayed}, broker.progress_of(delivery));
   broker.give_back(row.message, message.entry);
+  broker.give_back_followers(row.message);
 }
 
 void check_first_lease(Broker& broker) {

@@ -50,6 +50,7 @@ struct QueueProduct {
   std::span<const Duration> retry_schedule{};
   std::optional<std::int64_t> unsettled_limit{};
   ClientDefaults client{};
+  bool redelivers_group = false;
 };
 
 // Stripe and Shopify publish only how long they retry. These pauses add up to 3 days and to 4 hours.
@@ -149,7 +150,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .names_messages = true,
      .promises_order = false,
      .limit_needs_dead_letters = true,
-     .max_renewal = 1h},
+     .max_renewal = 1h,
+     .redelivers_group = true},
     {.facts = {"jetstream",
                "NATS JetStream. `lease` is `AckWait`, `tries` is `MaxDeliver`, and `unsettled_limit` is "
                "`MaxAckPending`. Late acknowledgments count. Set `pushes` to false for a client that calls "
@@ -342,6 +344,7 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.names_messages = product.names_messages;
   params.sweep_limit = product.sweep_limit;
   params.overshoot = product.overshoot;
+  params.redelivers_group = product.redelivers_group;
   params.unsettled_limit = product.unsettled_limit;
   params.ack_timeout_cancels = product.ack_timeout_cancels;
   params.checks_tries_at_read = product.checks_tries_at_read;

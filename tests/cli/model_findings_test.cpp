@@ -57,4 +57,17 @@ TEST_CASE("a note says which key the Powertools preset assumes") {
   CHECK(run_board(model("powertools-key")).count("duplicates") == 0);
 }
 
+TEST_CASE("Pub/Sub redelivers the later messages of an ordering key, even acknowledged ones") {
+  const std::string name = "pubsub-key";
+  CHECK(run_board(model(name)).sent() == "p1 p2 p3 p1* p2* p3*");
+  CHECK(run_board(model(name, R"("q": {"redelivers_group": false})")).count("deliveries") == 4);
+  CHECK(run_board(model(name, "", R"([{"kind": "fail", "part": "w", "step": "effect", "job": 2}])")).sent() ==
+        "p1 p2 p3 p2* p3*");
+  const std::string two_keys = model(name, R"("shop": {"entities": null}, "q": {"message_groups": 2},
+                                              "w": {"handler": ["effect", "ack"]})");
+  const std::string adding = patched(two_keys, R"({"goals": {"stale": null, "duplicates": "none"}})");
+  CHECK(run_board(adding).order(What::applied_again) == "p1* p3*");
+  CHECK(says(answer_to("explain", adding).out, "with all later messages of its group"));
+}
+
 }  // namespace ackboard::testing::model_findings_test
