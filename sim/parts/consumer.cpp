@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/parts/attempt.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/parts/subscription.hpp"
 
 namespace ackboard {
@@ -239,13 +240,18 @@ void Consumer::drop_buffer(EntryId cause) {
   state_.first_buffered = kNone;
 }
 
-// An attempt that has sent its own acknowledgment ends with the connection that carried it.
+// An attempt that has sent its own acknowledgment ends with the connection that carried it. With a real
+// product, a handler that has steps after its `ack` still runs them.
 void Consumer::drop_all_but_running(EntryId cause) {
   drop_buffer(cause);
   if (params_.auto_ack) return;
   for (std::uint32_t at = part_.first_worker; at < part_.first_worker + part_.workers; ++at) {
     const AttemptRow& row = row_at(at);
     if (!row.is_active() || row.batch != kNone || !row.acknowledged) continue;
+    const auto is_ack = [](const BoardStep& step) { return step.role == StepRole::acknowledges; };
+    const auto last = part_.steps.end() - 1, ack = std::find_if(part_.steps.begin(), last, is_ack);
+    const bool has_work = ack != last && row.step >= ack - part_.steps.begin();
+    if (has_work && simulation_.params<BrokerParams>(link_.server).product) continue;
     Attempt(*this, at).stop(cause);
     free_worker(at);
   }

@@ -236,7 +236,8 @@ void add_connection_params(std::vector<ParamSpec>& all) {
        .standard = static_cast<std::int64_t>(OnConnectionLoss::finish_running),
        .meaning = "What happens when the broker connection drops. stop: abandon all deliveries. finish: keep "
                   "handling all of them, but their acknowledgments are lost. finish_running: drop the "
-                  "buffered ones, and finish running handlers that have not acknowledged yet.",
+                  "buffered ones, and finish running handlers. If the broker has no `product`, a handler "
+                  "that has acknowledged stops.",
        .source = "a client cannot interrupt a synchronous handler; measured on RabbitMQ 3.10.8",
        .choices = kOnConnectionLoss,
        .in_vain = of_handler<connects_by_itself>}));

@@ -70,4 +70,11 @@ TEST_CASE("Pub/Sub redelivers the later messages of an ordering key, even acknow
   CHECK(says(answer_to("explain", adding).out, "with all later messages of its group"));
 }
 
+TEST_CASE("a lost connection does not stop the work that follows an acknowledgment") {
+  const std::string name = "work-after-ack-stops";
+  CHECK(answer_to("run", model(name)).status == 0);
+  CHECK(run_board(model(name, "", "[" + lose_acknowledgment(1) + "]")).count("duplicates") == 1);
+  CHECK(run_board(model(name, R"("worker": {"on_connection_loss": "stop"})")).count("lost_writes") == 1);
+}
+
 }  // namespace ackboard::testing::model_findings_test
