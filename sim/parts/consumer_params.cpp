@@ -258,7 +258,8 @@ void add_connection_params(std::vector<ParamSpec>& all) {
        .meaning = "What happens when the handler fails. requeue: nack for redelivery. refuse: reject without "
                   "requeue. ack: acknowledge anyway. leave: do not respond, and let the broker time out. "
                   "crash: the process dies.",
-       .source = "RabbitMQ's nack, measured on 3.10.8; celery-redis defaults to ack, redis-streams to leave",
+       .source = "RabbitMQ's nack, measured on 3.10.8; celery-redis defaults to ack, redis-streams to leave, "
+                 "and SQS to leave unless `requeue_after` or `returns_after` is set",
        .choices = kOnFailure,
        .in_vain = of_handler<never>});
   on_failure.set = [](std::any& params, const Value& value) {

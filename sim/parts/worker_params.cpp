@@ -103,6 +103,9 @@ void adapt_consumer(Board& board, PartId id) {
   if (broker.product && !params.max_renewal) params.max_renewal = usual_max_renewal(*broker.product);
   const ClientDefaults client = client_defaults(broker.product);
   if (client.acks_on_crash && !params.acks_on_crash.has_value()) params.acks_on_crash = true;
+  const bool delays_nacks = params.requeue_after > 0s || broker.returns_after > 0s;
+  if (client.leaves_failed && !params.states_on_failure && !delays_nacks)
+    params.on_failure = OnFailure::leave;
   if (!queues.is_sender) return;
   params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request

@@ -109,7 +109,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 12h,
      .names_messages = true,
      .promises_order = false,
-     .limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true,
+     .client = {.leaves_failed = true}},
     {.facts = {"sqs-fifo",
                "Amazon SQS FIFO queue. It deduplicates publishes for 5 min and rejects a delete after the "
                "visibility timeout. Set `message_groups` to model message groups.",
@@ -120,7 +121,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
      .names_messages = true,
-     .limit_needs_dead_letters = true},
+     .limit_needs_dead_letters = true,
+     .client = {.leaves_failed = true}},
     {.facts = {"service-bus",
                "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
                "processor renews locks for 5 min; set `renew_every` to model renewal.",

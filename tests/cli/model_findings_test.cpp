@@ -77,4 +77,17 @@ TEST_CASE("a lost connection does not stop the work that follows an acknowledgme
   CHECK(run_board(model(name, R"("worker": {"on_connection_loss": "stop"})")).count("lost_writes") == 1);
 }
 
+TEST_CASE("a failed SQS message stays hidden for its visibility timeout") {
+  const std::string name = "sqs-inbox-fails-by-default";
+  CHECK(answer_to("search", model(name)).status == 0);
+  const auto seconds = [&name](const std::string& parts) {
+    const std::string fault = R"([{"kind": "fail", "part": "worker", "step": "effect", "job": 1}])";
+    return run_board(model(name, parts, fault)).time("completion_time") / 1s;
+  };
+  CHECK(seconds("") == 30);
+  CHECK(seconds(R"("worker": {"on_failure": "requeue"})") == 0);
+  CHECK(seconds(R"("worker": {"requeue_after": "2 s"})") == 2);
+  CHECK(seconds(R"("queue": {"returns_after": "3 s"})") == 3);
+}
+
 }  // namespace ackboard::testing::model_findings_test

@@ -335,6 +335,7 @@ TEST_CASE("a rate limit or a full service is named as the cause") {
   CHECK(first_told(
             incident("function-times-out-in-its-batch",
                      R"({"board": {"events": {"jobs": 3}, "sqs": {"tries": 1}, "endpoint": {"batch": 1, )"
+                     R"("on_failure": "requeue", )"
                      R"("workers": 3, "handler": [{"step": "call", "requests": 1}, "ack"]}, "workflows": )"
                      R"({"rate_limit": "2/s"}}})")) ==
         "Job 3 was dead-lettered at 0.0025 s after its only receive: workflows answered 429 at 0.0015 s, so "
