@@ -211,8 +211,9 @@ void Chronicle::note_killed_batch(EntryId timeout) {
     const Entry& before = trace_[index(last_of(*member, What::attempt_started)) - 2];
     if (before.what != What::attempt_ended || before.part != member->part) return;
     const EntryId failed = last_of(before, What::failed);
-    const bool ended_its_batch =
-        failed != kNoEntry && !worker.lists_failures && OnFailure{(*this)[failed].detail} != OnFailure::ack;
+    const bool ended_its_batch = failed != kNoEntry &&
+                                 (!worker.lists_failures || worker.rest_of_batch != RestOfBatch::handle) &&
+                                 OnFailure{(*this)[failed].detail} != OnFailure::ack;
     if (ended_its_batch) return;
     member = &before;
   }

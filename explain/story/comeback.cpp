@@ -228,7 +228,8 @@ class Comeback {
       return say_because(draft_, chronicle_, chronicle_.timeout_of(entry.message, entry.delivery));
     } else if (entry.job == kNoJob) {  // it was cut
       draft_.say("its connection was lost {1}", {at_time(root)});
-    } else if (entry.what == What::failed || entry.what == What::threw) {
+    } else if (entry.what == What::failed || entry.what == What::threw ||
+               (root == chronicle_[(*this)[What::discarded]].cause && failure_of_another(root) != kNoEntry)) {
       draft_.say("its batch failed {1}, because {2} failed", {at_time(root), whose});
     } else if (entry.what == What::acknowledgment_lost) {
       draft_.say("its connection was lost {1} with the <ack> of {2}", {at_time(root), whose});

@@ -320,6 +320,13 @@ class LostWrite {
     const std::string consumer =
         is_known ? board.parts[index(board.links[chronicle_[last[What::sent]].detail].client)].name
                  : ackboard::say("its consumer");
+    if (const EntryId end = chronicle_[last[What::discarded]].cause;
+        chronicle_[end].job != kNoJob && last.has(What::received) &&
+        board.params<ConsumerParams>(chronicle_[last[What::received]].part).rest_of_batch ==
+            RestOfBatch::omit &&
+        end < last[What::acknowledged])
+      draft_.clause().say("its batch stopped {1} and reported only {2} as failed",
+                          {at_time(end), job_words(chronicle_[end].job)});
     draft_.clause().say("the client library of {1} <acked it> {2} before it was handled",
                         {consumer, at_time(last[What::acknowledged])});
     if (const EntryId end = chronicle_[last[What::discarded]].cause; chronicle_[end].what == What::crashed)

@@ -269,6 +269,12 @@ void Attempt::end_failed() {
   delivery.in_batch = then == OnFailure::ack ? InBatch::to_acknowledge : InBatch::to_give_back;
   const bool fails_batch = !params_.lists_failures && then != OnFailure::ack;
   if (fails_batch) Subscription(*this).drop_buffered(delivery.next_buffered, row_.entry);
+  if (params_.lists_failures && then != OnFailure::ack && params_.rest_of_batch != RestOfBatch::handle) {
+    Subscription(*this).drop_buffered(delivery.next_buffered, row_.entry);
+    const bool reports = params_.rest_of_batch == RestOfBatch::report;
+    for (std::uint32_t at = delivery.next_buffered; at != kNone; at = delivery_row(at).next_buffered)
+      delivery_row(at).in_batch = reports ? InBatch::to_give_back : InBatch::to_acknowledge;
+  }
   end(fails_batch);
 }
 

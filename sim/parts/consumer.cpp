@@ -189,7 +189,8 @@ void Consumer::go_on_with_batch(std::uint32_t attempt) {
   const AttemptRow& row = row_at(attempt);
   while (row.batch != kNone && !row.is_active()) {
     const std::uint32_t next = delivery_row(row.delivery).next_buffered;
-    if (next == kNone) return end_batch(attempt, false);
+    if (next == kNone || (params_.lists_failures && delivery_row(next).in_batch != InBatch::unhandled))
+      return end_batch(attempt, false);
     Attempt(*this, attempt).start(DeliveryId{next});
   }
 }

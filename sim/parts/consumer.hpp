@@ -30,6 +30,9 @@ enum class OnFailure : std::uint8_t {
   crash,    // the process dies with it
 };
 
+// What a handler with a partial batch response does with the messages after a failed one.
+enum class RestOfBatch : std::uint8_t { handle, report, omit };
+
 // Whose leases a consumer renews.
 enum class Renews : std::uint8_t {
   held,     // of all that it holds, waiting or running
@@ -73,7 +76,9 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::optional<Duration> timeout;
   Survives outlives_crash = Survives::everything;
   bool states_batch = false;
-  std::optional<bool> acks_on_crash;  // not set: the default of its broker's product
+  std::optional<std::int64_t> stated_rest_of_batch;
+  RestOfBatch rest_of_batch = RestOfBatch::handle;  // set by adapt_consumer()
+  std::optional<bool> acks_on_crash;                // not set: the default of its broker's product
 };
 
 // What an acknowledgment event means to the broker.

@@ -10,6 +10,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::array<std::string_view, 3> kOnConnectionLoss{"stop", "finish", "finish_running"};
+constexpr std::array<std::string_view, 3> kRestOfBatch{"handle", "report", "omit"};
 constexpr std::array<std::string_view, 2> kRenews{"held", "running"};
 constexpr std::array<std::string_view, 2> kCommits{"own_offset", "lowest_open"};
 constexpr std::array<std::string_view, 5> kOnFailure{"requeue", "refuse", "ack", "leave", "crash"};
@@ -134,6 +135,12 @@ Sentence takes_one_by_one(const Board& board, std::size_t part) {
   return "does nothing unless \"batch\" is more than 1";
 }
 
+Sentence lists_no_failures(const Board& board, std::size_t part) {
+  if (Sentence why = takes_one_by_one(board, part); !why.empty()) return why;
+  if (board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)}).lists_failures) return {};
+  return "does nothing without \"lists_failures\"";
+}
+
 Sentence spent_by_no_step(const Board& board, std::size_t part) {
   if (board.parts[part].role == Role::called) return {};
   const std::vector<BoardStep>& steps = board.parts[part].steps;
@@ -205,6 +212,16 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
                   "false, one failure redelivers the whole batch.",
        .source = "AWS Lambda: ReportBatchItemFailures is off unless configured",
        .in_vain = of_handler<takes_one_by_one>}));
+  all.push_back(consumer_param<&ConsumerParams::stated_rest_of_batch>(
+      {.name = "rest_of_batch",
+       .type = ParamType::choice,
+       .meaning = "With `lists_failures`, what happens to the messages after a failed one. handle: the batch "
+                  "continues. report: it stops, and reports them as failed. omit: it stops without reporting "
+                  "them, so they are acknowledged.",
+       .source = "the Lambda developer guide prescribes report for FIFO queues",
+       .unset = "report for aws-lambda on sqs-fifo, otherwise handle",
+       .choices = kRestOfBatch,
+       .in_vain = of_handler<lists_no_failures>}));
 }
 
 void add_handler_params(std::vector<ParamSpec>& all, const ConsumerParams& defaults,

@@ -78,6 +78,10 @@ Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_vi
   if (param == "handler" && params.handler.preset == "powertools")
     return "assumes that `event_key_jmespath` selects the business ID; without it, Powertools hashes the "
            "whole SQS record, which changes with each delivery";
+  if (param == "lists_failures" && params.lists_failures && !params.stated_rest_of_batch &&
+      params.rest_of_batch == RestOfBatch::report)
+    return "assumes that the function stops at a failed message and reports the rest too; set "
+           "\"rest_of_batch\" to what your code does";
   if (param != "product" || !params.runtime) return {};
   if (params.timeout > 15min) return "is simulated, but AWS allows a timeout of at most 15 min";
   const auto& broker = board.params<BrokerParams>(link_of(board, part).server);
@@ -106,6 +110,9 @@ void adapt_consumer(Board& board, PartId id) {
   const bool delays_nacks = params.requeue_after > 0s || broker.returns_after > 0s;
   if (client.leaves_failed && !params.states_on_failure && !delays_nacks)
     params.on_failure = OnFailure::leave;
+  if (client.stops_batch && params.runtime) params.rest_of_batch = RestOfBatch::report;
+  if (params.stated_rest_of_batch)
+    params.rest_of_batch = static_cast<RestOfBatch>(*params.stated_rest_of_batch);
   if (!queues.is_sender) return;
   params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request

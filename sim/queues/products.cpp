@@ -122,7 +122,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .longest_lease = 12h,
      .names_messages = true,
      .limit_needs_dead_letters = true,
-     .client = {.leaves_failed = true}},
+     .client = {.stops_batch = true, .leaves_failed = true}},
     {.facts = {"service-bus",
                "Azure Service Bus. `lease` is the lock duration; `tries` is `MaxDeliveryCount`. Its "
                "processor renews locks for 5 min; set `renew_every` to model renewal.",

@@ -26,7 +26,7 @@ constexpr std::string_view kCycleParams =
     "lists_failures handler handling_time unique_record record_kept_for isolation on_connection_loss "
     "resubscribes on_failure requeue_after retry_pause renew_every renews max_renewal ack_every auto_ack "
     "gives_up_after timeout idempotency_keys requires_key keys_kept_for remembers_errors compares_amount "
-    "acks_on_crash ";
+    "acks_on_crash rest_of_batch ";
 
 // Whether anything treats a job differently because of its number, the clock, chance, or other jobs' keys.
 bool tells_jobs_apart(const Board& board, PartId id) {

@@ -90,4 +90,19 @@ TEST_CASE("a failed SQS message stays hidden for its visibility timeout") {
   CHECK(seconds(R"("queue": {"returns_after": "3 s"})") == 3);
 }
 
+TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest") {
+  const Answer partial = answer_to("run", model("fifo-partial"));
+  CHECK(partial.status == 0);
+  CHECK(says(partial.error, "rest_of_batch"));
+  const std::string name = "fifo-batch-goes-on";
+  CHECK(run_board(model(name)).sent() == "p1 p2 p3 p4 p5 p2* p3* p4* p5*");
+  CHECK(run_board(model(name, R"("function": {"rest_of_batch": "omit"})")).count("lost_writes") == 3);
+  const std::string own_table = patched(model(name, R"("db": null, "queue": {"tries": 1})"), R"({"links": [
+      {"from": "app", "to": "queue", "protocol": "sqs"}, {"from": "queue", "to": "function", "protocol": "sqs"}]})");
+  CHECK(says(answer_to("explain", own_table).out, "Job 3 was lost: its batch failed"));
+  const Answer going_on = answer_to("run", model(name, R"("function": {"rest_of_batch": "handle"})"));
+  CHECK(going_on.status == 1);
+  CHECK(says(going_on.out, "stop a batch at its first failure"));
+}
+
 }  // namespace ackboard::testing::model_findings_test

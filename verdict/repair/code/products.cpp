@@ -24,6 +24,7 @@ constexpr ProductSpelling kProductSpellings[] = {
      "event source mapping: FunctionResponseTypes=[ReportBatchItemFailures]\nreturn {\"batchItemFailures\": "
      "[{\"itemIdentifier\": messageId}]}"},
     {"aws-lambda", "on_failure", "on failure: raise the error, or list the message in batchItemFailures"},
+    {"aws-lambda", "rest_of_batch", "on failure: return this and all later messages in batchItemFailures"},
     {"aws-lambda", "timeout", "function configuration: Timeout={2}"},
 
     {"rabbitmq", "ack", "basic.ack"},

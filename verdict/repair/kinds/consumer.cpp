@@ -137,6 +137,12 @@ void propose_for_consumer(Proposals& proposals) {
   if (broker.queue_kind->has_positions) proposals.tune(kWithOffsets);
   if (broker.queue_kind->is_timed() && !broker.queue_kind->is_sender)
     propose_renewal(proposals, params, std::any_cast<const BrokerParams&>(broker.params));
+  if (params.lists_failures && params.rest_of_batch != RestOfBatch::report) {
+    proposals.set("rest_of_batch", "report",
+                  params.rest_of_batch == RestOfBatch::omit ? kAnyHarm : kReordered,
+                  later("stop a batch at its first failure and report the rest as failed too, so that they "
+                        "are redelivered in order."));
+  }
   proposals.tune(kOfEveryConsumer);
   for (const int factor : {2, 8, 64}) {
     if (params.timeout && *params.timeout <= 24h)
