@@ -1,4 +1,6 @@
 // Why a broker gave a message up.
+#include <algorithm>
+
 #include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
 #include "explain/story/draft.hpp"
@@ -29,6 +31,15 @@ std::string in_series(const std::vector<std::string>& items) {
   for (std::size_t at = 1; at < items.size(); ++at)
     text = say(at + 1 == items.size() ? later("{1} and {2}") : later("{1}, {2}"), {text, items[at]});
   return text;
+}
+
+bool was_rolled_back(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
+  const std::span<const EntryId> entries = chronicle.entries_of(track.job);
+  return std::any_of(entries.begin(), entries.end(), [&](EntryId id) {
+    const Entry& entry = chronicle[id];
+    return entry.what == What::effect_done && entry.detail == effect &&
+           track.delivery(entry).has(What::rolled_back);
+  });
 }
 
 }  // namespace
@@ -83,6 +94,14 @@ Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryI
   draft.clause("{1}, though {2}")
       .say(effect < set_aside ? later("it had been {1} {2}") : later("it was still {1} {2}"),
            {done_words(chronicle, effect), at_time(effect)});
+  const std::vector<Effect>& due = chronicle.board().effects_of(track.job);
+  if (due.size() == 2 && track.completed == kNoEntry) {
+    const std::size_t missing = chronicle[effect].detail == 0 ? 1 : 0;
+    draft.extend(was_rolled_back(chronicle, track, missing)
+                     ? later("{1}; its `{2}` was rolled back and is missing")
+                     : later("{1}; its `{2}` is missing"),
+                 {due[missing].name});
+  }
   say_half_done(draft, chronicle, track);
   return draft.finish(StoryKind::dead_lettered, set_aside);
 }

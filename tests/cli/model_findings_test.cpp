@@ -105,4 +105,9 @@ TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest
   CHECK(says(going_on.out, "stop a batch at its first failure"));
 }
 
+TEST_CASE("the explanation of a half-done dead letter names the effect that was rolled back") {
+  CHECK(says(answer_to("explain", model("rollback-not-named")).out,
+             "its `debit` was rolled back and is missing"));
+}
+
 }  // namespace ackboard::testing::model_findings_test
