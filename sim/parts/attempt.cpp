@@ -55,7 +55,7 @@ void Attempt::advance() {
   // With `auto_ack`, a handler that only acknowledges has no steps.
   for (const BoardStep* step = part_.steps.data() + row_.step; step != last; ++step) {
     if (asked_ != 0 && is_hit_before()) return;
-    if (step->link != kNoLink && !row_.throws) return ask();
+    if (step->link != kNoLink && !row_.throws) return begin_request(*step);
     if (step->takes_time) {
       const Duration takes = begin_work(*step);
       if (!row_.is_active()) return;

@@ -49,6 +49,7 @@ class Attempt : ConsumerContext {
   std::uint64_t key_of(const BoardStep& step, std::uint32_t call = kNone);
 
   // Requests (attempt_requests.cpp).
+  void begin_request(const BoardStep& step);
   void ask();
   void ask_itself(std::uint8_t step);
   void ask_again();

@@ -7,6 +7,13 @@
 
 namespace ackboard {
 
+// A store spends a step's time itself. A publish to a broker spends it before its first request.
+[[gnu::noinline]] void Attempt::begin_request(const BoardStep& step) {
+  if (step.role != StepRole::publishes || !step.takes_time || is_store(step.link)) return ask();
+  const Duration takes = begin_work(step);
+  if (row_.is_active()) schedule(takes, Signal::pause_over);
+}
+
 void Attempt::ask() {
   if (!is_in(AttemptPhase::running)) return;
   const BoardStep& step = current_step();

@@ -110,4 +110,8 @@ TEST_CASE("the explanation of a half-done dead letter names the effect that was 
              "its `debit` was rolled back and is missing"));
 }
 
+TEST_CASE("a publish to a broker takes its stated time") {
+  CHECK(run_board(model("publish-ignores-takes")).time("completion_time") / 1s == 5);
+}
+
 }  // namespace ackboard::testing::model_findings_test
