@@ -61,6 +61,24 @@ Sentence doubt_about_step(const Board& board, const Part& part, const BoardStep&
           {store.drafted}};
 }
 
+// Names an option that the reader accepts for this step, but that cannot change a run.
+Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
+  const StepRole role = step.kind->role;
+  if (role == StepRole::calls && step.takes)
+    return "ignores \"takes\" on a `call`; set \"handling_time\" on the called part";
+  if ((step.on_409 || step.on_422) && step.key.value_or(KeyOf::none) == KeyOf::none)
+    return "ignores \"on_409\" and \"on_422\" on a `call` without a \"key\"";
+  if (role == StepRole::acknowledges && step.takes && params.auto_ack)
+    return "ignores \"takes\" on `ack`, because `auto_ack` replaces that step";
+  const auto records_another_key = [&step](const HandlerStep& each) {
+    return each.kind->role == StepRole::records && each.key.value_or(KeyOf::business_id) != step.key;
+  };
+  const std::vector<HandlerStep>& steps = params.handler.steps;
+  if (role == StepRole::saves && step.key && std::any_of(steps.begin(), steps.end(), records_another_key))
+    return "ignores \"key\" on `save_result`, which uses the key of `record`";
+  return {};
+}
+
 Sentence pointless_handler(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
   const bool settles = params.auto_ack || has_step(board, part, StepRole::acknowledges);
@@ -85,7 +103,11 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
   for (const BoardStep& step : board.parts[part].steps) {
     if (Sentence doubt = doubt_about_step(board, board.parts[part], step); !doubt.empty()) return doubt;
   }
-  return shares_no_record(board, part);
+  if (Sentence why = shares_no_record(board, part); !why.empty()) return why;
+  for (const HandlerStep& step : params.handler.steps) {
+    if (Sentence why = ignored_option(params, step); !why.empty()) return why;
+  }
+  return {};
 }
 
 Sentence calls_nobody(const Board& board, std::size_t part) {
