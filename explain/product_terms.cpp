@@ -80,6 +80,12 @@ constexpr std::array kProductTerms{
                  .acked_it = later("sent XACK for it"),
                  .lease = "min-idle-time",
                  .renewal = "XCLAIM"},
+    ProductTerms{.family = "bullmq",
+                 .acked_it = later("completed it"),
+                 .was_acked = later("it was completed"),
+                 .lease = later("job lock"),
+                 .rejected_it = later("marked it as failed"),
+                 .renewal = later("a lock renewal")},
     // The last row is for every webhook sender.
     ProductTerms{.family = "webhook", .ack = later("2xx response"), .attempt = later("attempt")},
 };

@@ -360,7 +360,7 @@ void add_renewal_params(std::vector<ParamSpec>& all) {
        .most = kLongestDuration,
        .meaning = "Lease broker: the interval at which the consumer renews its leases (SQS "
                   "ChangeMessageVisibility). Each renewal starts a full lease.",
-       .unset = "never",
+       .unset = "half the lease for bullmq, otherwise never",
        .in_vain = of_handler<needs_no_renewal>}));
   all.push_back(consumer_param<&ConsumerParams::renews>(
       {.name = "renews",

@@ -113,6 +113,7 @@ void adapt_consumer(Board& board, PartId id) {
   if (client.stops_batch && params.runtime) params.rest_of_batch = RestOfBatch::report;
   if (params.stated_rest_of_batch)
     params.rest_of_batch = static_cast<RestOfBatch>(*params.stated_rest_of_batch);
+  if (client.renews && !params.renew_every) params.renew_every = broker.lease / 2;
   if (!queues.is_sender) return;
   params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request

@@ -260,6 +260,20 @@ constexpr QueueProduct kQueueProducts[] = {
      .promises_order = false,
      .response_timeout = 3s,
      .retry_schedule = kSlackRetries},
+    {.facts =
+         {"bullmq",
+          "BullMQ on Redis. `lease` is `lockDuration`, which workers renew. `tries` is `maxStalledCount` + "
+          "1, and the dead-letter queue is the failed set. A job that throws is not retried; for `attempts`, "
+          "set `tries` and the worker's `on_failure`. The model counts stalls and failures together, and "
+          "does not wait for `stalledInterval`. Without `appendonly`, jobs are kept only in memory.",
+          "BullMQ 6.2 source, worker.ts and job.ts; not measured"},
+     .kind = "lease",
+     .tries = 2,
+     .dead_letter_queue = true,
+     .outlives_crash = OutlivesCrash::nothing,
+     .lacks = "length_limit time_to_live",
+     .on_failure = OnFailure::refuse,
+     .client = {.renews = true}},
 };
 
 constexpr auto kFacts = [] {

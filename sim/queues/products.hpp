@@ -32,6 +32,7 @@ std::optional<OnFailure> usual_on_failure(std::int64_t product);
 // Further defaults of a product's usual client library.
 struct ClientDefaults {
   bool acks_on_crash = false;
+  bool renews = false;         // at half of the lease
   bool stops_batch = false;    // a Lambda function stops at the first failed message
   bool leaves_failed = false;  // unless the board states a delay for its nacks
 };

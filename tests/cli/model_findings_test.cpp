@@ -114,4 +114,20 @@ TEST_CASE("a publish to a broker takes its stated time") {
   CHECK(run_board(model("publish-ignores-takes")).time("completion_time") / 1s == 5);
 }
 
+TEST_CASE("BullMQ renews its lock, retries a stalled job once, and does not retry a failed one") {
+  const auto run = [](const std::string& faults) {
+    return run_board(model("celery-crash", R"("q": {"product": "bullmq"},
+        "w": {"on_failure": null, "replicas": 2, "handling_time": "5 min"})",
+                           faults));
+  };
+  CHECK(run("[]").count("deliveries") == 1);
+  const Run stalled =
+      run(R"([{"kind": "crash", "part": "w", "before": "effect", "job": 1, "delivery": "any"}])");
+  CHECK(stalled.count("deliveries") == 2);
+  CHECK(stalled.count("dead_lettered") == 1);
+  const Run failed = run(R"([{"kind": "fail", "part": "w", "step": "effect", "job": 1, "delivery": "any"}])");
+  CHECK(failed.count("deliveries") == 1);
+  CHECK(failed.count("dead_lettered") == 1);
+}
+
 }  // namespace ackboard::testing::model_findings_test

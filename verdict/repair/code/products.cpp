@@ -135,6 +135,12 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"celery", "on_failure", "on failure: raise Reject(requeue=True)"},
     {"celery", "outlives_crash", "redis.conf: appendonly yes"},
 
+    {"bullmq", "ack", "return from the processor"},
+    {"bullmq", "lease", "worker option: lockDuration: {3}"},
+    {"bullmq", "on_failure", "job option: attempts: <more than 1>"},
+    {"bullmq", "outlives_crash", "redis.conf: appendonly yes"},
+    {"bullmq", "tries", "job option: attempts: {1}\nworker option: maxStalledCount: {4}"},
+
     {"redis-streams", "ack", "XACK <stream> <group> <id>"},
     {"redis-streams", "auto_ack", "XREADGROUP without NOACK"},
     {"redis-streams", "lease", "XAUTOCLAIM <stream> <group> <consumer> {3} 0"},
