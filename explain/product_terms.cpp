@@ -86,6 +86,9 @@ constexpr std::array kProductTerms{
                  .lease = later("job lock"),
                  .rejected_it = later("marked it as failed"),
                  .renewal = later("a lock renewal")},
+    ProductTerms{.family = "sidekiq",
+                 .was_acked = later("it was removed from Redis"),
+                 .dead_letters = later("dead set")},
     // The last row is for every webhook sender.
     ProductTerms{.family = "webhook", .ack = later("2xx response"), .attempt = later("attempt")},
 };

@@ -8,6 +8,7 @@
 #include "explain/story/trouble.hpp"
 #include "explain/story/webhook.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 
 namespace ackboard {
@@ -158,7 +159,10 @@ class Comeback {
     } else {
       draft_.say("another attempt failed and requeued it");
     }
-    draft_.extend("{1}, and `returns_after` hid it {2}", {until_time(delivery_.given_back())});
+    const auto& broker = chronicle_.board().params<BrokerParams>(chronicle_[delivery_.given_back()].part);
+    draft_.extend(broker.returns_after > 0s ? later("{1}, and `returns_after` hid it {2}")
+                                            : later("{1}, and its retry waited {2}"),
+                  {until_time(delivery_.given_back())});
   }
 
   void say_failure() {

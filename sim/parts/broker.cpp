@@ -70,7 +70,7 @@ void leave_out(const QueueKind& kind, BrokerParams& params) {
   if (kind.is_timed()) return;
   params.checks_tries_at_read = false;
   params.returns_after = usual.returns_after;
-  params.pushes = false;
+  params.pushes = params.deletes_at_read = false;
 }
 
 void lay_out_broker(Board& board, PartId id) {

@@ -106,6 +106,7 @@ struct BrokerParams : Machine {
   std::optional<Duration> redrive_every;  // not set: dead letters stay
   bool states_tries = false;
   bool redelivers_group = false;
+  bool deletes_at_read = false;
 };
 
 struct BrokerState {

@@ -30,6 +30,12 @@ Sentence needs_leases(const Board& board, std::size_t part) {
   return {std::string(board.parts[part].queue_kind->no_lease), {}};
 }
 
+Sentence needs_running_leases(const Board& board, std::size_t part) {
+  if (!board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)}).deletes_at_read)
+    return needs_leases(board, part);
+  return "does nothing: the broker deletes a message when it is read (`deletes_at_read`)";
+}
+
 Sentence needs_positions(const Board& board, std::size_t part) {
   const QueueKind& kind = *board.parts[part].queue_kind;
   if (kind.has_positions) return {};
@@ -205,6 +211,15 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
                   "`prefetch` allows.",
        .source = "true for Pub/Sub ordering keys; not measured",
        .in_vain = needs_leases_and_groups}));
+  all.push_back(param<BrokerParams, &BrokerParams::deletes_at_read>(
+      {.name = "deletes_at_read",
+       .type = ParamType::boolean,
+       .standard = false,
+       .meaning = "Lease broker: if true, a read deletes the message, so a crash loses it. A handler that "
+                  "fails puts it back. The retry waits for `returns_after`, or else for its pause in "
+                  "`retry_schedule`, whose last value repeats.",
+       .source = "true for Sidekiq, which reads with BRPOP",
+       .in_vain = needs_leases}));
 }
 
 // What a queue does with messages of its own accord.
@@ -348,7 +363,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .meaning = "Lease broker: redelivers a client's messages as soon as it disconnects, without waiting "
                   "for their leases.",
        .source = "measured: true for beanstalkd 1.12; false for JetStream, Redis and an SQS emulator",
-       .in_vain = needs_leases}));
+       .in_vain = needs_running_leases}));
   all.push_back(param<BrokerParams, &BrokerParams::outlives_crash>(
       {.name = "outlives_crash",
        .type = ParamType::choice,
@@ -488,7 +503,7 @@ std::span<const ParamSpec> broker_params() {
              .meaning = "Lease broker: how long a delivered message stays hidden from consumers (visibility "
                         "timeout, ack deadline, lock duration).",
              .source = "SQS visibility timeout; JetStream AckWait",
-             .in_vain = needs_leases}),
+             .in_vain = needs_running_leases}),
         param<BrokerParams, &BrokerParams::backoff>(
             {.name = "backoff",
              .type = ParamType::durations,
@@ -497,7 +512,7 @@ std::span<const ParamSpec> broker_params() {
              .meaning = "Lease broker: the lease of the first delivery, the second, and so on (JetStream "
                         "BackOff). The last value repeats.",
              .unset = "all have the same lease",
-             .in_vain = needs_leases}),
+             .in_vain = needs_running_leases}),
         param<BrokerParams, &BrokerParams::returns_after>(
             {.name = "returns_after",
              .type = ParamType::duration,
@@ -528,7 +543,7 @@ std::span<const ParamSpec> broker_params() {
                  "refused: SQS FIFO, Service Bus; accepted_if_latest: SQS standard; accepted: JetStream; "
                  "accepted_if_out: Celery on Redis",
              .choices = kLateAcks,
-             .in_vain = needs_leases}),
+             .in_vain = needs_running_leases}),
         param<BrokerParams, &BrokerParams::ack_covers_earlier>(
             {.name = "ack_covers_earlier",
              .type = ParamType::boolean,

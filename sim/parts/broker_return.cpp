@@ -29,7 +29,12 @@ void Broker::on_acknowledgment(const Event& event) {
     const BrokerSide side = delivery_row(meant).broker_side;
     const bool is_behind = kind_.has_positions && side == BrokerSide::settled;
     if (is_behind && kind == AcknowledgmentAux::refuses) hold_again(row.message, event.cause);
-    if (side == BrokerSide::unsettled || is_behind) on_negative_acknowledgment(meant, kind, event.cause);
+    const MessageRow& message = message_row(row.message);
+    const bool is_put_back =
+        params_.deletes_at_read && message.state == MessageState::settled && message.latest == meant;
+    if (is_put_back) hold_again(row.message, note(What::reopened, row.message, row.number, event.cause));
+    if (side == BrokerSide::unsettled || is_behind || is_put_back)
+      on_negative_acknowledgment(meant, kind, event.cause);
   } else if (settles) {
     kind_.on_acknowledgment(*this, delivery, event.cause);
   }
@@ -86,7 +91,9 @@ void Broker::on_negative_acknowledgment(DeliveryId delivery, AcknowledgmentAux k
   if (kind_.on_given_back != nullptr) return kind_.on_given_back(*this, delivery, cause);
   MessageRow& message = message_row(delivery_row(delivery).message);
   if (!params_.counts_given_back) ++message.spared;
-  if (params_.returns_after > Duration::zero()) return kind_.on_delayed(*this, delivery);
+  const bool is_scheduled =
+      params_.deletes_at_read && !params_.retry_schedule.empty() && !is_out_of_tries(message);
+  if (params_.returns_after > Duration::zero() || is_scheduled) return kind_.on_delayed(*this, delivery);
   give_back(delivery_row(delivery).message, take_back(delivery, What::returned, cause), true);
   give_back_followers(delivery_row(delivery).message);
 }

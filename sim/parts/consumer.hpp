@@ -76,6 +76,8 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
   std::optional<Duration> timeout;
   Survives outlives_crash = Survives::everything;
   bool states_batch = false;
+  bool states_workers = false;
+  bool puts_back = false;  // its broker has `deletes_at_read`
   std::optional<std::int64_t> stated_rest_of_batch;
   RestOfBatch rest_of_batch = RestOfBatch::handle;  // set by adapt_consumer()
   std::optional<bool> acks_on_crash;                // not set: the default of its broker's product

@@ -119,7 +119,13 @@ Sentence commits_no_position(const Board& board, std::size_t part) {
   return "does nothing: it needs a broker with \"redelivery\": \"offset\"";
 }
 
+Sentence is_deleted_at_read(const Board& board, std::size_t part) {
+  if (!board.params<BrokerParams>(link_of(board, part).server).deletes_at_read) return {};
+  return "does nothing: the broker deletes a message when it is read (`deletes_at_read`)";
+}
+
 Sentence needs_no_renewal(const Board& board, std::size_t part) {
+  if (Sentence why = is_deleted_at_read(board, part); !why.empty()) return why;
   const QueueKind& queues = *board.parts[index(link_of(board, part).server)].queue_kind;
   return queues.is_timed() ? "" : "does nothing: it needs a broker with \"redelivery\": \"lease\"";
 }
@@ -201,6 +207,10 @@ void add_capacity_params(std::vector<ParamSpec>& all) {
        .source = "the simplest consumer",
        .makes_bigger = true,
        .in_vain = of_handler<more_than_prefetch>}));
+  all.back().set = [](std::any& params, const Value& value) {
+    set_param<ConsumerParams, &ConsumerParams::workers>(params, value);
+    std::any_cast<ConsumerParams&>(params).states_workers = true;
+  };
   all.push_back(consumer_param<&ConsumerParams::prefetch>(
       {.name = "prefetch",
        .type = ParamType::count,
@@ -421,7 +431,7 @@ void add_group_params(std::vector<ParamSpec>& all) {
                   "were not handled yet.",
        .source = "RabbitMQ autoAck is off; true matches librdkafka's default enable.auto.offset.store, but "
                  "not Kafka's Java client",
-       .in_vain = of_handler<never>}));
+       .in_vain = of_handler<is_deleted_at_read>}));
   all.push_back(consumer_param<&ConsumerParams::gives_up_after>(
       {.name = "gives_up_after",
        .type = ParamType::count,

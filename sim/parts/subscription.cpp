@@ -59,7 +59,7 @@ void Subscription::settle_batch(AttemptRow& row, bool has_failed) {
 }
 
 void Subscription::settle_failed(AttemptRow& row, OnFailure then) {
-  if (row.acknowledged) return;
+  if (row.acknowledged && (!params_.puts_back || then == OnFailure::ack)) return;
   if (then == OnFailure::ack) return acknowledge(row, true);
   if (then == OnFailure::requeue) give_back(row, AcknowledgmentAux::gives_back);
   if (then == OnFailure::refuse) give_back(row, AcknowledgmentAux::refuses);
@@ -74,7 +74,7 @@ void Subscription::flush_if_idle() {
 bool Subscription::can_settle(std::uint32_t delivery) {
   const LinkRow& link = connection();
   if (!link.client_up) return false;
-  return delivery_row(delivery).session == link.client_session || link_.has_positions ||
+  return delivery_row(delivery).session == link.client_session || link_.has_positions || params_.puts_back ||
          (link_.protocol->needs_lease && params_.on_connection_loss == OnConnectionLoss::finish_running);
 }
 

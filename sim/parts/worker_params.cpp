@@ -114,6 +114,8 @@ void adapt_consumer(Board& board, PartId id) {
   if (params.stated_rest_of_batch)
     params.rest_of_batch = static_cast<RestOfBatch>(*params.stated_rest_of_batch);
   if (client.renews && !params.renew_every) params.renew_every = broker.lease / 2;
+  if (!params.states_workers) params.workers = std::max(params.workers, client.workers);
+  if (broker.deletes_at_read && queues.is_timed()) params.auto_ack = params.puts_back = true;
   if (!queues.is_sender) return;
   params.renew_every.reset();
   // An endpoint has no session with its sender. It is reachable as soon as it runs, and it finishes a request

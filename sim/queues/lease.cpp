@@ -68,7 +68,10 @@ void renew_lease(Broker& broker, DeliveryId delivery, EntryId cause) {
 void hide(Broker& broker, DeliveryId delivery) {
   broker.delivery_row(delivery).is_delayed = true;
   begin_anew(broker, delivery);
-  begin_lease(broker, delivery, broker.params().returns_after);
+  const Duration fixed = broker.params().returns_after;
+  const SharedList<Duration>& pauses = broker.params().retry_schedule;
+  const std::size_t number = broker.delivery_row(delivery).number;
+  begin_lease(broker, delivery, fixed > 0s ? fixed : pauses[std::min(number, pauses.size()) - 1]);
 }
 
 // Once a sweep has reached its limit, the other expired leases wait for the next one.

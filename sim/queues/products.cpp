@@ -51,12 +51,22 @@ struct QueueProduct {
   std::optional<std::int64_t> unsettled_limit{};
   ClientDefaults client{};
   bool redelivers_group = false;
+  bool deletes_at_read = false;
 };
 
 // Stripe and Shopify publish only how long they retry. These pauses add up to 3 days and to 4 hours.
 constexpr Duration kStripeRetries[] = {1min, 4min, 10min, 15min, 30min, 1h, 2h, 4h, 8h, 12h, 20h, 24h};
 constexpr Duration kShopifyRetries[] = {1min, 2min, 4min, 8min, 15min, 30min, 1h, 2h};
 constexpr Duration kSlackRetries[] = {0s, 1min, 5min};
+// Sidekiq adds a random jitter to each of these pauses.
+constexpr auto kSidekiqRetries = [] {
+  std::array<Duration, 25> pauses{};
+  for (int count = 0; Duration & pause : pauses) {
+    pause = count * count * count * count * 1s + 15s;
+    ++count;
+  }
+  return pauses;
+}();
 constexpr std::string_view kNotAtSenders =
     "drops_repeats_for length_limit unsettled_limit message_groups time_to_live";
 
@@ -274,6 +284,21 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "length_limit time_to_live",
      .on_failure = OnFailure::refuse,
      .client = {.renews = true}},
+    {.facts = {"sidekiq",
+               "Open-source Sidekiq, with 5 threads per process. A crash loses the running jobs. A job that "
+               "raises is retried 25 times in about 20 days; `tries` is `retry` + 1, and the dead-letter "
+               "queue is the dead set. Without `appendonly`, jobs are kept only in memory. The requeue at a "
+               "graceful shutdown and Sidekiq Pro's `super_fetch` are not modeled.",
+               "Sidekiq 8.1 source, fetch.rb and job_retry.rb; not measured"},
+     .kind = "lease",
+     .tries = 26,
+     .dead_letter_queue = true,
+     .outlives_crash = OutlivesCrash::nothing,
+     .lacks = "length_limit unsettled_limit message_groups",
+     .promises_order = false,
+     .retry_schedule = kSidekiqRetries,
+     .client = {.workers = 5},
+     .deletes_at_read = true},
 };
 
 constexpr auto kFacts = [] {
@@ -360,6 +385,7 @@ void set_queue_product(std::any& broker_params, const Value& value) {
   params.names_messages = product.names_messages;
   params.sweep_limit = product.sweep_limit;
   params.overshoot = product.overshoot;
+  params.deletes_at_read = product.deletes_at_read;
   params.redelivers_group = product.redelivers_group;
   params.unsettled_limit = product.unsettled_limit;
   params.ack_timeout_cancels = product.ack_timeout_cancels;

@@ -31,6 +31,7 @@ std::optional<OnFailure> usual_on_failure(std::int64_t product);
 
 // Further defaults of a product's usual client library.
 struct ClientDefaults {
+  std::int64_t workers = 1;
   bool acks_on_crash = false;
   bool renews = false;         // at half of the lease
   bool stops_batch = false;    // a Lambda function stops at the first failed message

@@ -97,6 +97,11 @@ Sentence needs_a_sender(const Board& board, std::size_t part) {
   return board.parts[part].queue_kind->is_sender ? "" : "does nothing: it needs \"redelivery\": \"webhook\"";
 }
 
+Sentence schedules_no_retry(const Board& board, std::size_t part) {
+  const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
+  return params.deletes_at_read && params.returns_after == 0s ? Sentence{} : needs_a_sender(board, part);
+}
+
 void add_webhook_params(std::vector<ParamSpec>& all) {
   all.push_back(param<BrokerParams, &BrokerParams::response_timeout>(
       {.name = "response_timeout",
@@ -116,7 +121,7 @@ void add_webhook_params(std::vector<ParamSpec>& all) {
        .meaning = "Webhook sender: the pause before each retry, counted from the failed attempt. After the "
                   "last retry, the event is dead-lettered or lost.",
        .source = "GitHub does not retry",
-       .in_vain = needs_a_sender}));
+       .in_vain = schedules_no_retry}));
 }
 
 void check_endpoint(const Board& board, const Link& link, std::vector<PartKind::Complaint>& complaints) {

@@ -130,4 +130,19 @@ TEST_CASE("BullMQ renews its lock, retries a stalled job once, and does not retr
   CHECK(failed.count("dead_lettered") == 1);
 }
 
+TEST_CASE("Sidekiq loses a job in a crash, and retries a failed one for 20 days") {
+  const auto run = [](const std::string& faults, const std::string& parts = "") {
+    return run_board(model("celery-crash", R"("q": {"product": "sidekiq"})" + parts, faults));
+  };
+  CHECK(run("").count("lost_writes") == 1);
+  const Run slow = run("[]", R"(, "shop": {"jobs": 10}, "w": {"handling_time": "1 h"})");
+  CHECK(slow.count("deliveries") == 10);
+  CHECK(slow.time("completion_time") / 1h == 2);
+  CHECK(run(R"([{"kind": "fail", "part": "w", "step": "effect", "job": 1}])").time("completion_time") / 1s ==
+        15);
+  const Run poison = run(R"([{"kind": "fail", "part": "w", "step": "effect", "job": 1, "delivery": "any"}])");
+  CHECK(poison.count("deliveries") == 26);
+  CHECK(poison.moments(What::dead_lettered).at(0) / 24h == 20);
+}
+
 }  // namespace ackboard::testing::model_findings_test

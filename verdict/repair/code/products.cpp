@@ -141,6 +141,10 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"bullmq", "outlives_crash", "redis.conf: appendonly yes"},
     {"bullmq", "tries", "job option: attempts: {1}\nworker option: maxStalledCount: {4}"},
 
+    {"sidekiq", "ack", "return from perform"},
+    {"sidekiq", "outlives_crash", "redis.conf: appendonly yes"},
+    {"sidekiq", "tries", "sidekiq_options retry: {4}"},
+
     {"redis-streams", "ack", "XACK <stream> <group> <id>"},
     {"redis-streams", "auto_ack", "XREADGROUP without NOACK"},
     {"redis-streams", "lease", "XAUTOCLAIM <stream> <group> <consumer> {3} 0"},
