@@ -99,7 +99,7 @@ ReadySet* Broker::first_of_groups(QueueId id, const Groups* open) {
   return oldest;
 }
 
-void Broker::dispatch() {
+[[gnu::noinline]] void Broker::dispatch() {
   if (!is_up() || state_.dispatch_pending) return;
   for (const QueueId queue : part_.queues) {
     dispatch(queue);
@@ -164,7 +164,7 @@ void Broker::send_batch(LinkId link, QueueId queue) {
 }
 
 // Consumers are served in turn.
-LinkId Broker::next_consumer_with_room(QueueId queue) {
+[[gnu::flatten]] LinkId Broker::next_consumer_with_room(QueueId queue) {
   const std::vector<LinkId>& consumers = simulation_.board().queues[index(queue)].consumers;
   if (consumers.size() == 1) return has_room(consumers.front()) ? consumers.front() : kNoLink;
   std::uint32_t& next = simulation_.state().next_consumer[index(queue)];
