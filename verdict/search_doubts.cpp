@@ -103,7 +103,7 @@ void doubt_cut_off_pauses(const Variant& variant, const SearchOptions& options, 
            std::any_of(found.faults.begin(), found.faults.end(), is_pause) &&
            judge_schedule(endless, variant.goals, options, found.faults) == 0;
   };
-  if (!std::all_of(result.breaks.begin(), result.breaks.end(), is_cut_off)) return;
+  if (!std::all_of(result.breaks.begin(), result.breaks.end(), is_cut_off) || options.is_stopped()) return;
   result.breaks.clear();
   doubts.push_back("\"until\" ends a run before it has recovered from the default pause of " +
                    exact_text(options.assumed(variant.board).pause.value_or(0s)) +

@@ -177,7 +177,7 @@ class StagedSearch {
     SearchOptions singles = with_faults_up_to(1, options_);
     singles.timings = Timings::none;
     SearchResult result = judge(file(), with_faults_up_to(0, options_));
-    if (passes() && one.variant != nullptr && !options_.needs_every_goal) judge(one, singles);
+    if (passes() && one.variant != nullptr) judge(one, singles);
     if (passes()) judged_.result = std::move(result);
     judged_.coverage.stopped_early = !judged_.result.breaks.empty();
     if (!judged_.coverage.stopped_early) judged_.doubts.push_back(std::move(*doubt));
@@ -301,12 +301,7 @@ class StagedSearch {
                                   (options_.times_pairs_briefly ? 1 : 3) * kFaultsOfOneService);
     time_pairs(one, kEventsOfOneJob / kFaultsOfOneService * faults / kFaultsOfOneService * faults /
                         kFaultsOfOneService * faults);
-    if (passes() && file_.board.jobs > 2) {
-      add_timed_pairs(file(),
-                      [this](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
-                        return search_back_to_back(board, goals, with, coverage_.has_pairs_at_last_job);
-                      });
-    }
+    if (passes() && file_.board.jobs > 2) add_timed_pairs(file(), search_back_to_back);
     const std::optional<Scope> scope = passes() ? scope_of_two_jobs(file_) : std::nullopt;
     const Stage two = scope ? small(*scope) : Stage{};
     if (two.variant == nullptr) return;

@@ -8,11 +8,13 @@
 #include "io/document/node_edit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/report.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/enough_jobs.hpp"
 #include "verdict/repair/raised_limits.hpp"
 #include "verdict/search/chosen_jobs.hpp"
+#include "verdict/search/disruptions.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -56,6 +58,21 @@ bool is_newly_rejected(const Variant& before, const Variant& after) {
 bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
   const auto rank = [](const MeasureKind* measure) { return measure != nullptr && counts_harm(*measure); };
   return rank(one) && !rank(other);
+}
+
+SearchResult search_at_busiest_job(const Board& board, const std::vector<Goal>& goals,
+                                   const SearchOptions& options) {
+  SearchResult result = search_at_jobs(board, goals, options, {busiest_job(board, options)});
+  const auto can_overflow = [](const Part& part) {
+    const auto* broker = std::any_cast<BrokerParams>(&part.params);
+    return broker != nullptr && broker->length_limit;
+  };
+  if (options.most_faults < 2 || std::none_of(board.parts.begin(), board.parts.end(), can_overflow))
+    return result;
+  const SearchResult pairs = search_back_to_back(board, goals, options);
+  for (const Break& found : pairs.breaks) result.add(found);
+  result.exhausted = result.exhausted && pairs.exhausted;
+  return result;
 }
 
 bool is_on_outcomes(const MeasureKind& measure) { return counts_harm(measure) || measure.name == "applied"; }
@@ -393,8 +410,7 @@ Screening Screener::confirm(const TriedDesign& design) {
     const std::vector<Goal> goals = goals_of_pass(file);
     const auto [entry, is_new] =
         options_.searches->try_emplace("busiest job of " + document_text(file.document));
-    if (is_new)
-      entry->second = {search_at_jobs(file.board, goals, options, {busiest_job(file.board, options)})};
+    if (is_new) entry->second = {search_at_busiest_job(file.board, goals, options)};
     traffic = learn(file, goals, entry->second, {});
     if (!traffic.passes) return traffic;
   }
@@ -452,7 +468,8 @@ std::string Screener::reliance_of(const TriedDesign& design, const std::vector<R
   work_ += (result.schedules() + result.timings.all()) * run_length_of(variant) / 2;
   for (const Break& found : result.breaks) {
     // A job is also unapplied if the limit on events has cut its run short.
-    if ((judge_schedule(variant.board, goals, options, found.faults) & kUnsettled) == 0)
+    if (found.bit != kUnsettled &&
+        (judge_schedule(variant.board, goals, options, found.faults) & kUnsettled) == 0)
       return sentence(*goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure);
   }
   return {};

@@ -51,7 +51,7 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOpt
     SearchOptions whole = options;
     whole.most_faults = 2;
     whole.tries_all_jobs = whole.needs_every_goal = false;
-    if (conclusion_of(judge_search(found->repair.design.searched, whole)) == Conclusion::fail)
+    if (conclusion_of(judge_search(found->repair.design.searched, whole)) != Conclusion::pass)
       return std::nullopt;
   }
   const SearchResult& result = screening.search.result;

@@ -37,7 +37,7 @@ Schedule disruptions_during(const Board& board, const SearchOptions& options, Jo
 }  // namespace
 
 SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& goals,
-                                 const SearchOptions& options, bool judges_time) {
+                                 const SearchOptions& options) {
   SearchOptions both = options;
   const Assumptions assumed = options.assumed(board);
   const Duration longest = std::max(assumed.pause, assumed.outage).value_or(0s);
@@ -49,15 +49,15 @@ SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& go
   if (options.stage) options.stage("timed pairs", count * count);
   // The worst pair is usually one fault twice, so those come first and are never left out.
   for (std::size_t at = 0; at < count * count && result.breaks.empty() && !judge.ask_to_stop(); ++at) {
-    result.has_more_timed_pairs = at >= count && judge.work() > kEventsBackToBack;
+    result.has_more_timed_pairs =
+        !options.tries_all_timings && at >= count && judge.work() > kEventsBackToBack;
     if (result.has_more_timed_pairs) break;
     if (options.progress) options.progress(1);
     Schedule pair{faults[at % count], faults[(at + at / count) % count]};
     pair[1].at = later(later(pair[0].at, pair[0].amount), 1ms);
     if (pair[1].at >= later(kStart, board.until)) continue;
-    MissedGoals missed = judge.judge(pair).value_or(0) & ~kEndlessRun;
-    if (!judges_time || is_pause(pair[0]) || is_pause(pair[1]) || judge.last_ending() == Ending::until)
-      missed &= goals_on_harm(goals, judge.last_ending());
+    MissedGoals missed = judge.judge(pair).value_or(0);
+    missed &= goals_on_harm(goals, judge.last_ending());
     ++(missed == 0 ? result.timed_pairs.safe : result.timed_pairs.broken);
     result.add({missed, pair, {}});
   }
@@ -81,7 +81,8 @@ std::optional<std::string> doubt_about_retry_storm(const Board& board, const Sea
         counters.deliveries > kDeliveriesOfStorm + std::uint64_t{board.jobs} * board.queues.size())
       return "an outage of " + component_of(board, fault) + " for " + exact_text(fault.amount) +
              " causes more than " + number_text(counters.deliveries / 1000 * 1000) +
-             " deliveries, which are too many to search; give the worker a retry delay (\"requeue_after\"), "
+             " deliveries, which are too many to search; set or raise the worker's retry delay "
+             "(\"requeue_after\"), "
              "assume a shorter outage, or use --all-jobs";
   }
   return std::nullopt;

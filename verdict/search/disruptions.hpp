@@ -11,9 +11,9 @@
 namespace ackboard {
 
 // Starts each outage or pause before the densest arrivals, and a second one as it ends, so that their
-// backlogs add up. They count as timed pairs. Two outages are judged by every goal if `judges_time`.
+// backlogs add up. They count as timed pairs, and are judged by the goals on harm.
 SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& goals,
-                                 const SearchOptions& options, bool judges_time);
+                                 const SearchOptions& options);
 
 // Says why the board cannot be searched, if the redeliveries during one outage take more than `most_events`.
 std::optional<std::string> doubt_about_retry_storm(const Board& board, const SearchOptions& options,
