@@ -57,7 +57,6 @@ bool Explorer::judge_child(Child& child, bool goes_on, StateTable& known) {
   // What another machine found out counts as run here, so that the sums are those of one search.
   const bool asks_others = options_.given != nullptr && faults_ == options_.most_faults;
   auto judged = asks_others ? options_.given->find(child.state) : std::nullopt;
-  branch_.inject({});  // they have all hit, and the engine is faster without them
   if (!judged) judged = judge_.judge_rest(schedule_);
   if (!judged) return false;
   child.missed = *judged;
