@@ -8,6 +8,7 @@
 #include "sim/parts/broker.hpp"
 #include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
+#include "sim/search/timers.hpp"
 
 namespace ackboard {
 namespace {
@@ -110,6 +111,30 @@ void add_judged(SearchResult& result, const Board& board, const Schedule& faults
   depth.places[codes.places(board)] += one;
 }
 
+// A job that is slow by chance outlasts its claim with a shorter pause than others do. A client retry then
+// takes it over.
+std::vector<Schedule> races_for_expired_claims(const Board& board, const Assumptions& assumed,
+                                               const std::vector<Probe>& probes) {
+  std::vector<Schedule> races;
+  const auto repeat = std::find_if(probes.begin(), probes.end(), [](const Probe& probe) {
+    return probe.fault.point.question == Question::asking_again;
+  });
+  Time expiry = kNever;
+  for (auto probe = repeat; probe != probes.end(); ++probe) {
+    const FaultPoint& point = probe->fault.point;
+    if (point.question != Question::pausing) continue;
+    const Time end = later(probe->at, probe->fault.amount);
+    if (end > expiry) {
+      const Duration delay =
+          std::min(expiry + edge_of(end - expiry) - repeat->at, assumed.retry_within.value_or(0s));
+      races.push_back({{repeat->fault.point, delay / 1ms * 1ms}, probe->fault});
+    }
+    if (const Duration hold = board.parts[point.place].steps[point.step].hold; hold != kEndless)
+      expiry = later(probe->at, hold);
+  }
+  return races;
+}
+
 }  // namespace
 
 std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job) {
@@ -177,6 +202,10 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
     });
     for (std::size_t at = 0; at < probes.size(); ++at) {
       if (missed[at]) add_judged(result, board, {probes[at].fault}, *missed[at], !probes[at].is_searched);
+    }
+    for (const Schedule& race : races_for_expired_claims(board, options.assumed(board), probes)) {
+      const MissedGoals found = judges.front()->judge(race).value_or(0);
+      add_judged(result, board, race, found & goals_on_harm(goals, judges.front()->last_ending()), true);
     }
     if (options.progress) options.progress(1);
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/text/unit_text.hpp"
+#include "sim/parts/broker.hpp"
 #include "verdict/search/chosen_jobs.hpp"
 
 namespace ackboard {
@@ -34,7 +35,52 @@ Schedule disruptions_during(const Board& board, const SearchOptions& options, Jo
   return faults;
 }
 
+constexpr std::uint64_t kEventsOverTime = 12'000'000;
+
+// The faults at up to 255 moments between the first and the last arrival. Each round halves the gaps.
+Schedule spread_over_time(const Board& board, const SearchOptions& options, const Schedule& faults) {
+  if (faults.empty()) return {};
+  Simulation simulation(board);
+  simulation.run({.seed = options.seed, .event_limit = 10 * usual_run_length(board)});
+  Duration span{};
+  for (const JobRow& job : simulation.state().jobs) span = std::max(span, job.first_published - kStart);
+  Schedule spread;
+  for (std::uint32_t parts = 2; parts <= std::min(board.jobs, 256U) && span > 0s; parts *= 2) {
+    for (std::uint32_t part = 1; part < parts; part += 2) {
+      for (const Injection& fault : faults)
+        spread.push_back({fault.point, fault.amount, kStart + span / parts * part / 1ms * 1ms});
+    }
+  }
+  return spread;
+}
+
+// The lease of a broker with so few attempts that two faults and one slow attempt can use them up; 0 if there
+// is none.
+Duration lease_with_few_tries(const Board& board) {
+  for (const Part& part : board.parts) {
+    if (part.role == Role::broker && part.queue_kind->is_timed() && part.tries <= 4)
+      return std::any_cast<const BrokerParams&>(part.params).lease;
+  }
+  return 0s;
+}
+
 }  // namespace
+
+MarginPlan margin_plan_over_time(const Board& board, const SearchOptions& options,
+                                 std::vector<Margin> known) {
+  Schedule faults = disruptions_during(board, options, JobId{0});
+  std::erase_if(faults, [&](const Injection& fault) {
+    return is_moment_of(fault.point, Signal::disconnect) ||
+           std::none_of(known.begin(), known.end(), [&](const Margin& margin) {
+             return !margin.limit.faults.empty() && margin.assumption == assumption_of(fault) &&
+                    margin.where == component_of(board, fault);
+           });
+  });
+  MarginPlan plan{{}, 0, kEventsOverTime, {}, std::move(known)};
+  for (const Injection& fault : spread_over_time(board, options, faults))
+    plan.probes.push_back({fault, fault.at});
+  return plan;
+}
 
 SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& goals,
                                  const SearchOptions& options) {
@@ -47,19 +93,32 @@ SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& go
   SearchResult result;
   RunJudge judge(board, goals, options);
   if (options.stage) options.stage("timed pairs", count * count);
+  const auto try_pair = [&](Schedule pair, Duration apart) {
+    pair[1].at = later(pair[0].at, apart);
+    if (pair[1].at >= later(kStart, board.until)) return;
+    MissedGoals missed = judge.judge(pair).value_or(0);
+    missed &= goals_on_harm(goals, judge.last_ending());
+    ++(missed == 0 ? result.timed_pairs.safe : result.timed_pairs.broken);
+    result.add({missed, pair, {}});
+  };
   // The worst pair is usually one fault twice, so those come first and are never left out.
   for (std::size_t at = 0; at < count * count && result.breaks.empty() && !judge.ask_to_stop(); ++at) {
     result.has_more_timed_pairs =
         !options.tries_all_timings && at >= count && judge.work() > kEventsBackToBack;
     if (result.has_more_timed_pairs) break;
     if (options.progress) options.progress(1);
-    Schedule pair{faults[at % count], faults[(at + at / count) % count]};
-    pair[1].at = later(later(pair[0].at, pair[0].amount), 1ms);
-    if (pair[1].at >= later(kStart, board.until)) continue;
-    MissedGoals missed = judge.judge(pair).value_or(0);
-    missed &= goals_on_harm(goals, judge.last_ending());
-    ++(missed == 0 ? result.timed_pairs.safe : result.timed_pairs.broken);
-    result.add({missed, pair, {}});
+    try_pair({faults[at % count], faults[(at + at / count) % count]}, sum_of(faults[at % count].amount, 1ms));
+  }
+  // A second outage, one lease later, meets the redeliveries of the first.
+  const Duration lease = lease_with_few_tries(board);
+  Schedule outages = faults;
+  std::erase_if(outages, [lease](const Injection& fault) {
+    return fault.amount >= lease || !is_moment_of(fault.point, Signal::crash);
+  });
+  const std::uint64_t most_work = judge.work() + kEventsOverTime;
+  for (const Injection& fault : spread_over_time(board, options, outages)) {
+    if (!result.breaks.empty() || judge.work() > most_work || judge.ask_to_stop()) break;
+    try_pair({fault, fault}, lease);
   }
   result.exhausted = !judge.was_stopped();
   result.fault = judge.fault();

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/search/margins.hpp"
 #include "sim/search/search.hpp"
 
 namespace ackboard {
@@ -18,5 +19,9 @@ SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& go
 // Says why the board cannot be searched, if the redeliveries during one outage take more than `most_events`.
 std::optional<std::string> doubt_about_retry_storm(const Board& board, const SearchOptions& options,
                                                    std::uint64_t most_events);
+
+// Tries the outages and pauses that limit a margin at moments all over the traffic, for a fixed amount of
+// work.
+MarginPlan margin_plan_over_time(const Board& board, const SearchOptions& options, std::vector<Margin> known);
 
 }  // namespace ackboard

@@ -32,8 +32,9 @@ constexpr Tuning kOfEveryConsumer[] = {
      later("subscribe again after the broker cancels the consumer, so that deliveries continue.")},
     {"ack_every", "1", kAnyHarm,
      later("send <an ack> for each message, so that it never covers one that is in progress.")},
-    {"prefetch", "1", kAnyHarm | kTooSlow,
-     later("set the prefetch count to 1, so that no message waits in the client's buffer.")},
+};
+
+constexpr Tuning kOfCapacity[] = {
     {"workers", "1", kReordered, later("handle one message at a time, so that none overtakes another.")},
     {"replicas", "1", kReordered, later("run one process, so that no message overtakes another.")},
     {"workers", kHigher, kTooSlow | kUnapplied,
@@ -144,6 +145,11 @@ void propose_for_consumer(Proposals& proposals) {
                         "are redelivered in order."));
   }
   proposals.tune(kOfEveryConsumer);
+  // A lower prefetch count would leave workers idle, and may not keep up with the traffic.
+  if (const std::int64_t busy = params.workers * params.batch; busy < params.prefetch.value_or(INT64_MAX))
+    proposals.set("prefetch", std::to_string(busy), kAnyHarm | kTooSlow,
+                  later("set the prefetch count to {1}, so that no message waits in the client's buffer."));
+  proposals.tune(kOfCapacity);
   for (const int factor : {2, 8, 64}) {
     if (params.timeout && *params.timeout <= 24h)
       propose_timeout(proposals, params, round_duration(*params.timeout * factor));
