@@ -1,7 +1,7 @@
 # These files declare parameters, and check and lay out a board. They run before a simulation, so they are optimized like
 # the rest of the product. That keeps the first build short and the browser's download small.
 set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cpp products.cpp
-          broker.cpp broker_sources.cpp consumer_layout.cpp consumer_order.cpp machine.cpp users.cpp
+          broker.cpp broker_sources.cpp consumer_layout.cpp consumer_order.cpp effect_layout.cpp machine.cpp users.cpp
           assumptions.cpp fault_places.cpp margins.cpp search_options.cpp timings.cpp)
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 

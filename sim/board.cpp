@@ -6,6 +6,7 @@
 
 #include "sim/param.hpp"
 #include "sim/parts/consumer_order.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "sim/random.hpp"
 
 namespace ackboard {
@@ -14,8 +15,8 @@ namespace {
 // What parts of these kinds have to say to each other over a link that names `from` first; nothing: they have
 // nothing.
 std::optional<Talk> talk_between(const PartKind& from, const PartKind& to) {
-  const bool has_messages =
-      from.role == Role::publisher || from.role == Role::consumer || from.role == Role::relay;
+  const bool has_messages = from.role == Role::publisher || from.role == Role::consumer ||
+                            from.role == Role::relay || from.role == Role::scheduler;
   if (has_messages && to.role == Role::broker) return Talk::publishing;
   if (from.role == Role::relay && to.is_transactional) return Talk::relaying;
   if (from.role == Role::broker && to.role == Role::consumer) return Talk::consuming;
@@ -136,7 +137,8 @@ class BoardMaker {
     if (!talk) {
       complain(
           path,
-          {"cannot join `{1}` to `{2}`; a link goes from users to a broker, from a broker to a "
+          {"cannot join `{1}` to `{2}`; a link goes from users or a scheduler to a broker, from a broker to "
+           "a "
            "consumer, from a consumer to a database, cache, service, payment provider or broker, or from "
            "a relay to a database or broker",
            {draft.from, draft.to}});
@@ -246,19 +248,22 @@ class BoardMaker {
 
   // Publishers first: how many jobs there are decides how long a record is.
   void lay_out() {
-    for (const Role role :
-         {Role::publisher, Role::broker, Role::store, Role::called, Role::relay, Role::consumer}) {
+    for (const Role role : {Role::publisher, Role::broker, Role::store, Role::called, Role::relay,
+                            Role::consumer, Role::scheduler}) {
+      if (role == Role::consumer) lay_out_effects(board_);
       for (std::size_t at = 0; at < board_.parts.size(); ++at) {
         if (board_.parts[at].role != role) continue;
         board_.parts[at].kind->lay_out(board_, PartId{static_cast<std::uint16_t>(at)});
       }
     }
     for (Part& part : board_.parts) {
-      if (part.role == Role::consumer) lay_out_requirements(board_, part);
       part.values_at = board_.record_rows;
       board_.record_rows += std::size_t{part.entities} * board_.most_effects;
     }
-    check_orders(board_, problems_);
+    board_.offsets_at = board_.record_rows;
+    if (board_.stores_offsets) board_.record_rows += board_.partitions;
+    resolve_effect_names(board_, problems_);
+    if (problems_.empty()) lay_out_orders(board_, problems_);
     if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
     if (board_.most_effects > kMostEffects) complain("board", "has more than 200 effects per job");
   }
@@ -328,6 +333,13 @@ class BoardMaker {
 };
 
 }  // namespace
+
+Value find_param_value(const Part& part, std::string_view name) {
+  for (const ParamSpec& spec : part.kind->params()) {
+    if (spec.name == name) return spec.get(part.params);
+  }
+  return {};
+}
 
 const Part& Board::record_keeper(const Part& consumer) const {
   for (const BoardStep& step : consumer.steps) {

@@ -5,6 +5,7 @@
 
 #include <any>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,16 +52,28 @@ struct BoardDraft {
 // duplicate; steps with different names are different effects, and a job is to have all of them: those of one
 // consumer of each queue.
 struct Effect {
-  std::string name;       // charge, ledger
-  std::string_view done;  // of a job that has it: charged
-  QueueId queue{};        // whose consumers have it
-  bool sets = false;      // it sets a value, so it can be stale
+  std::string name;         // charge, ledger
+  std::string_view done;    // of a job that has it: charged
+  QueueId queue{};          // whose consumers have it
+  bool sets = false;        // it sets a value, so it can be stale
+  bool is_required = true;  // false if only a recovery or a declined job applies it
+  bool has_total = false;   // see totals.hpp
+  bool is_row = false;      // its total is one row, which a write locks
+  PartId holder = kNoPart;  // the part that a condition asks
   // Of a card. Only these count as `jobs_charged_twice`.
   [[nodiscard]] bool is_charge() const { return name == "charge"; }
   // Whoever charges it, a payment is to be charged once; all else each subscriber has for itself.
   [[nodiscard]] bool is_same(const Effect& other) const {
     return name == other.name && (queue == other.queue || is_charge());
   }
+};
+
+// What a step with StepRole::tests checks.
+struct Condition {
+  enum class On : std::uint8_t { effect, redelivered, enough };
+  On on = On::effect;
+  bool wants = true;        // false for `unless`
+  std::uint8_t guards = 0;  // the step that it allows or skips
 };
 
 // A step of a handler, ready to run.
@@ -90,6 +103,12 @@ struct BoardStep {
   AfterAnswer on_409 = AfterAnswer::retry, on_422 = AfterAnswer::refuse, on_error = AfterAnswer::retry;
   std::array<std::int64_t, kMostStepOptions> options{};  // see option_number()
   Duration hold = kEndless;                              // see StepKind::hold
+  std::uint8_t stated = 0;  // its place in the file's `handler` or `on_giving_up`
+  Condition condition{};
+  bool undoes = false, adds_to_read = false;
+  bool locks = false;       // it waits for its row, and keeps it until its transaction ends
+  bool uses_rows = false;   // see stores/rows.hpp
+  bool only_counts = true;  // applying its effect changes nothing but the counts
   static constexpr std::uint8_t kNoRequirement = 0xFF;
 };
 
@@ -109,6 +128,7 @@ struct BrokerQueue {
   std::uint32_t partitions = 1;   // of a topic; of other queues, lanes of which the first is handed out first
   std::uint32_t first_partition = 0;  // of all queues
   std::vector<QueueId> fed_by;        // whose consumers publish what comes here; empty: users do
+  bool is_for_recovery = false;       // a job that goes well never comes here
 };
 
 struct Part {
@@ -133,16 +153,26 @@ struct Part {
   std::uint16_t known_at = 0;    // of a broker that drops repeated publishes: its column of State::known
   JobId first_job{};             // of users: their jobs are first_job .. first_job + jobs - 1
   std::uint32_t jobs = 0;
-  std::vector<BoardStep> steps;    // of a consumer: its handler
+  std::vector<BoardStep> steps;    // of a consumer: its handler, then its `on_giving_up`
+  std::uint8_t handler_steps = 0;  // where the handler ends
   std::uint32_t first_worker = 0;  // of a consumer: its rows of State::attempts
   std::uint32_t workers = 0;
-  std::uint32_t entities = 0;     // of users; 0: their jobs are unrelated
-  std::size_t values_at = 0;      // the rows of State::record that hold the values of those entities
-  std::uint32_t concurrency = 0;  // of a store or called part; 0: unlimited
-  Duration request_gap{};         // one over its rate limit; 0: it has none
-  std::size_t load_at = 0;        // its rows of State::load
-  PartId notifies = kNoPart;      // the broker to which a provider sends an event for each charge
+  std::uint32_t entities = 0;            // of users; 0: their jobs are unrelated
+  std::size_t values_at = 0;             // the rows of State::record that hold the values of those entities
+  std::uint32_t concurrency = 0;         // of a store or called part; 0: unlimited
+  Duration request_gap{};                // one over its rate limit; 0: it has none
+  std::size_t load_at = 0;               // its rows of State::load
+  PartId notifies = kNoPart;             // the broker to which a provider sends an event for each charge
+  std::int64_t amount = 0, opening = 0;  // of users; an amount of 0 means that they have no totals
+  std::optional<std::int64_t> minimum;
+  std::size_t rows_at = 0;  // of users, in State::totals; of a scheduler, in State::scans
+
+  [[nodiscard]] std::span<const BoardStep> handler() const { return std::span(steps).first(handler_steps); }
+  [[nodiscard]] bool compensates() const { return steps.size() > handler_steps; }
 };
+
+// The value of the part's parameter of that name; monostate if it has none.
+Value find_param_value(const Part& part, std::string_view name);
 
 // What crosses a link.
 enum class Talk : std::uint8_t {
@@ -201,6 +231,12 @@ class Board {
   std::uint32_t positions = 0;   // of all consumers in groups, one for each partition
   std::size_t record_rows = 0;
   std::size_t load_rows = 0;
+  std::size_t total_rows = 0;
+  std::size_t offsets_at = 0;  // the rows of State::record for `store_offset`, one for each partition
+  std::vector<PartId> schedulers;
+  bool has_undos = false, has_conditions = false, has_minimum = false, stores_offsets = false;
+  bool has_rows = false;      // see stores/rows.hpp
+  bool has_versions = false;  // a `set` effect writes the version of an entity
   bool has_entities = false;
   bool has_tag_keys = false;         // a step uses the delivery tag as its key
   bool has_blocking_client = false;  // a consumer sends no heartbeats while its handler runs
@@ -249,6 +285,8 @@ class Board {
 struct BoardProblem {
   std::string path;
   Sentence message;
+  std::string unknown_name{};  // if the problem is a name that is not among `known_names`
+  std::vector<std::string> known_names{};
 };
 
 struct BoardResult {

@@ -51,6 +51,8 @@ enum class ParamType : std::uint8_t {
   link,         // std::string: the name of a link, "from->to"
   name,         // std::string: a name that the file gives, such as that of a queue
   rate,         // std::int64_t millionths per second
+  steps,        // Handler: a list that may be empty, and never a preset
+  integer,      // std::int64_t, which may be negative
 };
 
 // A value on its way between text and a typed struct. monostate: not set, the rule of ParamSpec::unset

@@ -1,56 +1,126 @@
 #include "sim/effects.hpp"
 
 #include "sim/entities.hpp"
+#include "sim/parts/scheduler.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
 namespace {
 
-inline void count_effect(Simulation& simulation, const BoardStep& step, PartId part, std::uint32_t attempt,
-                         std::uint32_t delivery, EntryId& entry) {
-  State& state = simulation.state();
-  const JobId job = state.messages[index(state.deliveries[delivery].message)].job;
-  EffectRow& applied = simulation.effect_row(job, step.effect);
-  ++state.counters.effects;
-  const bool first = ++applied.effects == 1;
-  applied.entry = entry =
-      simulation.note_of(first ? What::applied : What::applied_again, part, delivery, entry, step.effect);
-  AttemptRow& row = state.attempts[attempt];
-  const bool still_runs = row.is_active() && row.delivery == delivery;
-  if (still_runs) row.has_effect = true;
-  if (!first) return;
-  if (still_runs) row.applied_first = true;
-  applied.first = state.now;
-  JobRow& job_row = state.jobs[index(job)];
-  if (--job_row.missing != 0) return;
-  // The job is complete. Jobs keep their order if they complete in the order of their first publish.
-  if (job_row.place < state.counters.last_applied_place) state.counters.order_kept = false;
-  state.counters.last_applied_place = job_row.place;
+// Jobs keep their order if they complete in the order of their first publish.
+inline void count_required(State& state, JobId job) {
+  JobRow& row = state.jobs[index(job)];
+  if (--row.missing != 0) return;
+  if (row.place < state.counters.last_applied_place) state.counters.order_kept = false;
+  state.counters.last_applied_place = row.place;
 }
 
-// Only the first write of a job counts, even if it is skipped. A repeat can still change the entity's value.
-[[gnu::noinline]] void set_value(Simulation& simulation, const BoardStep& step, PartId part,
-                                 std::uint32_t attempt, std::uint32_t delivery, EntryId& entry) {
-  const State& state = simulation.state();
-  const JobId job = state.messages[index(state.deliveries[delivery].message)].job;
-  const auto note = [&](What what) { entry = simulation.note_of(what, part, delivery, entry, step.effect); };
-  const EntityWrite write =
-      simulation.board().has_entities ? write_entity(simulation, step, job) : EntityWrite::same;
-  if (simulation.effect_row(job, step.effect).effects == 0) {
-    count_effect(simulation, step, part, attempt, delivery, entry);
-  } else {
-    note(write == EntityWrite::newer || write == EntityWrite::overwrote ? What::rewritten : What::unchanged);
+// One step's write to one effect of a job.
+struct EffectWrite {
+  Simulation& simulation;
+  const BoardStep& step;
+  PartId part;
+  std::uint32_t attempt, delivery;
+  EntryId& entry;
+  State& state = simulation.state();
+  JobId job = state.messages[index(state.deliveries[delivery].message)].job;
+
+  void note(What what) const { entry = simulation.note_of(what, part, delivery, entry, step.effect); }
+  [[nodiscard]] const Effect& effect() const { return simulation.board().effects_of(job)[step.effect]; }
+  [[nodiscard]] UndoRow& undo_row() const { return state.undos[simulation.effect_place(job, step.effect)]; }
+
+  [[gnu::always_inline]] void count(EffectRow& applied, bool is_first) const {
+    ++state.counters.effects;
+    ++applied.effects;
+    applied.entry = entry = simulation.note_of(is_first ? What::applied : What::applied_again, part, delivery,
+                                               entry, step.effect);
+    AttemptRow& row = state.attempts[attempt];
+    if (row.is_active() && row.delivery == delivery) {
+      row.has_effect = true;
+      row.applied_first = row.applied_first || is_first;
+    }
+    if (is_first) applied.first = state.now;
   }
-  if (write == EntityWrite::overwrote) note(What::overwrote);
-  if (write == EntityWrite::skipped) note(What::kept_newer);
+
+  // Only the first `set` of a job counts, even if it is skipped. A repeat can still change the entity's
+  // value.
+  void apply(bool stood) const {
+    const EntityWrite write = step.sets && simulation.board().has_entities
+                                  ? write_entity(simulation, step, job)
+                                  : EntityWrite::same;
+    if (step.sets && stood) {
+      note(write == EntityWrite::newer || write == EntityWrite::overwrote ? What::rewritten
+                                                                          : What::unchanged);
+    } else {
+      count(simulation.effect_row(job, step.effect), !stood);
+      change_total(1);
+    }
+    if (write == EntityWrite::overwrote) note(What::overwrote);
+    if (write == EntityWrite::skipped) note(What::kept_newer);
+  }
+
+  void undo(bool stood) const {
+    if (step.sets && !stood) return note(What::unchanged);
+    ++(stood ? undo_row().cancelled : undo_row().surplus);
+    if (stood) undo_row().last = state.now;
+    note(stood ? What::undone : What::undone_again);
+    change_total(-1);
+  }
+
+  void change_total(std::int32_t amounts) const {
+    if (!has_total(simulation.board(), job, step.effect)) return;
+    const TotalWrite write = write_total(simulation, step, job, delivery, amounts);
+    if (write.loses_update) note(What::update_lost);
+    if (write.is_below_minimum) note(What::overdrawn);
+  }
+};
+
+[[gnu::noinline]] void write_effect(Simulation& simulation, const BoardStep& step, PartId part,
+                                    std::uint32_t attempt, std::uint32_t delivery, EntryId& entry) {
+  const EffectWrite write{simulation, step, part, attempt, delivery, entry};
+  const bool stood = simulation.stands(write.job, step.effect);
+  step.undoes ? write.undo(stood) : write.apply(stood);
+  if (simulation.stands(write.job, step.effect) == stood) return;
+  if (simulation.board().has_undos) {
+    UndoRow& row = write.undo_row();
+    row.stands = !stood;
+    if (row.stands && row.cancelled > 0) ++row.redone;
+  }
+  if (write.effect().is_required && stood) ++write.state.jobs[index(write.job)].missing;
+  if (write.effect().is_required && !stood) count_required(write.state, write.job);
+  tell_schedulers(simulation, write.job);
 }
 
 }  // namespace
 
 void apply_effect(Simulation& simulation, const BoardStep& step, PartId part, std::uint32_t attempt,
                   std::uint32_t delivery, EntryId& entry) {
-  if (step.sets) return set_value(simulation, step, part, attempt, delivery, entry);
-  count_effect(simulation, step, part, attempt, delivery, entry);
+  if (!step.only_counts) return write_effect(simulation, step, part, attempt, delivery, entry);
+  const EffectWrite write{simulation, step, part, attempt, delivery, entry};
+  EffectRow& row = simulation.effect_row(write.job, step.effect);
+  const bool is_first = row.effects == 0;
+  write.count(row, is_first);
+  if (is_first) count_required(write.state, write.job);
+}
+
+Withdrawal withdrawal_of(const Simulation& simulation, JobId job) {
+  Withdrawal found;
+  if (simulation.state().undos.empty() || simulation.is_applied(job)) return found;
+  const std::vector<Effect>& effects = simulation.board().effects_of(job);
+  bool has_some = false;
+  for (std::size_t effect = 0; effect < effects.size(); ++effect) {
+    if (!effects[effect].is_required) continue;
+    const UndoRow& row = simulation.state().undos[simulation.effect_place(job, effect)];
+    const bool stands = simulation.stands(job, effect);
+    has_some = has_some || stands;
+    found.is_undone = found.is_undone || row.cancelled > 0;
+    // A redelivery that finds too little after the job's own debit does not decline the job.
+    found.is_declined = found.is_declined || (row.is_declined && !stands);
+    found.at = std::max(found.at, row.last);
+  }
+  found.is_undone = found.is_undone && !has_some;
+  found.is_complete = !has_some && (found.is_undone || found.is_declined);
+  return found;
 }
 
 }  // namespace ackboard

@@ -20,8 +20,31 @@ struct EffectRow {  // one for each job and effect
 };
 static_assert(sizeof(EffectRow) == 16);
 
-// Applies the effect of `step` at `part`, on behalf of that attempt and delivery. Nothing else counts
-// effects.
+struct UndoRow {                // one for each job and effect
+  Time last{};                  // of the last undo or decline
+  std::uint32_t cancelled = 0;  // applications
+  std::uint32_t surplus = 0;    // undos that had nothing to cancel
+  std::uint32_t redone = 0;     // applications after an undo, which are no duplicates
+  bool stands = false;
+  bool is_declined = false;  // a test of `enough` on this total has failed
+
+  void hash(StateHasher& to) const {
+    to.add(stands, is_declined, cancelled > 0, surplus > 0);
+    to.add_exact(to.history(last - kStart), cancelled, surplus, redone);
+  }
+};
+static_assert(sizeof(UndoRow) == 24);
+
+// How a job that is not applied has ended.
+struct Withdrawal {
+  bool is_undone = false, is_declined = false;
+  bool is_complete = false;  // one of the two is true, and no required effect stands
+  Time at{};
+};
+Withdrawal withdrawal_of(const Simulation& simulation, JobId job);
+
+// Applies or undoes the effect of `step` at `part`, on behalf of that attempt and delivery. Nothing else
+// counts effects.
 void apply_effect(Simulation& simulation, const BoardStep& step, PartId part, std::uint32_t attempt,
                   std::uint32_t delivery, EntryId& entry);
 

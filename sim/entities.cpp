@@ -42,7 +42,9 @@ std::uint64_t count_stale_entities(const Simulation& simulation, const Part& use
   for (std::uint32_t entity = 0; entity < users.entities; ++entity) {
     std::size_t newest = 0;
     for (std::size_t at = entity; at < users.jobs; at += users.entities) {
-      if (state.jobs[index(users.first_job) + at].accepted) newest = job_number(users.first_job) + at;
+      const JobId job{static_cast<std::uint32_t>(index(users.first_job) + at)};
+      if (state.jobs[index(job)].accepted && !withdrawal_of(simulation, job).is_complete)
+        newest = job_number(users.first_job) + at;
     }
     bool is_stale = false;
     for (std::size_t effect = 0; effect < effects.size(); ++effect) {

@@ -99,7 +99,22 @@ enum class What : std::uint8_t {
   throttled = 83,       // a rate limit refused the request
   queued = 84,          // the request waits for one of the part's `concurrency` slots
   renewal_ended = 85,   // the consumer has renewed this lease for `max_renewal`, and stops
-  end_of_built_in,      // not an event; stays last
+  condition_met = 86,   // see condition_detail()
+  step_skipped = 87,    // a condition was not met
+  declined = 88,        // the total that the attempt read is not enough; `detail`: the effect
+  giving_up = 89,       // `on_giving_up` begins; `detail`: its place in Part::steps
+  undone = 90,          // one application is cancelled; `detail`: the effect
+  undone_again = 91,    // an undo with nothing to cancel, which is a duplicate; `detail`: the effect
+  total_read = 92,      // `detail`: the effect
+  update_lost = 93,     // the write before this entry was based on an outdated read; `detail`: the effect
+  overdrawn = 94,       // the write before this entry left its total below the minimum; `detail`: the effect
+  waiting_for_row = 95,
+  conflict = 96,  // a serialization failure
+  deadlock = 97,
+  offset_stored = 98,
+  selected = 99,       // by a scan
+  scans_futile = 100,  // scans would select the same jobs without end, so the simulation leaves them out
+  end_of_built_in,     // not an event; stays last
 };
 
 enum class SendFailure : std::uint8_t {
@@ -156,6 +171,14 @@ struct Entry {
 inline constexpr std::uint8_t link_detail(LinkId link) {
   return static_cast<std::uint8_t>(index(link) < 255 ? index(link) : 255);
 }
+// Of condition_met and step_skipped: the condition's place in Part::steps, and how far its step lies beyond
+// that.
+constexpr std::uint8_t condition_detail(std::size_t place, std::size_t guarded) {
+  return static_cast<std::uint8_t>(place + 32 * (guarded - place));
+}
+constexpr std::size_t condition_place(std::uint8_t detail) { return detail % 32U; }
+constexpr std::size_t guarded_place(std::uint8_t detail) { return detail % 32U + detail / 32U; }
+
 inline constexpr std::uint8_t kCrashedByTime = 0;         // at a moment that the scenario names
 inline constexpr std::uint8_t kCrashedAfterEvent = 0x80;  // plus what was handled, a Handled
 // Before or after a step of the handler of the entry's cause.

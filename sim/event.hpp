@@ -41,6 +41,8 @@ enum class Signal : std::uint8_t {
   outbox_read,             // relay: subject is the same; number: how many rows there are now
   message_expires,         // broker: the first message that waits may be too old
   dead_letters_back,       // broker: a redrive; subject is a fault of the board, or kNone for `redrive_every`
+  scan_due,                // scheduler
+
   // From here on the same for every kind of part (wire.cpp).
   connected,             // the client of a link: its connection is up again
   connection_closed,     // the server of a link: it learns that the connection was lost

@@ -6,6 +6,7 @@
 // another run.
 #pragma once
 
+#include <algorithm>
 #include <any>
 #include <cstdint>
 #include <optional>
@@ -99,7 +100,8 @@ struct Injection {
   FaultPoint point;
   Duration amount = kUsualRestart;  // as in Fault
   // With Question::moment, the time of the fault; point.what is then its Signal, and point.after makes a
-  // disconnect silent. With other questions, the fault hits every delivery of the job until this time.
+  // disconnect silent. With other questions, the fault hits this and every later delivery until this time;
+  // if it spares the first delivery, `amount` is the time at which it begins.
   Time at = kNever;
   friend bool operator==(const Injection&, const Injection&) = default;
 
@@ -110,7 +112,7 @@ struct Injection {
   }
   [[nodiscard]] bool hits(FaultPoint asked, Time now) const {
     if (at == kNever) return asked == point;
-    asked.number = point.number;
+    asked.number = std::min(asked.number, point.number);
     asked.place = point.place;  // whichever consumer has the delivery
     return asked == point && now < at;
   }
@@ -163,6 +165,7 @@ struct Fault {
   std::uint8_t what = 0;            // as in FaultPoint
   bool after = false;               // as in FaultPoint
   std::uint16_t place = kAnyPlace;  // as in FaultPoint
+  std::uint8_t position = 0;        // which of the steps of its kind, from 1; 0: all
   bool covers_replicas = false;     // `place` stands for all replicas of its part
   Selector select;
   Time at = kNever;  // of a moment

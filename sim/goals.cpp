@@ -8,13 +8,15 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<ImpliedGoal, 4> kImplied{{
+constexpr std::array<ImpliedGoal, 6> kImplied{{
     {"applied", "every job must be applied", "\"applied\": \"at least %\""},
     {"settled", "the run must finish by itself, because nothing after its end is checked",
      "\"settled\": \"any\""},
     {"told_wrong", "a job that took effect must not be reported to its user as failed",
      "\"told_wrong\": \"any\""},
     {"stale", "each entity must end with the value of its newest event", "\"stale\": \"any\""},
+    {"wrong_totals", "each total must have one amount for each applied job", R"("wrong_totals": "any")"},
+    {"below_minimum", "no total may fall below the minimum", R"("below_minimum": "any")"},
 }};
 
 }  // namespace
@@ -44,10 +46,14 @@ bool Goal::met_by(std::optional<std::int64_t> value) const {
 }
 
 void add_implied_goals(std::vector<Goal>& goals, const Board& board) {
+  const bool accepts_undone = std::any_of(
+      goals.begin(), goals.end(), [](const Goal& goal) { return goal.measure->told_by == ToldBy::undone; });
   for (const ImpliedGoal& implied : kImplied) {
     const MeasureKind* measure = find_measure_kind(implied.measure);
-    if (implied.measure == "stale" && !board.has_entities) continue;
-    const bool must_be_zero = implied.measure == "told_wrong" || implied.measure == "stale";
+    if (implied.measure == "stale" && !board.has_versions) continue;
+    if (implied.measure == "wrong_totals" && board.total_rows == 0) continue;
+    if (implied.measure == "below_minimum" && !board.has_minimum) continue;
+    const bool must_be_zero = implied.measure != "applied" && implied.measure != "settled";
     // A bound on the other side says nothing: at most 20 jobs applied would let none pass.
     const bool is_written = std::any_of(goals.begin(), goals.end(), [&](const Goal& goal) {
       const bool bounds = must_be_zero ? goal.most.has_value() : goal.least.has_value();
@@ -56,6 +62,8 @@ void add_implied_goals(std::vector<Goal>& goals, const Board& board) {
     if (is_written) continue;
     Goal goal{.measure = measure, .least = {}, .most = {}, .text = {}, .is_implied = true};
     if (implied.measure == "applied") goal.least = board.jobs;
+    if (implied.measure == "applied" && (accepts_undone || board.has_minimum))
+      goal.measure = &applied_or_withdrawn(accepts_undone);
     if (implied.measure == "settled") goal.least = goal.most = 1;
     if (must_be_zero) goal.least = goal.most = 0;
     goals.push_back(std::move(goal));

@@ -48,6 +48,13 @@ inline constexpr std::int64_t kUsualRequests = 3;
 inline constexpr Duration kUsualTimeout = 10s;
 
 inline constexpr std::size_t kMostStepOptions = 4;
+inline constexpr std::size_t kMostSteps = 32;  // bits of TransactionRow::pending_effects
+
+// The conditions that name no effect.
+inline constexpr std::string_view kRedelivered = "redelivered", kEnough = "enough";
+constexpr bool names_effect(std::string_view condition) {
+  return !condition.empty() && condition != kRedelivered && condition != kEnough;
+}
 
 struct HandlerStep {
   const StepKind* kind = nullptr;
@@ -66,6 +73,11 @@ struct HandlerStep {
   bool only_if_newer = false;             // a `set` effect does not overwrite a newer version of its entity
   std::string required{};                 // an effect of the same job that must be committed first
   std::optional<IfMissing> if_missing{};  // not set: the handler fails
+  std::string if_true{}, unless{};        // an effect's name, kRedelivered or kEnough
+  std::string undoes{};                   // the effect that the step cancels
+  bool adds_to_read = false;              // it writes the total that the attempt read, plus the amount
+  bool locks = false;                     // a `read` keeps its row until the transaction ends
+
   friend bool operator==(const HandlerStep&, const HandlerStep&) = default;
 };
 

@@ -62,6 +62,11 @@ enum class ToldBy : std::uint8_t {
   lost_write,
   dead_letter,
   stale,
+  unapplied,  // like last_applied, but an undone or declined job comes before it
+  undone,
+  declined,
+  wrong_total,
+  below_minimum,
   nothing,  // no job decides it
 };
 
@@ -81,9 +86,15 @@ struct MeasureKind {
   [[nodiscard]] std::optional<std::int64_t> value(const Tally& tally, const Board& board) const;
 };
 
+// Whether the measure counts something that went wrong with a job, such as a duplicate.
+bool counts_harm(const MeasureKind& measure);
+
 std::span<const MeasureKind* const> measure_kinds();
 // Also the measure of one effect: "duplicates of charge", whether or not a board has that.
 const MeasureKind* find_measure_kind(std::string_view name);
+
+// `applied` as its default goal counts it: with the declined jobs, and optionally the undone ones.
+const MeasureKind& applied_or_withdrawn(bool with_undone);
 
 // The names of the effects that the jobs of a board are to have, each once.
 std::vector<std::string_view> effect_names(const Board& board);

@@ -1,6 +1,7 @@
 // All measures, each a row: what it is called, what it says, and how it is computed from the tally of a run.
 // To add one: a row here. tests/support/trace_measures.cpp computes each a second time, from the trace.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -146,7 +147,8 @@ constexpr MeasureKind kMeasures[] = {
      .meaning = "Jobs that have all their effects.",
      .unit = Unit::count,
      .counted = "jobs",
-     .of = [](const Tally& tally, const Board&) { return amount(tally.applied); }},
+     .of = [](const Tally& tally, const Board&) { return amount(tally.applied); },
+     .told_by = ToldBy::unapplied},
     {.name = "half_done",
      .label = "Half done",
      .meaning = "Partially applied jobs: some effects are missing, and no pending message will apply them.",
@@ -245,6 +247,40 @@ constexpr MeasureKind kMeasures[] = {
      .unit = Unit::duration,
      .of = latency<999>,
      .told_by = ToldBy::slowest},
+    {.name = "undone",
+     .label = "Undone",
+     .meaning = "Compensated jobs: an effect was undone, and none still stands.",
+     .unit = Unit::count,
+     .counted = "jobs",
+     .of = [](const Tally& tally, const Board&) { return amount(tally.undone); },
+     .told_by = ToldBy::undone},
+    {.name = "declined",
+     .label = "Declined",
+     .meaning = "Jobs that were skipped because their total was not `enough`.",
+     .unit = Unit::count,
+     .counted = "jobs",
+     .of = [](const Tally& tally, const Board&) { return amount(tally.declined); },
+     .told_by = ToldBy::declined},
+    {.name = "wrong_totals",
+     .label = "Wrong totals",
+     .meaning = "Entities with a total that differs from the opening plus one amount for each applied job; "
+                "undefined unless the users state an `amount`.",
+     .unit = Unit::count,
+     .counted = "entities",
+     .of =
+         [](const Tally& tally, const Board& board) {
+           return board.total_rows > 0 ? amount(tally.wrong_totals) : std::nullopt;
+         },
+     .told_by = ToldBy::wrong_total},
+    {.name = "below_minimum",
+     .label = "Below minimum",
+     .meaning = "Entities that ever committed a total below the minimum; undefined unless the users state a "
+                "`minimum`.",
+     .unit = Unit::count,
+     .counted = "entities",
+     .of = [](const Tally& tally,
+              const Board& board) { return board.has_minimum ? amount(tally.below_minimum) : std::nullopt; },
+     .told_by = ToldBy::below_minimum},
 };
 
 constexpr std::string_view kOf = " of ";
@@ -283,6 +319,28 @@ std::optional<std::int64_t> MeasureKind::value(const Tally& tally, const Board& 
     }
   }
   return amount(sum);
+}
+
+bool counts_harm(const MeasureKind& measure) {
+  using enum ToldBy;
+  constexpr ToldBy kHarms[] = {duplicate,   lost_write, dead_letter, half_done,   told_wrong,
+                               told_failed, stale,      undone,      wrong_total, below_minimum};
+  return std::find(std::begin(kHarms), std::end(kHarms), measure.told_by) != std::end(kHarms) &&
+         !measure.name.starts_with("effects");
+}
+
+const MeasureKind& applied_or_withdrawn(bool with_undone) {
+  static const std::array<MeasureKind, 2> kinds = [] {
+    std::array<MeasureKind, 2> both{*find_measure_kind("applied"), *find_measure_kind("applied")};
+    both[0].of = [](const Tally& tally, const Board&) {
+      return amount(tally.applied + tally.declined_in_full);
+    };
+    both[0].label = "Applied or declined";
+    both[1].of = [](const Tally& tally, const Board&) { return amount(tally.applied + tally.withdrawn); };
+    both[1].label = "Applied or undone";
+    return both;
+  }();
+  return kinds.at(with_undone ? 1 : 0);
 }
 
 std::vector<std::string_view> effect_names(const Board& board) {

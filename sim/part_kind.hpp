@@ -24,10 +24,11 @@ struct Machine;
 enum class Role : std::uint8_t {
   publisher,
   broker,
-  consumer,  // runs a handler
-  store,     // a database or cache that handlers use
-  called,    // somebody else's system that handlers call
-  relay,     // reads the outbox of a database, and publishes what lies there
+  consumer,   // runs a handler
+  store,      // a database or cache that handlers use
+  called,     // somebody else's system that handlers call
+  relay,      // reads the outbox of a database, and publishes what lies there
+  scheduler,  // scans for jobs and publishes them again
 };
 
 // What people call the effect that a kind of consumer has: "job 4 was charged", "the first charge".

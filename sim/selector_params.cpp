@@ -80,6 +80,8 @@ Sentence no_such_delivery(const Board& board, std::size_t fault) {
 Sentence no_such_message(const Board& board, std::size_t fault) {
   const Fault& row = board.faults[fault];
   if (Sentence why = selects_no_job(board, fault); !why.empty()) return why;
+  const auto repeats = [](const Fault& each) { return each.question == Question::asking_again; };
+  if (!board.schedulers.empty() || std::any_of(board.faults.begin(), board.faults.end(), repeats)) return {};
   const std::int64_t publishes = most_publishes(board);
   if (row.select.message == Selector::kAny || row.select.message.value_or(0) <= publishes) return {};
   return {publishes == 1 ? "never matches: a job is published at most once"

@@ -36,13 +36,19 @@ Simulation::Simulation(const Board& board) : board_(board) {
   for (const Part& part : board.parts) {
     const auto first = initial_.jobs.begin() + static_cast<std::ptrdiff_t>(index(part.first_job));
     if (part.jobs == 0) continue;
-    std::for_each_n(first, part.jobs, [missing = board.effects_of(part).size()](JobRow& row) {
-      row.missing = static_cast<std::uint8_t>(std::max<std::size_t>(missing, 1));
+    const std::vector<Effect>& effects = board.effects_of(part);
+    const auto missing =
+        std::count_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_required; });
+    std::for_each_n(first, part.jobs, [missing](JobRow& row) {
+      row.missing = static_cast<std::uint8_t>(std::max<std::ptrdiff_t>(missing, 1));
     });
   }
   initial_.submissions.resize(board.jobs);
   for (std::uint32_t job = 0; job < board.jobs; ++job) initial_.submissions[job].job = JobId{job};
   initial_.effects.resize(std::size_t{board.jobs} * board.most_effects);
+  if (board.has_undos || board.has_minimum) initial_.undos.resize(initial_.effects.size());
+  initial_.totals.resize(board.total_rows);
+  initial_.scans.resize(board.jobs * board.schedulers.size());
   initial_.relayed.resize(std::size_t{board.jobs} * board.relayed);
   initial_.known.resize(std::size_t{board.jobs} * board.known, kNever);
   initial_.attempts.resize(board.workers);

@@ -233,6 +233,18 @@ class Simulation {
   EffectRow& effect_row(JobId job, std::uint8_t effect) {
     return state_.effects[index(job) * board_.most_effects + effect];
   }
+  [[nodiscard]] std::size_t effect_place(JobId job, std::size_t effect) const {
+    return index(job) * board_.most_effects + effect;
+  }
+  // Whether the effect was committed more often than it was undone.
+  [[nodiscard]] bool stands(JobId job, std::size_t effect) const {
+    const std::size_t at = effect_place(job, effect);
+    return state_.effects[at].effects > (board_.has_undos ? state_.undos[at].cancelled : 0);
+  }
+  // Whether a message or a scan is still to come for a job that is not applied. Only valid in and after
+  // finish().
+  [[nodiscard]] bool is_pending(JobId job) const;
+
   // Whoever handled that message publishes another one for the same job.
   SubmissionId submit_again(const MessageRow& handled, EntryId cause) {
     const SubmissionId id{static_cast<std::uint32_t>(state_.submissions.size())};
@@ -362,6 +374,8 @@ class Simulation {
   void count_effects(JobId job, const Part& broker, std::size_t first_sum);
   void count_missing(JobId job, const Part& broker, std::size_t first_sum);
   void count_completion();
+  void mark_recoveries();
+  void count_undos(JobId job, const Part& broker, std::size_t first_sum);
   void mark_fates();
   void hand_fates_down();
   [[nodiscard]] PartId broker_behind(PartId store) const;

@@ -16,6 +16,7 @@
 #include "sim/ready_set.hpp"
 #include "sim/tally.hpp"
 #include "sim/time.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 
@@ -237,10 +238,12 @@ struct AttemptRow {  // one for each worker
   bool holds_place = true;     // in the prefetch of a lease board
   bool applied_first = false;  // it made an effect that the job did not have
   bool has_effect = false;     // it made one, the first or a duplicate
+  bool gives_up = false;       // it runs `on_giving_up`
   [[nodiscard]] bool is_active() const { return phase != AttemptPhase::idle; }
   void hash(StateHasher& to) const {
     if (!is_active()) return to.add(phase);
-    to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect);
+    to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect,
+           gives_up);
     to.add_delivery(delivery);
     to.add_exact(started, to.history(number), failure);
     if (!to.is_exact()) return;
@@ -256,6 +259,7 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   std::uint64_t looked_up = 0;        // a key that it did not find; 0: none
   std::uint64_t locked = 0;           // the key of a custom step that has joined it; 0: none
   std::uint32_t pending_effects = 0;  // bit i: step i of the handler, an effect, is done in it
+  std::uint32_t outdated = 0;         // bit i: a concurrent transaction has committed the row of step i
   std::uint32_t delivery = kNone;
   std::uint32_t left_by = kNone;  // the worker, where that has gone on to its next transaction
   bool is_open = false;
@@ -264,7 +268,7 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   bool awaits_result = false;  // and the result is still to come
   bool was_there = false;      // a row of that key was, without a result
   void hash(StateHasher& to) const {
-    to.add(is_open, pending_effects, has_key, locked);
+    to.add(is_open, pending_effects, outdated, has_key, locked);
     to.add_exact(has_key ? key : 0U, is_open ? looked_up : 0U, is_committing, awaits_result, was_there);
     if (is_open && to.is_exact()) to.add_delivery(delivery);
   }
@@ -374,6 +378,17 @@ struct PartRow {
 };
 static_assert(sizeof(PartRow) == 32);
 
+struct ScanRow {              // one for each scheduler and job
+  Time old_enough = kNever;   // kNever until the job is accepted
+  bool is_candidate = false;  // it meets the scheduler's conditions
+
+  void hash(StateHasher& to) const {
+    to.add(is_candidate);
+    to.add_exact(std::max(old_enough, to.now()));
+  }
+};
+static_assert(sizeof(ScanRow) == 16);
+
 struct State {
   Time now{};
   Duration skipped{};  // in rounds of a loop that a search did not simulate; it only ages keys
@@ -381,9 +396,13 @@ struct State {
   std::vector<JobRow> jobs;
   std::vector<SubmissionRow> submissions;  // the first of each job, then the others as they come
   std::vector<EffectRow> effects;          // job x most_effects
-  std::vector<RelayedRow> relayed;         // job x brokers without users
-  std::vector<Time> known;                 // job x brokers that drop repeats: its first publish; kNever: none
-  std::vector<OutboxRow> outbox;           // of all databases, in the order in which they were committed
+  std::vector<UndoRow> undos;              // as `effects`, on a board with undos or a minimum
+  std::vector<TotalRow> totals;            // entity x most_effects
+  std::vector<std::int32_t> reads;         // delivery x most_effects: the TotalRow::amounts that it read
+  std::vector<ScanRow> scans;
+  std::vector<RelayedRow> relayed;  // job x brokers without users
+  std::vector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
+  std::vector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
   std::vector<MessageRow> messages;
   std::vector<MessageId> places;  // of all queues, in the order in which they were taken
   std::vector<DeliveryRow> deliveries;
@@ -418,7 +437,9 @@ struct State {
            effects.size() * sizeof(EffectRow) + messages.size() * (sizeof(MessageRow) + sizeof(MessageId)) +
            deliveries.size() * sizeof(DeliveryRow) + record.size() * sizeof(std::uint32_t) +
            keys.size() * sizeof(KeyRow) + kept.size() * sizeof(KeptRow) + calls.size() * sizeof(CallRow) +
-           store_rows.size() * sizeof(StoreRow);
+           store_rows.size() * sizeof(StoreRow) + undos.size() * sizeof(UndoRow) +
+           totals.size() * sizeof(TotalRow) + reads.size() * sizeof(std::int32_t) +
+           scans.size() * sizeof(ScanRow);
   }
 };
 

@@ -59,6 +59,11 @@ void StateHasher::add_delivery(const DeliveryRow& row) {
   add(row.message, kind_ == Kind::state
                        ? row.number
                        : simulation_.state().messages[index(row.message)].deliveries - row.number);
+  const State& state = simulation_.state();
+  if (state.totals.empty()) return;
+  const std::size_t effects = simulation_.board().most_effects;
+  const std::size_t first = static_cast<std::size_t>(&row - state.deliveries.data()) * effects;
+  for (std::size_t at = first; at < first + effects; ++at) add(at < state.reads.size() ? state.reads[at] : 0);
 }
 
 void StateHasher::add_delivery(std::uint32_t delivery) {
@@ -91,12 +96,13 @@ bool StateHasher::limits_tries(PartId broker) const {
 }
 
 Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t first_delivery) const {
-  // A new member of State does not compile until it is named here. Four are not hashed: `places`, `ready` and
-  // `unsettled` follow from the messages, and a row of `calls` is hashed wherever something refers to it.
-  const auto& [now, skipped, queue, jobs, submissions, effects, relayed, known, outbox, messages, places,
-               deliveries, attempts, transactions, waiting, calls, record, keys, kept, store_rows, load,
-               ready, unsettled, staged, next_consumer, partitions, members, positions, links, parts,
-               part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
+  // A new member of State does not compile until it is named here. Five are not hashed: `places`, `ready` and
+  // `unsettled` follow from the messages, and a row of `calls` or `reads` is hashed wherever something refers
+  // to it.
+  const auto& [now, skipped, queue, jobs, submissions, effects, undos, totals, reads, scans, relayed, known,
+               outbox, messages, places, deliveries, attempts, transactions, waiting, calls, record, keys,
+               kept, store_rows, load, ready, unsettled, staged, next_consumer, partitions, members,
+               positions, links, parts, part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
     hashed_events_.push_back({at, sequence, event});
@@ -105,9 +111,9 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
 
   StateHasher hash(*this, kind);
   hash.add_exact(hash.history(now - kStart), skipped, failed_check != nullptr);
-  hash_tables(hash, jobs, submissions, effects, relayed, outbox, messages, attempts, transactions, waiting,
-              keys, kept, store_rows, staged, partitions, members, positions, links, parts,
-              std::span(deliveries).subspan(first_delivery));
+  hash_tables(hash, jobs, submissions, effects, undos, totals, scans, relayed, outbox, messages, attempts,
+              transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions, links,
+              parts, std::span(deliveries).subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
   for (const Time first : known) hash.add_exact(first);
   for (const Time until : load) hash.add(std::max(until, now));

@@ -25,6 +25,9 @@ enum class StepRole : std::uint8_t {
   saves,
   publishes,
   custom,  // StepKind::serve defines what it does, at a store
+  reads,
+  stores_offset,
+  tests,  // the `if` or `unless` of a later step; a file never lists it as a step
 };
 
 // Whether a job is to have what this step does.
@@ -71,6 +74,7 @@ struct StepKind {
 };
 
 std::span<const StepKind* const> step_kinds();
+std::span<const StepKind* const> written_step_kinds();  // those that a handler can list
 std::span<const std::string_view> step_names();
 const StepKind* find_step_kind(std::string_view name);
 // Converts the value of an option to the number that a step stores. A duration is in nanoseconds.

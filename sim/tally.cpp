@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/entities.hpp"
+#include "sim/parts/scheduler.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -24,6 +25,8 @@ const Tally& Simulation::finish() {
   tally_.effects = std::move(effects);
   tally_.counters = state_.counters;
   tally_.ending = ending_;
+  if (!board_.schedulers.empty() && scans_without_end(*this))
+    tally_.ending = board_.until == kEndless ? Ending::event_limit : Ending::until;
   tally_.ended_at = state_.now;
   tally_.jobs = board_.jobs;
   count_jobs();
@@ -44,13 +47,14 @@ bool Simulation::is_any_in_outbox() const {
 
 // No job is still to be asked for, and no publish is on its way or may be repeated.
 bool Simulation::nothing_comes() const {
-  if (state_.queue.empty()) return true;
+  if (state_.queue.empty()) return board_.schedulers.empty() || !scans_without_end(*this);
   bool comes =
       std::any_of(state_.submissions.begin(), state_.submissions.end(), [](const SubmissionRow& row) {
         return row.state != SubmissionState::accepted && row.state != SubmissionState::told_failed;
       });
   state_.queue.for_each([&](Time, std::uint64_t, const Event& event) {
-    comes = comes || event.signal == Signal::publish_arrives || event.signal == Signal::asked_again;
+    comes = comes || event.signal == Signal::publish_arrives || event.signal == Signal::asked_again ||
+            event.signal == Signal::scan_due;
   });
   return !comes;
 }
@@ -94,7 +98,11 @@ void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_
     count_effects(job, broker, first_sum);
     if (row.missing > 0) count_missing(job, broker, first_sum);
   }
-  if (users.entities > 0) tally_.stale += count_stale_entities(*this, users);
+  for (std::uint32_t at = 0; board_.has_undos && at < users.jobs; ++at)
+    count_undos(JobId{static_cast<std::uint32_t>(users.first_job) + at}, broker, first_sum);
+  if (users.entities == 0) return;
+  tally_.stale += count_stale_entities(*this, users);
+  count_totals(*this, users, tally_);
 }
 
 // Its messages at brokers that have no users.
@@ -110,20 +118,22 @@ void Simulation::count_relayed(JobId job) {
 void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
   const JobRow& job_row = state_.jobs[index(job)];
   Time complete = kStart;
-  bool charged_twice = false, has_some = false;
+  bool charged_twice = false;
   for (std::size_t effect = 0; effect < broker.effects.size(); ++effect) {
     const EffectRow& row = effect_row(job, static_cast<std::uint8_t>(effect));
     if (row.effects == 0) continue;
-    has_some = true;
     complete = std::max(complete, row.first);
     EffectSum& sum = tally_.effects[first_sum + effect];
     sum.effects += row.effects;
     if (row.effects == 1) continue;
-    sum.duplicates += row.effects - 1;
+    const std::uint32_t redone = board_.has_undos ? state_.undos[effect_place(job, effect)].redone : 0;
+    if (row.effects == 1 + redone) continue;
+    sum.duplicates += row.effects - 1 - redone;
     charged_twice = charged_twice || broker.effects[effect].is_charge();
   }
   tally_.jobs_charged_twice += std::uint64_t{charged_twice};
-  tally_.told_wrong += std::uint64_t{job_row.told_failed && !job_row.accepted && has_some};
+  if (job_row.told_failed && !job_row.accepted && job_row.missing < initial_.jobs[index(job)].missing)
+    ++tally_.told_wrong;
   if (job_row.missing > 0) return;
   ++tally_.applied;
   tally_.accepted_applied += std::uint64_t{job_row.accepted};
@@ -131,10 +141,24 @@ void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_
   tally_.last_applied_at = std::max(tally_.last_applied_at, complete);
 }
 
+void Simulation::count_undos(JobId job, const Part& broker, std::size_t first_sum) {
+  for (std::size_t effect = 0; effect < broker.effects.size(); ++effect)
+    tally_.effects[first_sum + effect].duplicates += state_.undos[effect_place(job, effect)].surplus;
+}
+
 // Of a job that lacks effects: each has a queue whose consumers were to have it. One that is to have none
 // lacks one all the same, of the first queue.
 void Simulation::count_missing(JobId job, const Part& broker, std::size_t first_sum) {
   const JobRow& row = state_.jobs[index(job)];
+  const Withdrawal withdrawal = withdrawal_of(*this, job);
+  tally_.undone += std::uint64_t{withdrawal.is_undone};
+  tally_.declined += std::uint64_t{withdrawal.is_declined};
+  if (withdrawal.is_complete) {
+    ++tally_.withdrawn;
+    tally_.declined_in_full += std::uint64_t{withdrawal.is_declined};
+    tally_.accepted_applied += std::uint64_t{row.accepted};
+    return;
+  }
   const bool is_told = row.accepted || row.told_failed;
   bool held = false, dead_lettered = false;
   std::uint64_t lost = 0;
@@ -142,15 +166,15 @@ void Simulation::count_missing(JobId job, const Part& broker, std::size_t first_
     const std::uint8_t fate = fates_[index(job) * board_.queues.size() + index(queue)];
     held = held || (fate & kHeld) != 0;
     dead_lettered = dead_lettered || (fate & kDeadLettered) != 0;
-    if (fate != 0) return;
+    if (fate != 0 || withdrawal.is_declined) return;
     ++lost;
     if (row.accepted && sum != nullptr) ++sum->lost;
   };
   for (std::size_t effect = 0; effect < broker.effects.size(); ++effect) {
-    if (effect_row(job, static_cast<std::uint8_t>(effect)).effects == 0)
+    if (broker.effects[effect].is_required && !stands(job, effect))
       judge(broker.effects[effect].queue, &tally_.effects[first_sum + effect]);
   }
-  if (broker.effects.empty()) judge(broker.queues.front(), nullptr);
+  if (broker.effects.empty() || !broker.effects.front().is_required) judge(broker.queues.front(), nullptr);
   // A run that was cut short leaves users who would have published again.
   const bool may_come = held || (!is_told && tally_.ending != Ending::drained);
   const bool has_some = row.missing < initial_.jobs[index(job)].missing;
@@ -174,6 +198,8 @@ void Simulation::count_completion() {
     if (row.state != MessageState::dead_lettered || is_applied(row.job)) continue;
     completed = std::max(completed, row.since);
   }
+  for (std::uint32_t job = 0; tally_.withdrawn > 0 && job < board_.jobs; ++job)
+    completed = std::max(completed, withdrawal_of(*this, JobId{job}).at);
   tally_.completed_at = completed;
 }
 
@@ -219,6 +245,24 @@ void Simulation::mark_fates() {
       mark_publish(submission.job, broker);
   }
   if (board_.relayed > 0) hand_fates_down();
+  if (board_.relayed > 0 || !board_.schedulers.empty()) mark_recoveries();
+}
+
+// A scan or a compensation that is still to come can change any effect of its job.
+void Simulation::mark_recoveries() {
+  const std::size_t queues = board_.queues.size();
+  for (std::uint32_t job = 0; job < board_.jobs; ++job) {
+    const std::span<std::uint8_t> fates(&fates_[job * queues], queues);
+    bool is_held = awaits_scan(*this, JobId{job});
+    for (std::size_t queue = 0; queue < queues; ++queue)
+      is_held = is_held || (board_.queues[queue].is_for_recovery && (fates[queue] & kHeld) != 0);
+    for (std::uint8_t& fate : fates) fate |= is_held ? kHeld : 0;
+  }
+}
+
+bool Simulation::is_pending(JobId job) const {
+  const std::span fates(&fates_[index(job) * board_.queues.size()], board_.queues.size());
+  return std::any_of(fates.begin(), fates.end(), [](std::uint8_t fate) { return (fate & kHeld) != 0; });
 }
 
 // Of a message that is still to come through somebody's hands, what he has decides.

@@ -72,8 +72,12 @@ struct Tally {
   std::uint64_t jobs_charged_twice = 0;
   std::uint64_t lost_writes = 0;  // effects that accepted jobs lack and that nothing will bring
   std::uint64_t stale = 0;        // entities
-  // Accepted jobs by the first class that holds: applied, held, dead-lettered, lost. They sum up to
-  // `accepted`.
+  std::uint64_t wrong_totals = 0, below_minimum = 0;  // entities
+  std::uint64_t undone = 0, declined = 0;
+  std::uint64_t withdrawn = 0;         // jobs that are undone or declined, with no effect left
+  std::uint64_t declined_in_full = 0;  // the declined ones among them
+  // Accepted jobs by the first class that holds: applied or withdrawn, held, dead-lettered, lost. They sum up
+  // to `accepted`.
   std::uint64_t accepted_applied = 0, accepted_held = 0, accepted_dead_lettered = 0, accepted_lost = 0;
   // What the rows add up to, for the books.
   std::uint64_t publishes = 0, messages = 0, effects_in_rows = 0, deliveries_running = 0;

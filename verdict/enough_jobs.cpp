@@ -40,7 +40,8 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
     // With this many, some consumer or partition gets a second message.
     const auto second =
         static_cast<std::int64_t>(link.has_positions ? queue.partitions : queue.consumers.size()) + 1;
-    const bool shares_offset = link.has_positions && (part.workers > 1 || !consumer.handler_commits());
+    const bool shares_offset =
+        link.has_positions && (part.workers > 1 || !consumer.handler_commits() || board.stores_offsets);
     // The consumers of a queue take turns, so each must get a batch.
     const auto batches = consumer.batch > 1 ? consumer.batch * std::ssize(queue.consumers) : 1;
     needed =
@@ -57,7 +58,7 @@ bool has_enough_jobs(const Board& board, std::uint64_t seed, std::uint32_t neede
     const Part& part = board.parts[at];
     const PartId id{static_cast<std::uint16_t>(at)};
     if (part.role == Role::consumer && board.params<ConsumerParams>(id).batch > 1) unfilled.push_back(id);
-    if (part.entities > 0 && (part.entities > 1 || part.jobs < 2 ||
+    if (part.entities > 0 && (part.entities > 1 || part.minimum || part.jobs < 2 ||
                               board.params<UsersParams>(id).arrivals.shape != Arrivals::Shape::at_once))
       return false;
   }

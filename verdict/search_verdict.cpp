@@ -11,6 +11,7 @@
 #include "verdict/run_doubts.hpp"
 #include "verdict/search/chosen_jobs.hpp"
 #include "verdict/search/disruptions.hpp"
+#include "verdict/search/recovery.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -100,6 +101,8 @@ class StagedSearch {
     judged_.result.exhausted = true;
   }
 
+  JudgedSearch run_first_stage() { return has_retry_storm() ? std::move(judged_) : JudgedSearch{}; }
+
   JudgedSearch run() {
     if (has_retry_storm()) return std::move(judged_);
     // Small boards only speed up the first counterexample of a search that tries every job anyway.
@@ -111,6 +114,8 @@ class StagedSearch {
     if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
     if (passes()) search_burst();
+    if (passes() && options_.most_faults >= 1 && has_recovery(file_.board))
+      add_timed_pairs(smallest(), search_recovery);
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
     if (passes()) add_margins();
     judged_.coverage = coverage_;
@@ -292,9 +297,13 @@ class StagedSearch {
     if (passes()) add_doubts(*burst.variant);
   }
 
+  [[nodiscard]] Stage smallest() const {
+    const Stage one = small(scope_of_first(file_.board, 1));
+    return one.variant != nullptr ? one : first_.variant != nullptr ? first_ : file();
+  }
+
   void search_pairs_in_time() {
-    Stage one = small(scope_of_first(file_.board, 1));
-    if (one.variant == nullptr) one = first_.variant != nullptr ? first_ : file();
+    const Stage one = smallest();
     // A job that passes more services has more first faults, more second ones and longer runs.
     const std::uint64_t faults =
         std::clamp<std::uint64_t>(size_.single_faults / std::max(file_.board.jobs, 1U), kFaultsOfOneService,
@@ -342,6 +351,9 @@ class StagedSearch {
     if (starts_small && passes())
       lower_margins(file(), margin_plan_of_traffic(file_.board, options_,
                                                    {judged_.margins.begin(), judged_.margins.end()}));
+    if (starts_small && passes())
+      lower_margins(file(), margin_plan_over_time(file_.board, options_,
+                                                  {judged_.margins.begin(), judged_.margins.end()}));
     if (!passes()) judged_.margins.clear();
     std::stable_sort(
         judged_.margins.begin(), judged_.margins.end(),
@@ -389,6 +401,11 @@ class StagedSearch {
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
   const SearchOptions options = options_for(variant, given);
   return has_open_values(variant) ? judge_open(variant, options) : StagedSearch(variant, options).run();
+}
+
+JudgedSearch judge_retry_storm(const Variant& variant, const SearchOptions& options) {
+  if (!(variant.assume.outage > kUsualRestart)) return {};
+  return StagedSearch(variant, options_for(variant, options)).run_first_stage();
 }
 
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant) {

@@ -54,6 +54,9 @@ SearchOptions options_for(const Variant& variant, SearchOptions options);
 // Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of
 // searched_variant().
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& options);
+// Runs only the first stage. The result has a doubt if a retry storm keeps judge_search() from a verdict.
+JudgedSearch judge_retry_storm(const Variant& variant, const SearchOptions& options);
+
 const Variant& searched_variant(const JudgedSearch& search, const Variant& variant);
 
 // Sums up the deciding stage and the later failures.

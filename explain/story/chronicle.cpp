@@ -11,16 +11,44 @@ bool removes_message(What what) {
          what == What::dropped || what == What::lost_in_crash;
 }
 
-void StepCount::read(What what) {
+Standing::Standing(std::span<const Effect> effects) {
+  rows_.reserve(effects.size());
+  for (const Effect& effect : effects) {
+    rows_.push_back({effect.is_required});
+    required_ += std::size_t{effect.is_required};
+  }
+}
+
+void Standing::read(EntryId id, const Entry& entry) {
+  if (entry.what == What::declined) rows_[entry.detail].is_declined = true;
+  if (entry.what == What::applied || entry.what == What::applied_again) {
+    Row& row = rows_[entry.detail];
+    if (row.count++ == 0 && row.is_required && ++standing_ == required_) completed_ = id;
+  }
+  if (entry.what != What::undone || --rows_[entry.detail].count > 0 || !rows_[entry.detail].is_required)
+    return;
+  --standing_;
+  was_undone_ = true;
+  completed_ = kNoEntry;
+}
+
+bool Standing::is_declined() const {
+  return std::any_of(rows_.begin(), rows_.end(),
+                     [](const Row& row) { return row.is_declined && row.count == 0; });
+}
+
+void StepCount::read(What what, std::uint8_t detail) {
   if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
   is_over_ = is_over_ || what == What::attempt_stopped;
   if (is_over_) return;
+  if (what == What::step_skipped) done_ = guarded_place(detail);
+  if (what == What::giving_up) done_ = detail;
   if (what == What::transaction_begun) pending_ = 0;
   if (what == What::transaction_begun || what == What::transaction_committed)
     is_open_ = what == What::transaction_begun;
   if (what == What::effect_done) ++pending_;
   const bool is_write = what == What::applied || what == What::applied_again || what == What::unchanged ||
-                        what == What::rewritten;
+                        what == What::rewritten || what == What::undone || what == What::undone_again;
   if (is_write && by_commit_ > 0) {
     --by_commit_;
     return;
@@ -42,11 +70,20 @@ namespace {
 // Reads the entries of one job in the order of time.
 class JobReader {
  public:
-  explicit JobReader(const Chronicle& chronicle, JobId job) : chronicle_(chronicle) { track_.job = job; }
+  explicit JobReader(const Chronicle& chronicle, JobId job) : chronicle_(chronicle) {
+    track_.job = job;
+    if (job != kNoJob) track_.standing = Standing(chronicle.board().effects_of(job));
+    track_.has_detour = chronicle.board().stores_offsets;
+  }
 
   void read(EntryId id) {
     const Entry& entry = chronicle_[id];
     read_publishing(id, entry);
+    track_.standing.read(id, entry);
+    track_.completed = track_.standing.completed();
+    for (const What what : {What::condition_met, What::step_skipped, What::giving_up, What::undone,
+                            What::undone_again, What::selected})
+      track_.has_detour = track_.has_detour || entry.what == what;
     if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
     if (entry.message == kNoMessage || entry.what == What::stored) return;
     MessageTrack& message = message_of(entry.message);
@@ -61,7 +98,7 @@ class JobReader {
     const bool begins = entry.what == What::sent || entry.what == What::received;
     if (begins && entry.delivery > 1) message.deliveries[entry.delivery - 2].next = id;
     DeliveryTrack& delivery = message.deliveries[entry.delivery - 1];
-    delivery.steps.read(entry.what);
+    delivery.steps.read(entry.what, entry.detail);
     if (!delivery.has(entry.what)) delivery.first.emplace_back(entry.what, id);
   }
 
@@ -70,8 +107,6 @@ class JobReader {
  private:
   void read_effect(EntryId id, const Entry& entry) {
     track_.effects.push_back(id);
-    const std::size_t due = chronicle_.board().effects_of(entry.job).size();
-    if (entry.what == What::applied && ++applied_ == due) track_.completed = id;
     if (entry.detail >= track_.repeats_of.size()) track_.repeats_of.resize(entry.detail + std::size_t{1});
     track_.repeats_of[entry.detail].push_back(id);
   }
@@ -145,7 +180,6 @@ class JobReader {
 
   const Chronicle& chronicle_;
   JobTrack track_;
-  std::size_t applied_ = 0;    // different effects
   std::size_t nth_queue_ = 0;  // of the publish that was stored last
   std::uint32_t copies_ = 0;
 };
@@ -300,6 +334,12 @@ PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
   const QueueId queue = board.parts[index(sent.part)].queues.front();
   return board.links[sent.detail < 255 ? sent.detail : index(board.queues[index(queue)].consumers.front())]
       .client;
+}
+
+Standing Chronicle::standing_of(JobId job) const {
+  Standing standing(board_.effects_of(job));
+  for (const EntryId id : entries_of(job)) standing.read(id, (*this)[id]);
+  return standing;
 }
 
 JobTrack Chronicle::track(JobId job) const {

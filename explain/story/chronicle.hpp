@@ -22,7 +22,7 @@ bool removes_message(What what);
 // no step of its own.
 class StepCount {
  public:
-  void read(What what);
+  void read(What what, std::uint8_t detail);
   // The index of the step that it has not finished, which may be one past the last.
   [[nodiscard]] std::size_t done() const { return done_; }
   // The step that the handler is in, or one past the last if the trace does not show it. A step that counts
@@ -75,6 +75,33 @@ struct MessageTrack {
   EntryId gone = kNoEntry;  // settled, dead_lettered, dropped or lost_in_crash; kNoEntry: a broker holds it
 };
 
+// Which effects of a job stand. It reads the job's entries in the order of time.
+class Standing {
+ public:
+  Standing() = default;
+  explicit Standing(std::span<const Effect> effects);
+  void read(EntryId id, const Entry& entry);
+
+  [[nodiscard]] bool stands(std::size_t effect) const {
+    return effect < rows_.size() && rows_[effect].count > 0;
+  }
+  [[nodiscard]] bool has_some() const { return standing_ > 0; }  // of the required effects
+  [[nodiscard]] EntryId completed() const { return completed_; }
+  [[nodiscard]] bool is_undone() const { return was_undone_ && !has_some(); }
+  [[nodiscard]] bool is_declined() const;
+  [[nodiscard]] bool is_withdrawn() const { return !has_some() && (was_undone_ || is_declined()); }
+
+ private:
+  struct Row {
+    bool is_required = true, is_declined = false;
+    std::uint32_t count = 0;
+  };
+  std::vector<Row> rows_;
+  std::size_t required_ = 0, standing_ = 0;
+  EntryId completed_ = kNoEntry;
+  bool was_undone_ = false;
+};
+
 struct JobTrack {
   JobId job = kNoJob;
   std::vector<PublishTrack> publishes;  // also those of handlers and relays, further on
@@ -83,6 +110,8 @@ struct JobTrack {
   std::vector<EntryId> effects;         // applied and applied_again, in the order of time
   EntryId completed = kNoEntry;         // with which it had all the effects that it is to have
   std::vector<std::vector<EntryId>> repeats_of;  // the same for each effect by itself
+  Standing standing;
+  bool has_detour = false;  // a condition, a scan, a compensation or a stored offset had a say
   EntryId confirmed = kNoEntry;
   EntryId told_failed = kNoEntry;
 
@@ -109,6 +138,7 @@ class Chronicle {
   [[nodiscard]] const Part& part_of(EntryId id) const;
   [[nodiscard]] std::span<const EntryId> entries_of(JobId job) const;  // of kNoJob: none
   [[nodiscard]] JobTrack track(JobId job) const;
+  [[nodiscard]] Standing standing_of(JobId job) const;
   // How many of the messages that came back with that partition_moved had an effect in that delivery.
   [[nodiscard]] std::size_t handled_before(EntryId moved) const;
   // The last event between these two that froze the component or silenced one of its links. kNoEntry if there

@@ -3,6 +3,7 @@
 
 #include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
+#include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
@@ -26,13 +27,6 @@ void say_outstayed(StoryDraft& draft, const Chronicle& chronicle, EntryId gone, 
             {broker, at_time(when)});
 }
 
-std::string in_series(const std::vector<std::string>& items) {
-  std::string text = items.front();
-  for (std::size_t at = 1; at < items.size(); ++at)
-    text = say(at + 1 == items.size() ? later("{1} and {2}") : later("{1}, {2}"), {text, items[at]});
-  return text;
-}
-
 bool was_rolled_back(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
   const std::span<const EntryId> entries = chronicle.entries_of(track.job);
   return std::any_of(entries.begin(), entries.end(), [&](EntryId id) {
@@ -51,7 +45,7 @@ void say_half_done(StoryDraft& draft, const Chronicle& chronicle, const JobTrack
   for (std::size_t at = 0; at < due.size(); ++at) {
     if (at < track.repeats_of.size() && !track.repeats_of[at].empty()) {
       done.push_back(done_words(chronicle, track.repeats_of[at].front()));
-    } else {
+    } else if (due[at].is_required) {
       missing.push_back("`" + due[at].name + "`");
     }
   }
@@ -73,6 +67,7 @@ void say_dropped(StoryDraft& draft, const Chronicle& chronicle, const MessageTra
 }
 
 Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
+  if (track.has_detour) return tell_detour_dead_letter(chronicle, track, set_aside);
   StoryDraft draft(chronicle);
   const MessageTrack& message = track.message(chronicle[set_aside].message);
   const std::size_t tries = chronicle[set_aside].delivery;

@@ -17,15 +17,15 @@ Deciders::Deciders(const Chronicle& chronicle) : chronicle_(chronicle) {
 }
 
 void Deciders::read(JobId job) {
-  EntryId published = kNoEntry, applied = kNoEntry, failed = kNoEntry;
-  std::size_t effects = 0;                             // different ones
+  EntryId published = kNoEntry, failed = kNoEntry;
+  const Standing standing = chronicle_.standing_of(job);
+  const EntryId applied = standing.completed();
   std::uint32_t deliveries = 0, gone = 0, stored = 0;  // of all its messages
   bool is_confirmed = false;
   int under_way = 0;  // of its publishes
   for (const EntryId id : chronicle_.entries_of(job)) {
     const Entry& entry = chronicle_[id];
     if (entry.what == What::published && published == kNoEntry) published = id;
-    if (entry.what == What::applied && ++effects == chronicle_.board().effects_of(job).size()) applied = id;
     if (entry.what == What::told_failed) failed = id;
     is_confirmed = is_confirmed || entry.what == What::confirmed || entry.what == What::told_failed;
     under_way += int{entry.what == What::published} - int{has_arrived(entry.what)};
@@ -41,15 +41,17 @@ void Deciders::read(JobId job) {
                         (!is_confirmed && awaits_confirms(chronicle_.part_of(published)));
   if (may_come && !unconfirmed) unconfirmed = job;
   if (failed != kNoEntry && !told_failed) told_failed = job;
-  if (failed != kNoEntry && effects > 0 && !told_wrong) told_wrong = job;
-  if (applied == kNoEntry && effects > 0 && stored == gone && !half_done) half_done = job;
+  if (failed != kNoEntry && standing.has_some() && !told_wrong) told_wrong = job;
+  if (applied == kNoEntry && standing.has_some() && stored == gone && !half_done) half_done = job;
   if (stored > gone && !held) held = job;
   if (deliveries > 1 && deliveries > most_deliveries_) {
     most_deliveries_ = deliveries;
     repeated = job;
   }
   if (applied == kNoEntry) {
-    if (!never_applied) never_applied = job;
+    if (standing.is_undone() && !undone) undone = job;
+    if (standing.is_declined() && !declined) declined = job;
+    if (!standing.is_withdrawn() && !never_applied) never_applied = job;
     return;
   }
   read_applied(job, published, applied);

@@ -18,6 +18,8 @@ class Deciders {
   std::optional<JobId> last_applied, slowest, out_of_order, overtaker, told_failed, told_wrong, half_done,
       held, never_applied, repeated, last_gone, unconfirmed;
 
+  std::optional<JobId> undone, declined;  // `never_applied` leaves these out
+
  private:
   void read(JobId job);
   void read_applied(JobId job, EntryId published, EntryId applied);

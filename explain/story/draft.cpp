@@ -243,7 +243,7 @@ std::string after_handling(const ProductTerms& terms, const Part& part, Handled 
 }
 
 std::string between_steps(const Part& part, std::size_t finished_steps, JobId of) {
-  const bool ends = finished_steps >= part.steps.size();
+  const bool ends = finished_steps >= part.steps.size() || finished_steps == part.handler_steps;
   const std::string next = ends ? "" : step_words(part, finished_steps);
   if (finished_steps == 0) return ends ? "" : say("before {1}", {of_whom(next, of)});
   const std::string last = of_whom(step_words(part, finished_steps - 1), of);
@@ -268,6 +268,13 @@ LateAck late_ack_of(const Board& board, PartId broker) {
 
 std::string connection_of(const std::string& owner) {
   return owner.ends_with('s') ? say("{1}' connection", {owner}) : say("{1}'s connection", {owner});
+}
+
+std::string in_series(const std::vector<std::string>& items) {
+  std::string text = items.front();
+  for (std::size_t at = 1; at < items.size(); ++at)
+    text = say(at + 1 == items.size() ? later("{1} and {2}") : later("{1}, {2}"), {text, items[at]});
+  return text;
 }
 
 std::string ordinal(std::size_t number) {
@@ -344,12 +351,15 @@ std::string done_words(const Chronicle& chronicle, EntryId applied) {
 std::string step_words(const Part& part, std::size_t step) {
   const StepKind* kind = part.steps[step].kind;
   std::size_t alike = 0, place = 0;
+  const bool is_giving_up = step >= part.handler_steps;
   for (std::size_t at = 0; at < part.steps.size(); ++at) {
+    if ((at >= part.handler_steps) != is_giving_up) continue;
     alike += std::size_t{part.steps[at].kind == kind};
     if (at == step) place = alike;
   }
-  return alike > 1 ? say("the {1} step `{2}`", {ordinal(place), kind->name})
-                   : say("step `{1}`", {kind->name});
+  const std::string words =
+      alike > 1 ? say("the {1} step `{2}`", {ordinal(place), kind->name}) : say("step `{1}`", {kind->name});
+  return is_giving_up ? say("{1} of `on_giving_up`", {words}) : words;
 }
 
 std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of) {
@@ -360,6 +370,8 @@ std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of
                           of);
   const std::size_t step = (crash.detail - 1U) / 2;
   const bool after = (crash.detail - 1U) % 2 == 1;
+  if (step == part.handler_steps && !after && part.compensates())
+    return say("before {1}", {of_whom("`on_giving_up`", of)});
   return between_steps(part, step + std::size_t{after}, of);
 }
 

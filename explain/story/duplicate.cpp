@@ -7,6 +7,7 @@
 #include "explain/story/chronicle.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
+#include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
@@ -412,7 +413,8 @@ class Duplicate {
 }  // namespace
 
 Story tell_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
-  return Duplicate(chronicle, track, again).tell();
+  return track.has_detour ? tell_detour_duplicate(chronicle, track, again)
+                          : Duplicate(chronicle, track, again).tell();
 }
 
 }  // namespace ackboard

@@ -7,13 +7,16 @@
 #include "explain/story/chronicle.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/deciders.hpp"
+#include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/stale.hpp"
+#include "explain/story/totals.hpp"
 #include "explain/story/trouble.hpp"
 #include "explain/story/webhook.hpp"
 #include "io/text/decimal_text.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 namespace {
@@ -71,6 +74,8 @@ PartId broker_of_users(const Board& board, JobId job) {
   return board.links[index(users->links.front())].server;
 }
 
+Cause of_story(const Story& story) { return {story.sentence, story.entries, story.entry}; }
+
 class GoalStory {
  public:
   GoalStory(const Chronicle& chronicle, JobId job)
@@ -125,6 +130,8 @@ class GoalStory {
   // If several effects are lost, it explains `wanted` or else the first.
   Cause tell_without_effect(std::uint8_t wanted = 0) {
     if (track_.publishes.empty()) return tell_unpublished();
+    if (track_.has_detour || awaited_scheduler(chronicle_, track_) != kNoPart)
+      return tell_detour(chronicle_, track_);
     if (const auto lost = lost_effects(chronicle_, track_); !lost.empty())
       return of_story(tell_lost_write(
           chronicle_, track_, std::count(lost.begin(), lost.end(), wanted) > 0 ? wanted : lost.front()));
@@ -211,7 +218,6 @@ class GoalStory {
   [[nodiscard]] Cause cause(EntryId decided) const {
     return {draft_.sentence(), StoryDraft(draft_).mention(decided).entries(), decided};
   }
-  static Cause of_story(const Story& story) { return {story.sentence, story.entries, story.entry}; }
 
   Cause tell_road_to(EntryId applied) {
     const MessageTrack& message = track_.message(chronicle_[applied].message);
@@ -304,6 +310,10 @@ Cause tell_never_applied(const Chronicle& chronicle, const Deciders& deciders) {
 // Of a broker that holds something, or to which something may still come.
 std::optional<Cause> tell_not_drained(const Chronicle& chronicle, const Deciders& deciders) {
   if (deciders.held) return tell_held(chronicle, deciders);
+  for (std::uint32_t job = 0; !chronicle.board().schedulers.empty() && job < chronicle.board().jobs; ++job) {
+    if (const JobTrack track = chronicle.track(JobId{job}); awaited_scheduler(chronicle, track) != kNoPart)
+      return tell_detour(chronicle, track);
+  }
   if (deciders.unconfirmed && ended_by_until(chronicle))
     return GoalStory(chronicle, *deciders.unconfirmed).tell_unconfirmed();
   return std::nullopt;
@@ -318,6 +328,21 @@ Cause tell_stale(const Chronicle& chronicle) {
   head.say("{1}, the newest event of its entity, never set `{2}`",
            {job_words(stale->newest), chronicle.board().effects_of(stale->newest)[stale->effect].name});
   cause.sentence = head.sentence() + " " + cause.sentence;
+  return cause;
+}
+
+Cause tell_wrong_total(const Chronicle& chronicle) {
+  const WrongTotal wrong = find_wrong_total(chronicle);
+  if (wrong.job == kNoJob) return wrong.cause;
+  const std::span<const EntryId> entries = chronicle.entries_of(wrong.job);
+  const auto again = std::find_if(entries.begin(), entries.end(), [&](EntryId id) {
+    return (chronicle[id].what == What::applied_again || chronicle[id].what == What::undone_again) &&
+           has_total(chronicle.board(), wrong.job, chronicle[id].detail);
+  });
+  Cause cause = again == entries.end()
+                    ? GoalStory(chronicle, wrong.job).tell_without_effect()
+                    : of_story(tell_duplicate(chronicle, chronicle.track(wrong.job), *again));
+  cause.sentence = wrong.cause.sentence + " " + cause.sentence;
   return cause;
 }
 
@@ -336,6 +361,14 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
       break;
     case ToldBy::stale:
       return tell_stale(chronicle);
+    case ToldBy::wrong_total:
+      return tell_wrong_total(chronicle);
+    case ToldBy::below_minimum:
+      return tell_overdraft(chronicle);
+    case ToldBy::undone:
+      return deciders.undone ? story(deciders.undone).tell_without_effect() : Cause{};
+    case ToldBy::declined:
+      return deciders.declined ? story(deciders.declined).tell_without_effect() : Cause{};
     case ToldBy::out_of_order:
       if (deciders.out_of_order) return story(deciders.out_of_order).tell_overtaken(*deciders.overtaker);
       break;
@@ -371,6 +404,9 @@ Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_b
   const Deciders deciders(chronicle);
   if (auto cause = tell_first(chronicle, deciders, told_by)) return *cause;
   if (deciders.never_applied) return tell_never_applied(chronicle, deciders);
+  if (const auto withdrawn = deciders.undone ? deciders.undone : deciders.declined;
+      withdrawn && (told_by == ToldBy::unapplied || !deciders.last_applied))
+    return GoalStory(chronicle, *withdrawn).tell_without_effect();
   // A repeat that there was not has no cause.
   const bool counts_what_was_not = told_by == ToldBy::told_failed || told_by == ToldBy::told_wrong ||
                                    told_by == ToldBy::half_done || told_by == ToldBy::repeated;

@@ -4,6 +4,7 @@
 
 #include "explain/story/claims.hpp"
 #include "explain/story/comeback.hpp"
+#include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
@@ -383,8 +384,8 @@ class LostWrite {
   [[nodiscard]] bool is_acknowledged_for_crash(const Part& consumer, const DeliveryTrack& delivery) const {
     const Entry& stop = chronicle_[chronicle_[delivery[What::attempt_stopped]].cause];
     return std::any_cast<const ConsumerParams&>(consumer.params).acks_on_crash.value_or(false) &&
-           consumer.steps.back().role == StepRole::acknowledges && stop.what == What::crashed &&
-           stop.cause == delivery[What::acknowledged];
+           consumer.handler_steps > 0 && consumer.handler().back().role == StepRole::acknowledges &&
+           stop.what == What::crashed && stop.cause == delivery[What::acknowledged];
   }
 
   static bool is_acknowledged_after_failure(const DeliveryTrack& delivery) {
@@ -502,20 +503,29 @@ bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
 
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
   std::vector<std::uint8_t> lost;
-  if (!is_accepted(chronicle, track)) return lost;
+  if (!is_accepted(chronicle, track) || track.standing.is_undone() || track.standing.is_declined() ||
+      awaited_scheduler(chronicle, track) != kNoPart)
+    return lost;
+  for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
+    if (chronicle.board().queues[queue].is_for_recovery &&
+        is_held(chronicle, track, QueueId{static_cast<std::uint8_t>(queue)}))
+      return lost;
+  }
   const auto judge = [&](std::size_t effect, QueueId queue) {
     if (!is_held(chronicle, track, queue) && !is_set_aside(chronicle, track, queue))
       lost.push_back(static_cast<std::uint8_t>(effect));
   };
   const std::size_t due = std::max<std::size_t>(effects_due(chronicle, track).size(), 1);
   for (std::size_t effect = 0; effect < due; ++effect) {
-    const bool is_there = effect < track.repeats_of.size() && !track.repeats_of[effect].empty();
-    if (!is_there) judge(effect, queue_of(chronicle, track, effect));
+    const bool is_required = effect == 0 || effects_due(chronicle, track)[effect].is_required;
+    if (is_required && !track.standing.stands(effect)) judge(effect, queue_of(chronicle, track, effect));
   }
   return lost;
 }
 
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect) {
+  if (track.has_detour && !effects_due(chronicle, track).empty())
+    return tell_detour_loss(chronicle, track, effect);
   return LostWrite(chronicle, track, effect).tell();
 }
 

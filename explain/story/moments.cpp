@@ -3,6 +3,7 @@
 #include <map>
 
 #include "explain/story/claims.hpp"
+#include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/story.hpp"
@@ -77,6 +78,12 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
   switch (entry.what) {
     case What::send_failed:
       return say(send_failure_words(entry));
+    case What::condition_met:
+      return condition_words(chronicle_, track_, entry);
+    case What::step_skipped:
+      return say("{1}, so a step was skipped", {condition_words(chronicle_, track_, entry)});
+    case What::undone:
+      return say("undid `{1}`", {chronicle_.board().effects_of(job_)[entry.detail].name});
     case What::effect_missing:
       return say("required `{1}`, which was not committed",
                  {chronicle_.board().effects_of(job_)[entry.detail].name});

@@ -207,6 +207,10 @@ StoryDraft why_published_again(const Chronicle& chronicle, const JobTrack& track
     return why;
   }
   const EntryId published = track.publishes[publish].published;
+  if (chronicle.part_of(published).role == Role::scheduler) {
+    why.say("a scan found it unfinished");
+    return why;
+  }
   if (chronicle.part_of(published).role == Role::called) {
     why.say("{1} charged it again {2} and sent another event",
             {chronicle.part_of(published).name, at_time(published)});

@@ -28,8 +28,9 @@ bool sets_value(const Chronicle& chronicle, EntryId id, std::size_t effect) {
 
 // `jobs` are the entity's events, newest first.
 std::optional<StaleValue> stale_value_of(const Chronicle& chronicle, const std::vector<JobId>& jobs) {
-  const auto newest = std::find_if(jobs.begin(), jobs.end(),
-                                   [&](JobId job) { return is_accepted(chronicle, chronicle.track(job)); });
+  const auto newest = std::find_if(jobs.begin(), jobs.end(), [&](JobId job) {
+    return is_accepted(chronicle, chronicle.track(job)) && !chronicle.standing_of(job).is_withdrawn();
+  });
   if (newest == jobs.end()) return std::nullopt;
   const std::vector<Effect>& effects = chronicle.board().effects_of(*newest);
   for (std::size_t effect = 0; effect < effects.size(); ++effect) {

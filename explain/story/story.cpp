@@ -27,14 +27,14 @@ void tell_all_of(const Chronicle& chronicle, JobId job, const AskToGoOn& keep_go
     return std::count_if(entries.begin(), entries.end(),
                          [&](EntryId id) { return chronicle[id].what == what; });
   };
-  const std::size_t due = chronicle.board().effects_of(job).size();
-  const bool fine = due > 0 && count(What::applied) == static_cast<std::ptrdiff_t>(due) &&
+  const bool fine = chronicle.standing_of(job).completed() != kNoEntry && count(What::undone_again) == 0 &&
                     count(What::applied_again) == 0 && count(What::dead_lettered) == 0;
   if (fine || entries.empty()) return;
   const JobTrack track = chronicle.track(job);
   for (const EntryId id : entries) {
     if (stories.size() - before >= most) break;
-    const bool is_again = is_wanted(StoryKind::duplicate) && chronicle[id].what == What::applied_again;
+    const bool is_again = is_wanted(StoryKind::duplicate) && (chronicle[id].what == What::applied_again ||
+                                                              chronicle[id].what == What::undone_again);
     // One that was moved back is no dead letter any more.
     const bool is_set_aside = is_wanted(StoryKind::dead_lettered) &&
                               chronicle[id].what == What::dead_lettered &&
@@ -258,6 +258,11 @@ const char* words_of(Crossing crossing) {
   return "";
 }
 
+std::string step_name(const Part& part, const FaultPoint& point) {
+  const std::string name(part.steps[point.step].kind->name);
+  return point.step < part.handler_steps ? name : say("{1} (in on_giving_up)", {name});
+}
+
 std::string crossing_words(const Board& board, const FaultPoint& point) {
   const Crossing what{point.what};
   const Link& link = board.links[point.place];
@@ -266,7 +271,7 @@ std::string crossing_words(const Board& board, const FaultPoint& point) {
   if (what == Crossing::delivery) named.number = 0;  // "the delivery of job 4, delivery 2" would say it twice
   std::string job = subject(named, what == Crossing::publish || what == Crossing::confirm);
   if (point.request > 1) job = say("{1}, request {2}", {job, point.request});
-  if (asks) job = say("{1}, step {2}", {job, board.parts[index(link.client)].steps[point.step].kind->name});
+  if (asks) job = say("{1}, step {2}", {job, step_name(board.parts[index(link.client)], point)});
   const std::string crossing = asks && point.request == 0  // it has no answer
                                    ? say("the rollback of {1}", {job})
                                    : say(phrase_at(board, link.server, words_of(what)), {job, point.number});
@@ -282,8 +287,9 @@ std::string step_words(const Board& board, const FaultPoint& point) {
   const Part& part = board.parts[point.place];
   const auto alike = std::count_if(part.steps.begin(), part.steps.end(),
                                    [&](const BoardStep& step) { return step.kind_index == point.what; });
-  std::string step(step_kinds()[point.what]->name);
-  if (alike > 1) step = say("{1} (step {2})", {step, point.step + 1});
+  std::string step = step_name(part, point);
+  if (alike > 1 && point.step < part.handler_steps)
+    step = say("{1} (step {2})", {step, part.steps[point.step].stated + 1});
   return say(
       point.after ? later("crash {1} after step {2} of {3}") : later("crash {1} before step {2} of {3}"),
       {part.name, step, subject(point, false)});
@@ -339,7 +345,7 @@ std::string failure_words(const Board& board, const FaultPoint& point) {
   const Part& part = board.parts[point.place];
   if (part.role != Role::called)
     return say("let step {1} of {2} fail at {3}",
-               {step_kinds()[point.what]->name, subject(point, false), part.name});
+               {step_name(board.parts[point.place], point), subject(point, false), part.name});
   return say(point.after ? later("let {1} answer {2} with an error after its work")
                          : later("let {1} answer {2} with an error"),
              {part.name, subject(point, false)});
@@ -381,12 +387,14 @@ std::string fault_words(const Board& board, const Injection& fault) {
       return step_words(board, point);
     case Question::answering:
       if (fault.at == kNever) return failure_words(board, point);
-      return say("let step {1} fail at every delivery of job {2} until {3}",
-                 {step_kinds()[point.what]->name, job_number(point.job), exact_text(fault.at - kStart)});
+      return say(
+          point.number > 1 ? later("let step {1} fail at every further delivery of job {2} until {3}")
+                           : later("let step {1} fail at every delivery of job {2} until {3}"),
+          {step_name(board.parts[point.place], point), job_number(point.job), exact_text(fault.at - kStart)});
     case Question::pausing:
       return say("pause {1} for {2} before step {3} of {4}",
-                 {board.parts[point.place].name, exact_text(fault.amount), step_kinds()[point.what]->name,
-                  subject(point, false)});
+                 {board.parts[point.place].name, exact_text(fault.amount),
+                  step_name(board.parts[point.place], point), subject(point, false)});
     case Question::moment:
       return moment_fault_words(board, fault);
     case Question::working:

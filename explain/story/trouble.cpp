@@ -17,7 +17,8 @@ EntryId trouble_from(const Chronicle& chronicle, EntryId id, bool is_failure) {
     const What what = chronicle[id].what;
     const bool is_wait = what == What::queued || what == What::throttled || what == claim_events().busy;
     if (!event_kind(what).trouble.empty() && !(is_wait && is_failure && is_earlier_step)) return id;
-    if (what == What::attempt_started) break;  // what lies before that belongs to another story
+    if (what == What::attempt_started || what == What::giving_up)
+      break;  // what lies before that belongs to another story
     is_earlier_step = is_earlier_step || event_kind(what).ends_step;
   }
   return kNoEntry;
@@ -39,17 +40,18 @@ EntryId crash_of_step_server(const Chronicle& chronicle, EntryId failed) {
 // Counts only the steps whose response the handler had, which are those among the causes of its entry.
 std::size_t step_in_progress(const Chronicle& chronicle, EntryId id) {
   const Part& consumer = chronicle.part_of(id);
-  std::vector<What> events;
+  std::vector<std::pair<What, std::uint8_t>> events;
   for (; id != kNoEntry && chronicle[id].what != What::attempt_started; id = chronicle[id].cause) {
     const What what = chronicle[id].what;
-    if (!events.empty() && events.back() == What::error_answered) {
+    if (!events.empty() && events.back().first == What::error_answered) {
       if (what == What::called) events.pop_back();  // the work of a request that failed ends no step
       continue;
     }
-    events.push_back(what == What::recognized ? What::applied : what);
+    events.emplace_back(what == What::recognized ? What::applied : what, chronicle[id].detail);
   }
   StepCount count;
-  std::for_each(events.rbegin(), events.rend(), [&count](What what) { count.read(what); });
+  std::for_each(events.rbegin(), events.rend(),
+                [&count](const auto& event) { count.read(event.first, event.second); });
   return count.current(consumer);
 }
 

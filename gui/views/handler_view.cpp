@@ -139,7 +139,7 @@ void draw_addition(Player& player, const std::string& part, const Node& handler,
   if (player.levels.level() == nullptr) ImGui::SameLine();
   if (player.levels.level() == nullptr && button(ui, "Presets")) ImGui::OpenPopup("presets");
   if (ImGui::BeginPopup("steps")) {
-    for (const StepKind* kind : step_kinds()) {
+    for (const StepKind* kind : written_step_kinds()) {
       if (!player.may_use_step(part, kind->name)) continue;
       if (ImGui::Selectable(std::string(kind->name).c_str())) {
         change(player, part, with_step(handler, end, string_node(kind->name)), say("with {1}", {kind->name}));

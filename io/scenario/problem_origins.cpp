@@ -142,6 +142,11 @@ Problem located(const Node& document, const BoardDraft& draft, BoardProblem prob
   const Node& node = nearest_node(document, problem.path);
   Problem told{node.place, problem.path, said(problem.message), {}};
   tell_right_names(draft, steps, node, told);
+  if (const std::vector<std::string_view> known(problem.known_names.begin(), problem.known_names.end());
+      !known.empty()) {
+    told.message += "; expected " + choice_text(known);
+    told.nearest = nearest_name(problem.unknown_name, known);
+  }
   return told;
 }
 

@@ -220,6 +220,10 @@ class ScenarioReader {
       const MeasureKind* measure = find_measure_kind(member.name);
       if (measure != nullptr && measure->told_by == ToldBy::stale && !board.has_entities)
         goals.complain_name(member, "Nothing on this board can be stale; set \"entities\" on the users.");
+      if (measure != nullptr && measure->told_by == ToldBy::wrong_total && board.total_rows == 0)
+        goals.complain_name(member, R"(This board has no totals; set "entities" and "amount" on the users.)");
+      if (measure != nullptr && measure->told_by == ToldBy::below_minimum && !board.has_minimum)
+        goals.complain_name(member, R"(This board has no minimum; set "minimum" on the users.)");
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +

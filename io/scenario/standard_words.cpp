@@ -39,8 +39,8 @@ Vocabularies make_vocabularies() {
   add_choices(all.link, link_params());
   all.fault[kKindMember] = names_of(fault_kinds());
   for (const FaultKind* kind : fault_kinds()) add_choices(all.fault, kind->params());
-  all.step["step"] = names_of(step_kinds());
-  for (const StepKind* kind : step_kinds()) add_choices(all.step, step_params(*kind));
+  all.step["step"] = names_of(written_step_kinds());
+  for (const StepKind* kind : written_step_kinds()) add_choices(all.step, step_params(*kind));
   all.variant["expect"] = {"meet", "miss"};
   return all;
 }
@@ -80,10 +80,11 @@ void standardize_board(Node& document) {
   const Vocabularies& words = vocabularies();
   for_each_child(document, "board", [&](Node& part) {
     standardize_object(part, words.part);
-    for_each_child(part, "handler", [&](Node& step) {
-      standardize_string(step, words.step.at("step"));
-      standardize_object(step, words.step);
-    });
+    for (const std::string_view list : {"handler", "on_giving_up"})
+      for_each_child(part, list, [&](Node& step) {
+        standardize_string(step, words.step.at("step"));
+        standardize_object(step, words.step);
+      });
   });
   for_each_child(document, "links", [&](Node& link) { standardize_object(link, words.link); });
   for (const std::string_view key : {"faults", "more_faults"})

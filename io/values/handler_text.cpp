@@ -8,6 +8,7 @@
 #include "io/text/say.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
+#include "sim/find_kind.hpp"
 #include "sim/handler.hpp"
 #include "sim/step_kind.hpp"
 
@@ -25,8 +26,8 @@ std::vector<std::string_view> preset_names() {
 
 const StepKind* read_step_kind(const Spot& spot) {
   if (!spot.expect(Node::Kind::string, kStepForm)) return nullptr;
-  const StepKind* kind = find_step_kind(spot.node.text);
-  if (kind == nullptr) spot.complain_no_such("step", names_of(step_kinds()));
+  const StepKind* kind = find_kind(written_step_kinds(), spot.node.text);
+  if (kind == nullptr) spot.complain_no_such("step", names_of(written_step_kinds()));
   return kind;
 }
 
@@ -35,6 +36,9 @@ const StepKind* read_step_kind(const Spot& spot) {
 bool is_any(StepRole) { return true; }
 bool has_own_effect(StepRole role) { return role == StepRole::applies; }
 bool may_require(StepRole role) { return role != StepRole::acknowledges; }
+bool reads_total(StepRole role) { return role == StepRole::reads; }
+bool has_effect_name(StepRole role) { return has_effect(role) || reads_total(role); }
+bool may_be_skipped(StepRole role) { return has_effect(role) || role == StepRole::publishes; }
 bool calls(StepRole role) { return role == StepRole::calls; }
 bool looks_at_record(StepRole role) { return role == StepRole::looks_up || role == StepRole::records; }
 
@@ -77,15 +81,22 @@ void read_effect_name(const ParamSpec&, const Spot& spot, HandlerStep& step) {
   step.*Field = spot.node.text;
 }
 
-constexpr std::string_view kWaysToDo[] = {"add", "set"};
+constexpr std::string_view kWaysToDo[] = {"add", "set", "add_to_read"};
 
 void read_does(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
   if (!spot.expect(Node::Kind::string, choice_text(spec.choices))) return;
-  const bool sets = spot.node.text == "set";
-  if (!sets && spot.node.text != "add") return spot.complain_no_such("value", spec.choices);
-  step.sets = sets;
+  step.sets = spot.node.text == "set";
+  step.adds_to_read = spot.node.text == "add_to_read";
+  if (!step.sets && !step.adds_to_read && spot.node.text != "add")
+    spot.complain_no_such("value", spec.choices);
 }
 
+template <std::string HandlerStep::*Field>
+std::string name_text(const HandlerStep& step) {
+  return (step.*Field).empty() ? "" : in_quotes(step.*Field);
+}
+
+constexpr std::string_view kOnlySkipped = "Only an effect, a call or a publish has a condition";
 constexpr std::string_view kOnlyCalls = "Only a call waits for a response and retries";
 constexpr std::string_view kOnlyRecord =
     "Only a step that uses the deduplication table has a subscriber in its key";
@@ -99,10 +110,10 @@ const StepMember kStepMembers[] = {
       .meaning = "The name of the effect. Steps with the same name apply the same effect, so the second is a "
                  "duplicate.",
       .unset = "the part's own effect, such as `charge`"},
-     has_effect,
+     has_effect_name,
      kOnlyEffects,
      read_effect_name<&HandlerStep::name>,
-     [](const HandlerStep& step) { return step.name.empty() ? "" : in_quotes(step.name); }},
+     name_text<&HandlerStep::name>},
     {{.name = "takes",
       .type = ParamType::delay,
       .meaning = "How long the step takes. Its work is done at the end.",
@@ -117,14 +128,16 @@ const StepMember kStepMembers[] = {
      }},
     {{.name = "does",
       .type = ParamType::choice,
-      .meaning =
-          "add: each application counts. set: the write is idempotent, so repeating it is not a duplicate.",
+      .meaning = "add: each application counts. set: the write is idempotent, so repeating it is not a "
+                 "duplicate. add_to_read: writes the total that a `read` step saw, plus the amount.",
       .unset = "add",
       .choices = kWaysToDo},
      has_own_effect,
      "Only an effect adds or sets",
      read_does,
-     [](const HandlerStep& step) { return std::string(step.sets ? "\"set\"" : ""); }},
+     [](const HandlerStep& step) {
+       return std::string(step.sets ? "\"set\"" : step.adds_to_read ? "\"add_to_read\"" : "");
+     }},
     {{.name = "to",
       .type = ParamType::part,
       .meaning = "The database, cache, service, provider or broker that the step uses.",
@@ -134,7 +147,7 @@ const StepMember kStepMembers[] = {
      [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
        if (spot.expect(Node::Kind::string, "the name of a part")) step.to = spot.node.text;
      },
-     [](const HandlerStep& step) { return step.to.empty() ? "" : in_quotes(step.to); }},
+     name_text<&HandlerStep::to>},
     {{.name = "key",
       .type = ParamType::choice,
       .meaning = "The deduplication key, or the idempotency key of a call. business_id: one per job. "
@@ -225,7 +238,7 @@ const StepMember kStepMembers[] = {
      may_require,
      kOnlyWork,
      read_effect_name<&HandlerStep::required>,
-     [](const HandlerStep& step) { return step.required.empty() ? "" : in_quotes(step.required); }},
+     name_text<&HandlerStep::required>},
     {{.name = "if_missing",
       .type = ParamType::choice,
       .meaning = "What happens to the delivery if the required effect is not committed. The remaining steps "
@@ -236,6 +249,43 @@ const StepMember kStepMembers[] = {
      kOnlyWork,
      read_word<&HandlerStep::if_missing>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::if_missing>(if_missing_names(), step); }},
+    {{.name = "undoes",
+      .type = ParamType::name,
+      .meaning = "The effect of which this step cancels one application, as a refund does. With nothing to "
+                 "cancel, the step is a duplicate.",
+      .unset = "none"},
+     has_effect,
+     "Only an effect or a call undoes something",
+     read_effect_name<&HandlerStep::undoes>,
+     name_text<&HandlerStep::undoes>},
+    {{.name = "if",
+      .type = ParamType::name,
+      .meaning = "Runs the step only if this is true: the name of an effect that stands, `redelivered` or "
+                 "`enough`. Looking up an effect is a request of its own.",
+      .unset = "none"},
+     may_be_skipped,
+     kOnlySkipped,
+     read_effect_name<&HandlerStep::if_true>,
+     name_text<&HandlerStep::if_true>},
+    {{.name = "unless",
+      .type = ParamType::name,
+      .meaning = "Skips the step if this is true. It takes the same values as `if`.",
+      .unset = "none"},
+     may_be_skipped,
+     kOnlySkipped,
+     read_effect_name<&HandlerStep::unless>,
+     name_text<&HandlerStep::unless>},
+    {{.name = "lock",
+      .type = ParamType::boolean,
+      .meaning = "If true, the read waits for other holders of the row, and keeps it until its transaction "
+                 "ends (SELECT FOR UPDATE).",
+      .unset = "false"},
+     reads_total,
+     "Only a read takes a lock",
+     [](const ParamSpec&, const Spot& spot, HandlerStep& step) {
+       if (spot.expect(Node::Kind::boolean, "true or false")) step.locks = spot.node.boolean;
+     },
+     [](const HandlerStep& step) { return std::string(step.locks ? "true" : ""); }},
 };
 
 // The inverse of option_number().

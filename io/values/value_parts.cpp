@@ -88,6 +88,8 @@ std::optional<Quantity> quantity_of(ParamType type) {
 }
 
 std::string bounds_text(const ParamSpec& spec) {
+  if (spec.type == ParamType::integer)
+    return say("{1} to {2}", {value_text(spec, spec.least), value_text(spec, spec.most)});
   const std::optional<Quantity> quantity = quantity_of(spec.type);
   const bool bounded = bound_of(spec.least) || bound_of(spec.most);
   return quantity && bounded ? range_text(spec, *quantity) : std::string();

@@ -41,6 +41,17 @@ std::optional<Value> read_one_amount(const ParamSpec& spec, const Spot& spot) {
   return spec.type == ParamType::duration ? Value{Duration{*amount}} : Value{*amount};
 }
 
+// The bounds are symmetric, so the number without its sign is read as a count.
+std::optional<Value> read_integer(const ParamSpec& spec, const Spot& spot) {
+  const std::string text = spot.node.is_number() ? plain_number(spot.node) : "";
+  const bool is_negative = text.starts_with('-');
+  const auto size = parse_amount(Quantity::count, text.substr(is_negative ? 1 : 0));
+  if (size && *size.value <= std::get<std::int64_t>(spec.most))
+    return Value{is_negative ? -*size.value : *size.value};
+  spot.complain_expected(size || size.out_of_range ? bounds_text(spec) : form_text(spec));
+  return std::nullopt;
+}
+
 template <class T>
 std::optional<Value> as_value(std::optional<T> read) {
   return read ? std::optional(Value{std::move(*read)}) : std::nullopt;
@@ -54,6 +65,7 @@ struct Writer {
   std::string operator()(bool value) const { return value ? "true" : "false"; }
   std::string operator()(std::int64_t value) const {
     if (spec.type == ParamType::choice) return std::string(spec.choices[static_cast<std::size_t>(value)]);
+    if (spec.type == ParamType::integer) return std::to_string(value);
     const bool endless = value == std::numeric_limits<std::int64_t>::max() && !spec.endless.empty();
     return endless ? std::string(spec.endless) : exact_text(quantity_of(spec.type).value(), value);
   }
@@ -85,6 +97,10 @@ std::string base_form(const ParamSpec& spec) {
       return say(kArrivalsForm);
     case ParamType::handler:
       return handler_form();
+    case ParamType::steps:
+      return say(R"(a list of steps, such as [{"step": "call", "undoes": "charge"}])");
+    case ParamType::integer:
+      return say("a whole number, such as 100 or -19");
     case ParamType::part:
       return say("the name of a part of the board");
     case ParamType::name:
@@ -112,6 +128,11 @@ std::optional<Value> read_value(const ParamSpec& spec, const Spot& spot) {
       return as_value(read_arrivals(spec, spot));
     case ParamType::handler:
       return as_value(read_handler(spot));
+    case ParamType::steps:
+      if (!spot.expect(Node::Kind::array, form_text(spec))) return std::nullopt;
+      return spot.node.items.empty() ? Handler{} : as_value(read_handler(spot));
+    case ParamType::integer:
+      return read_integer(spec, spot);
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:

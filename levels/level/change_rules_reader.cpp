@@ -25,6 +25,7 @@ constexpr std::string_view kOneOf = "one_of", kSteps = "steps", kLeastMember = "
 std::vector<std::string_view> members_for(ParamType type) {
   switch (type) {
     case ParamType::handler:
+    case ParamType::steps:
       return {kSteps, kOneOf};
     case ParamType::count:
     case ParamType::duration:
@@ -35,6 +36,7 @@ std::vector<std::string_view> members_for(ParamType type) {
     case ParamType::boolean:
     case ParamType::choice:
       return {kOneOf};
+    case ParamType::integer:
     case ParamType::durations:
     case ParamType::delay:
     case ParamType::rate:

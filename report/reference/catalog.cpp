@@ -45,6 +45,10 @@ std::string_view type_name(ParamType type) {
       return "arrivals";
     case ParamType::handler:
       return "handler";
+    case ParamType::steps:
+      return "steps";
+    case ParamType::integer:
+      return "integer";
     case ParamType::part:
       return "part";
     case ParamType::link:
@@ -97,6 +101,8 @@ std::string role_name(Role role) {
       return "is called by handlers";
     case Role::relay:
       return "publishes an outbox";
+    case Role::scheduler:
+      return "publishes jobs again";
   }
   return {};
 }
@@ -237,7 +243,7 @@ std::vector<CatalogGroup> catalog() {
                "needs at least one selector, or a time in `at`. Times count from the start of the run."),
       link_group(),
       group_of("protocol", "Protocols", "the \"protocol\" of a link in \"links\"", protocol_kinds()),
-      group_of("step", "Steps", "a step in the list of a \"handler\"", step_kinds(),
+      group_of("step", "Steps", "a step in the list of a \"handler\"", written_step_kinds(),
                "Write a step as its name, `\"ack\"`, or with parameters: `{\"step\": \"call\", \"key\": "
                "\"business_id\"}`. When `check` or `record` finds a duplicate, the handler rolls back, "
                "acknowledges and skips its other steps."),

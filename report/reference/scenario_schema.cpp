@@ -35,12 +35,12 @@ NamesAndMeanings names_and_meanings(const Kinds& kinds) {
 
 Json step_schema() {
   Json names = Json::array();
-  for (const StepKind* kind : step_kinds())
+  for (const StepKind* kind : written_step_kinds())
     names.push_back({{"const", kind->name}, {"description", kind->meaning}});
-  names.push_back(spellings_schema(names_of(step_kinds())));
+  names.push_back(spellings_schema(names_of(written_step_kinds())));
   return {{"anyOf",
            {{{"anyOf", std::move(names)}},
-            chosen_kind_schema("step", "step", names_and_meanings(step_kinds()))}}};
+            chosen_kind_schema("step", "step", names_and_meanings(written_step_kinds()))}}};
 }
 
 Json handler_schema() {
@@ -262,7 +262,7 @@ Json definitions_of_schema() {
   allow_open_values(definitions);
   define_kinds(definitions, "fault", fault_kinds());
   definitions["link"] = link_schema();
-  for (const StepKind* kind : step_kinds()) {
+  for (const StepKind* kind : written_step_kinds()) {
     definitions["step_" + std::string(kind->name)] =
         kind_schema("step", kind->name, kind->meaning, step_params(*kind));
   }

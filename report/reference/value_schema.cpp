@@ -106,6 +106,10 @@ Json form_schema(const ParamSpec& spec) {
       return wrapped_reference("arrivals");
     case ParamType::handler:
       return wrapped_reference("handler");
+    case ParamType::steps:
+      return {{"type", "array"}, {"anyOf", Json::array({reference_to("handler"), {{"maxItems", 0}}})}};
+    case ParamType::integer:
+      return bare_number(spec, *bare_unit(quantity_row(Quantity::count)));
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:

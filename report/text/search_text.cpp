@@ -44,7 +44,8 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
     const std::size_t fewest = deciding_faults(search.result);
     if (fewest == 0) return "a goal is violated even without " + no_more_faults(whole) + ".";
     if (fewest == 2 && result.timed_pairs.broken > 0)
-      return "a pair of faults violates a goal if its timing is unlucky. No single fault does.";
+      return "a pair of faults violates a goal if its timing is unlucky. No single fault that was tried "
+             "does.";
     const SearchDepth& depth = result.depths.at(fewest);
     if (depth.broken == 0) {
       return "a single fault violates a goal in " + number_text(result.timings.broken) + " of " +
@@ -219,7 +220,7 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
   if (!search.broken.empty() || has_open_values(*search.variant)) return {};
   std::vector<std::string> goals;
   for (const Goal& goal : search.variant->goals) {
-    if (!goal.is_implied || goal.measure->told_by == ToldBy::stale)
+    if (!goal.is_implied || goal.measure->counted == "entities")
       goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
   }
   const bool implies_applied =

@@ -182,7 +182,8 @@ void compile_crash(const Board& board, Fault& fault, std::vector<FaultKind::Comp
 // After each step and before the first, and after all else that a part handles. Between two steps one moment
 // is enough.
 bool can_crash(const Board& board, const FaultPoint& point) {
-  if (point.question == Question::step_boundary) return point.after || point.step == 0;
+  if (point.question == Question::step_boundary)
+    return point.after || point.step == 0 || point.step == board.parts[point.place].handler_steps;
   if (is_moment_of(point, Signal::crash)) return true;
   return point.question == Question::event_handled && board.parts[point.place].kind->can_crash;
 }

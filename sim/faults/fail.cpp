@@ -14,6 +14,7 @@ struct FailParams : Selector {
   std::string part;
   std::optional<std::int64_t> step;  // an index into step_kinds()
   bool after_work = false;
+  std::optional<std::int64_t> position;
 };
 
 bool is_called(const Board& board, std::size_t part) { return board.parts[part].role == Role::called; }
@@ -41,6 +42,14 @@ std::span<const ParamSpec> fail_params() {
              .source = "an error usually means that nothing was done"}),
     };
     add_selector_params<FailParams>(all);
+    all.push_back(param<FailParams, &FailParams::position>(
+        {.name = "position",
+         .type = ParamType::count,
+         .least = std::int64_t{1},
+         .most = std::int64_t{kMostSteps},
+         .meaning = "Which of the worker's steps of that kind throws, from 1. The steps of `on_giving_up` "
+                    "count last.",
+         .unset = "all of them"}));
     return all;
   }();
   return specs;
@@ -52,6 +61,8 @@ void compile_fail(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   fault.select = params;
   fault.what = static_cast<std::uint8_t>(params.step.value_or(0));
   fault.after = params.after_work;
+  fault.position = static_cast<std::uint8_t>(params.position.value_or(0));
+  if (params.position && !params.step) complaints.push_back({"position", "needs \"step\""});
   if (!params.selects())
     complaints.push_back({"",
                           "would fail every time; add a selector such as job or nth, or \"from\": \"0 s\" if "
@@ -84,6 +95,11 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
     params.part = board.parts[point.place].drafted;
     params.delivery = Selector::kAny;
     params.to = injection.at - kStart;
+    if (point.number > 1) params.from = injection.amount;
+    const std::vector<BoardStep>& steps = board.parts[point.place].steps;
+    const auto is_alike = [&point](const BoardStep& step) { return step.kind_index == point.what; };
+    if (std::count_if(steps.begin(), steps.end(), is_alike) > 1)
+      params.position = std::count_if(steps.begin(), steps.begin() + point.step + 1, is_alike);
     return params;
   }
   if (nth > 0) params.nth = nth;

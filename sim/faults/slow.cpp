@@ -78,7 +78,7 @@ void compile_place(const Board& board, const SlowParams& params, Fault& fault,
       return complaints.push_back({"before", {"names a step, but `{1}` has no handler", {params.part}}});
     if (params.before && params.factor > 1)
       complaints.push_back({"factor", "does not apply to a pause; set \"by\" instead"});
-    if (role == Role::publisher || role == Role::broker)
+    if (role == Role::publisher || role == Role::broker || role == Role::scheduler)
       complaints.push_back(
           {"part", {"is `{1}`, whose work takes no time; slow one of its links instead", {params.part}}});
     return;

@@ -4,13 +4,14 @@
 
 namespace ackboard {
 
-extern const PartKind users_part, broker_part, worker_part, relay_part;
+extern const PartKind users_part, broker_part, worker_part, relay_part, scheduler_part;
 
 std::span<const PartKind* const> part_kinds() {
   static const std::vector<const PartKind*> kinds = [] {
     std::vector<const PartKind*> all{&users_part, &broker_part, &worker_part};
     for (const StoreKind* store : store_kinds()) all.push_back(&store->part);
     all.push_back(&relay_part);
+    all.push_back(&scheduler_part);
     return all;
   }();
   return kinds;

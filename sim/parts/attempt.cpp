@@ -5,6 +5,7 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
+#include "sim/stores/rows.hpp"
 
 namespace ackboard {
 namespace {
@@ -51,7 +52,8 @@ void Attempt::on_step_done() {
 // Runs steps until one takes time, waits or sends a request, or until the attempt ends.
 void Attempt::advance() {
   const Errand errand = own_errand();
-  const BoardStep* const last = part_.steps.data() + part_.steps.size();
+  const BoardStep* const last =
+      part_.steps.data() + (row_.gives_up ? part_.steps.size() : part_.handler_steps);
   // With `auto_ack`, a handler that only acknowledges has no steps.
   for (const BoardStep* step = part_.steps.data() + row_.step; step != last; ++step) {
     if (asked_ != 0 && is_hit_before()) return;
@@ -63,7 +65,7 @@ void Attempt::advance() {
     }
     if (!complete_step(*step, errand)) return;
   }
-  end();
+  row_.gives_up ? end_giving_up() : end();
 }
 
 bool Attempt::pauses() {
@@ -79,7 +81,7 @@ bool Attempt::pauses() {
 bool Attempt::misses_requirement() {
   const BoardStep& step = current_step();
   if (step.required == BoardStep::kNoRequirement) return false;
-  if (simulation_.effect_row(message_of(row_.delivery).job, step.required).effects > 0) return false;
+  if (simulation_.stands(message_of(row_.delivery).job, step.required)) return false;
   row_.kept_by = note(What::effect_missing, row_, step.required);
   fail(!step.if_missing                       ? params_.on_failure
        : step.if_missing == IfMissing::ack    ? OnFailure::ack
@@ -117,7 +119,7 @@ bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
     note(What::threw, row_);
     result = StepResult::refuse;
   } else if (step.role == StepRole::acknowledges) {
-    if (!row_.acknowledged) Subscription(*this).acknowledge(row_, &step == &part_.steps.back());
+    if (!row_.acknowledged) Subscription(*this).acknowledge(row_, row_.step + 1 == part_.handler_steps);
   } else if (step.role >= StepRole::publishes && (step.topic != kNoLink || step.role == StepRole::custom)) {
     if (step.role == StepRole::custom) {
       ask_itself(row_.step);
@@ -147,6 +149,10 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
     ++row_.step;
     return true;
   }
+  if (result == StepResult::skip || row_.gives_up) {
+    result == StepResult::skip ? skip_guarded_step(step) : end_giving_up();
+    return false;
+  }
   // The delivery is a duplicate. It was not suppressed if the handler found that out only after its effect.
   if (!row_.has_effect) ++simulation_.state().counters.suppressed;
   note(What::suppressed, row_);
@@ -154,6 +160,13 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   if (!row_.acknowledged) Subscription(*this).acknowledge(row_, true);
   if (row_.is_active()) end();
   return false;
+}
+
+[[gnu::noinline]] void Attempt::skip_guarded_step(const BoardStep& condition) {
+  row_.step = condition.condition.guards + 1;
+  row_.requests = 0;
+  row_.first_call = kNone;
+  advance();
 }
 
 FaultPoint Attempt::point_at(Question question) {
@@ -207,13 +220,46 @@ void Attempt::fail(OnFailure then) {
   const bool is_last =
       params_.gives_up_after && delivery_row(row_.delivery).number >= *params_.gives_up_after;
   if (then == OnFailure::requeue && link_.has_positions && is_last) then = OnFailure::refuse;
+  if (row_.gives_up) then = OnFailure{row_.failure};
   cancel_event();
   note(What::failed, row_, static_cast<std::uint8_t>(then), row_.kept_by);
   row_.phase = AttemptPhase::failing;
   row_.failure = static_cast<std::uint8_t>(then);
   const int begun = row_.step + (row_.call != kNone ? 1 : 0);  // an unanswered request may still be served
   roll_back();
-  clean_up(static_cast<std::uint8_t>(begun));
+  clean_up(static_cast<std::uint8_t>(row_.gives_up ? 0 : begun));
+}
+
+// Whether `on_giving_up` is still to run: the handler has refused the message, or failed on its last try.
+bool Attempt::has_to_give_up() {
+  const auto then = OnFailure{row_.failure};
+  if (!part_.compensates() || row_.gives_up || then == OnFailure::crash) return false;
+  if (then == OnFailure::ack) return params_.on_failure == OnFailure::ack;  // else a step chose to end there
+  if (then == OnFailure::refuse || (row_.acknowledged && !params_.puts_back)) return true;
+  if (then == OnFailure::requeue && !simulation_.params<BrokerParams>(link_.server).counts_given_back)
+    return false;
+  const std::int64_t tries =
+      std::int64_t{delivery_row(row_.delivery).number} - message_of(row_.delivery).spared;
+  return tries >= simulation_.board().parts[index(link_.server)].tries;
+}
+
+void Attempt::give_up() {
+  note(What::giving_up, row_, part_.handler_steps);
+  row_.gives_up = true;
+  row_.phase = AttemptPhase::running;
+  row_.step = part_.handler_steps;
+  row_.requests = 0;
+  row_.first_call = kNone;
+  row_.throws = false;
+  row_.kept_by = kNoEntry;
+  advance();
+}
+
+[[gnu::noinline]] void Attempt::end_giving_up() {
+  row_.step = static_cast<std::uint8_t>(part_.steps.size() - 1);
+  row_.phase = AttemptPhase::failing;
+  roll_back();
+  clean_up(0);
 }
 
 // Whether the handler reached the step that ends this step's cleanup. Inside a transaction, it must have
@@ -238,7 +284,7 @@ void Attempt::clean_up(std::uint8_t steps) {
   }
   const bool waits =
       OnFailure{row_.failure} == OnFailure::requeue && !(row_.batch != kNone && params_.lists_failures);
-  schedule(waits ? params_.requeue_after : Duration::zero(), Signal::pause_over);
+  schedule(waits && !has_to_give_up() ? params_.requeue_after : Duration::zero(), Signal::pause_over);
 }
 
 void Attempt::on_timer(Signal signal) {
@@ -259,6 +305,7 @@ void Attempt::on_timer(Signal signal) {
 }
 
 void Attempt::end_failed() {
+  if (has_to_give_up()) return give_up();
   const auto then = OnFailure{row_.failure};
   if (then == OnFailure::crash) return crash(kUsualRestart, false);
   if (row_.batch == kNone) {

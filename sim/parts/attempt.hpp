@@ -2,6 +2,8 @@
 //
 //   idle -> running -> idle        running <-> reconnecting, paused        running -> failing -> idle
 //
+// On its last try, a failed attempt goes through `running` and `failing` once more, for `on_giving_up`.
+//
 // A lost connection can fail or stop an attempt in any phase, even inside one of its own sends.
 #pragma once
 
@@ -39,6 +41,10 @@ class Attempt : ConsumerContext {
   [[nodiscard]] bool is_past_cleanup(const BoardStep& step) const;
   void clean_up(std::uint8_t steps);
   void end_failed();
+  [[nodiscard]] bool has_to_give_up();
+  void give_up();
+  void end_giving_up();
+  void skip_guarded_step(const BoardStep& condition);
   void end(bool fails_batch = false);
   void become_idle(ClientSide outcome);
   FaultPoint point_at(Question question);

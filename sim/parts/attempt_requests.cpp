@@ -135,6 +135,7 @@ void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
   if (row_.phase == AttemptPhase::failing) return clean_up(call.step);
   if (!is_in(AttemptPhase::running)) return;
   const BoardStep& step = current_step();
+  if (answer == Answer::skip) return void(finish_step(step, StepResult::skip));
   if (answer == Answer::done || answer == Answer::repeat) {
     if (!finish_step(step, answer == Answer::repeat ? StepResult::repeat : StepResult::go_on)) return;
     row_.requests = 0;

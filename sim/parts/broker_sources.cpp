@@ -6,30 +6,36 @@
 #include "sim/board.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/consumer_params.hpp"
+#include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
 namespace {
 
 struct Sources {
-  bool are_users = false;
+  bool are_users = false, has_scheduler = false;
   std::vector<QueueId> queues;  // whose consumers publish
+  std::vector<QueueId> usual;   // those that also do so for a job that goes well
 };
 
-bool has_step_of_role(const Board& board, PartId consumer, StepRole role) {
-  const std::vector<HandlerStep>& steps = board.params<ConsumerParams>(consumer).handler.steps;
-  return std::any_of(steps.begin(), steps.end(),
-                     [role](const HandlerStep& step) { return step.kind->role == role; });
-}
-
-void add_consumer(const Board& board, PartId consumer, Sources& sources,
+// `via` is the link of a consumer to a broker, to a database with an outbox, or to a provider.
+void add_consumer(const Board& board, const Link& via, Sources& sources,
                   StepRole role = StepRole::publishes) {
-  if (board.parts[index(consumer)].role != Role::consumer || !has_step_of_role(board, consumer, role)) return;
-  for (const LinkId id : board.parts[index(consumer)].links) {
-    const Link& link = board.links[index(id)];
-    const bool is_there =
-        std::find(sources.queues.begin(), sources.queues.end(), link.queue) != sources.queues.end();
-    if (link.talk == Talk::consuming && !is_there) sources.queues.push_back(link.queue);
+  const Part& part = board.parts[index(via.client)];
+  if (part.role != Role::consumer || link_of(board, index(via.client)).talk != Talk::consuming) return;
+  const auto add = [queue = link_of(board, index(via.client)).queue](std::vector<QueueId>& queues) {
+    if (std::find(queues.begin(), queues.end(), queue) == queues.end()) queues.push_back(queue);
+  };
+  bool is_usual = false, is_recovery = false, is_elsewhere = false;
+  for (const StatedStep& each : stated_steps(part)) {
+    if (each.step.kind->role != role) continue;
+    const bool is_here = each.step.to.empty() || each.step.to == board.parts[index(via.server)].drafted;
+    if (is_here) (each.is_recovery() ? is_recovery : is_usual) = true;
+    is_elsewhere = is_elsewhere || (!is_here && !each.is_recovery());
   }
+  // A link that no step uses still counts, so that the missing publish shows as lost writes.
+  if (is_usual || (is_elsewhere && !is_recovery)) add(sources.usual);
+  if (is_usual || is_elsewhere || is_recovery) add(sources.queues);
 }
 
 // Who writes into the outbox that the relay reads.
@@ -38,7 +44,7 @@ void add_writers(const Board& board, PartId relay, Sources& sources) {
     if (board.links[index(id)].talk != Talk::relaying) continue;
     for (const LinkId other : board.parts[index(board.links[index(id)].server)].links) {
       if (board.links[index(other)].talk == Talk::asking)
-        add_consumer(board, board.links[index(other)].client, sources);
+        add_consumer(board, board.links[index(other)], sources);
     }
   }
 }
@@ -50,20 +56,42 @@ Sources sources_of(const Board& board, PartId broker) {
     if (link.talk != Talk::publishing) continue;
     const Role role = board.parts[index(link.client)].role;
     if (role == Role::publisher) sources.are_users = true;
-    if (role == Role::consumer) add_consumer(board, link.client, sources);
+    if (role == Role::scheduler) sources.has_scheduler = true;
+    if (role == Role::consumer) add_consumer(board, link, sources);
     if (role == Role::relay) add_writers(board, link.client, sources);
   }
   for (const PartId provider : notifiers_of(board, broker)) {
     for (const LinkId id : board.parts[index(provider)].links)
-      add_consumer(board, board.links[index(id)].client, sources, StepRole::calls);
+      add_consumer(board, board.links[index(id)], sources, StepRole::calls);
   }
   return sources;
+}
+
+// kNoPart if users publish to several brokers.
+PartId only_broker_of_users(const Board& board) {
+  PartId found = kNoPart;
+  for (const Link& link : board.links) {
+    if (board.parts[index(link.client)].role != Role::publisher) continue;
+    if (found != kNoPart && found != link.server) return kNoPart;
+    found = link.server;
+  }
+  return found;
+}
+
+// Precondition: the broker has an origin, so its sources have no cycle.
+bool is_for_recovery(const Board& board, PartId broker) {
+  const Sources sources = sources_of(board, broker);
+  return !sources.are_users &&
+         std::all_of(sources.usual.begin(), sources.usual.end(), [&board](QueueId queue) {
+           return is_for_recovery(board, board.queues[index(queue)].broker);
+         });
 }
 
 // Up the way of the messages; kNoPart: it has no beginning, or more than one.
 PartId origin_of(const Board& board, PartId broker, std::size_t most_steps) {
   const Sources sources = sources_of(board, broker);
   if (sources.are_users) return broker;
+  if (sources.queues.empty() && sources.has_scheduler) return only_broker_of_users(board);
   PartId origin = kNoPart;
   for (const QueueId queue : sources.queues) {
     const PartId above =
@@ -94,6 +122,11 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
     return complaints.push_back(
         {"", "receives messages from both users and handlers; split it into two brokers"});
   if (sources.are_users) return;
+  if (sources.queues.empty() && sources.has_scheduler) {
+    if (only_broker_of_users(board) != kNoPart) return;
+    return complaints.push_back(
+        {"", "receives messages only from a scheduler, so all users must publish to one other broker"});
+  }
   if (sources.queues.empty() && !notifiers_of(board, broker).empty())
     return complaints.push_back({"", "receives no events: no handler calls the provider that notifies it"});
   if (sources.queues.empty())
@@ -109,6 +142,8 @@ void lay_out_sources(Board& board, PartId broker) {
   part.origin = origin_of(board, broker, kMostBrokersInARow);
   for (const QueueId queue : part.queues)
     board.queues[index(queue)].fed_by = sources_of(board, broker).queues;
+  for (const QueueId queue : part.queues)
+    board.queues[index(queue)].is_for_recovery = is_for_recovery(board, broker);
   if (part.origin != broker) part.relayed_at = board.relayed++;
 }
 

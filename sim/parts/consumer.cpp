@@ -250,7 +250,8 @@ void Consumer::drop_all_but_running(EntryId cause) {
     const AttemptRow& row = row_at(at);
     if (!row.is_active() || row.batch != kNone || !row.acknowledged) continue;
     const auto is_ack = [](const BoardStep& step) { return step.role == StepRole::acknowledges; };
-    const auto last = part_.steps.end() - 1, ack = std::find_if(part_.steps.begin(), last, is_ack);
+    const auto last = part_.steps.begin() + part_.handler_steps - 1,
+               ack = std::find_if(part_.steps.begin(), last, is_ack);
     const bool has_work = ack != last && row.step >= ack - part_.steps.begin();
     if (has_work && simulation_.params<BrokerParams>(link_.server).product) continue;
     Attempt(*this, at).stop(cause);

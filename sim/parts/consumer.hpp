@@ -54,7 +54,7 @@ struct ConsumerParams : Machine, StoreParams, CalledParams {
       prefetch;  // not set: unlimited on a connection broker, as much as its workers take on a lease broker
   std::int64_t batch = 1;
   bool lists_failures = false;
-  Handler handler;
+  Handler handler, on_giving_up;
   OnConnectionLoss on_connection_loss = OnConnectionLoss::finish_running;
   bool resubscribes = false;  // after the broker has cancelled its subscription
   std::int64_t reconnect_round_trips = 6;

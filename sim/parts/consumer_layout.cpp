@@ -7,6 +7,7 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/consumer_params.hpp"
+#include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
 namespace {
@@ -64,7 +65,8 @@ std::vector<LinkId> candidates_for(const Board& board, const Part& part, const H
   if (role == StepRole::custom && !is_named && std::any_of(links.begin(), links.end(), is_cache))
     std::erase_if(links, is_database);
   const bool uses_table = role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves;
-  if (is_named ? uses_table || role == StepRole::applies : uses_table && links.empty()) {
+  if (is_named ? uses_table || role == StepRole::applies || role == StepRole::reads
+               : uses_table && links.empty()) {
     for (const LinkId link : cache_links(board, part)) links.push_back(link);
   }
   return links;
@@ -80,23 +82,12 @@ LinkId link_of_step(const Board& board, const Part& part, const HandlerStep& ste
   return named == links.end() ? kNoLink : *named;
 }
 
-// The effect that a step has, by the name that the step gives it, or that who does it has for it.
-Effect effect_of_step(const Board& board, const Part& part, const HandlerStep& step) {
-  const PartKind* kind = part.kind;
-  const LinkId link = link_of_step(board, part, step);
-  if (step.kind->role == StepRole::calls && link != kNoLink)
-    kind = board.parts[index(board.links[index(link)].server)].kind;
-  const bool is_own = step.name.empty() || step.name == kind->effect.noun;
-  return {is_own ? std::string(kind->effect.noun) : step.name,
-          is_own ? kind->effect.done : EffectWords{}.done, board.links[index(part.links.front())].queue};
-}
-
 // In the order in which they are done first.
 std::vector<Effect> effects_of_handler(const Board& board, PartId id) {
   const Part& part = board.parts[index(id)];
   std::vector<Effect> effects;
   for (const HandlerStep& step : board.params<ConsumerParams>(id).handler.steps) {
-    if (!has_effect(step.kind->role)) continue;
+    if (!has_effect(step.kind->role) || !step.undoes.empty()) continue;
     Effect effect = effect_of_step(board, part, step);
     const bool is_new = std::none_of(effects.begin(), effects.end(),
                                      [&](const Effect& each) { return each.name == effect.name; });
@@ -129,8 +120,9 @@ void check_effects(const Board& board, PartId id, std::vector<PartKind::Complain
   }
 }
 
-void check_asked(const Board& board, const Part& part, std::size_t at, const HandlerStep& step,
+void check_asked(const Board& board, const Part& part, const StatedStep& stated,
                  std::vector<PartKind::Complaint>& complaints) {
+  const HandlerStep& step = stated.step;
   const StepRole role = step.kind->role;
   const bool needs_link = role == StepRole::calls || role == StepRole::publishes ||
                           (role == StepRole::custom && !step.kind->runs_in_worker);
@@ -139,10 +131,10 @@ void check_asked(const Board& board, const Part& part, std::size_t at, const Han
                             candidates_for(board, part, step).size() > 1;
   if (link_of_step(board, part, step) != kNoLink || (step.kind->runs_in_worker && to == part.drafted)) return;
   if (!needs_link && step.to.empty() && !is_ambiguous) return;
-  const std::string place = std::to_string(at + 1), name(step.kind->name);
+  const std::string place = std::to_string(stated.place + 1), name(step.kind->name);
   if (!step.to.empty()) {
     return complaints.push_back(
-        {"handler",
+        {stated.list(),
          {"step {1}, `{2}`, names `{3}`, but this part has no suitable link to it", {place, name, step.to}}});
   }
   const char* message = role == StepRole::calls
@@ -156,12 +148,13 @@ void check_asked(const Board& board, const Part& part, std::size_t at, const Han
                                   : "step {1}, `{2}`, has no destination: link this part to a broker, "
                                     "or link a relay to its database";
   }
-  complaints.push_back({"handler", {message, {place, name}}});
+  complaints.push_back({stated.list(), {message, {place, name}}});
 }
 
 // Where the key of a step means the same: at whom it calls, whoever calls; in a store for each subscriber,
 // unless the step leaves that out.
-std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step, const HandlerStep& stated) {
+std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step, const HandlerStep& stated,
+                           bool is_giving_up) {
   const Part& part = board.parts[index(consumer)];
   const PartId keeper = step.link == kNoLink ? consumer : board.links[index(step.link)].server;
   const bool names_subscriber = step.kind->role != StepRole::calls && !leader_of(part, stated).is_shared;
@@ -169,6 +162,7 @@ std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step,
   const auto subscriber = static_cast<std::uint8_t>(names_subscriber ? index(queue) + 1 : 0);
   std::string operation = step.role == StepRole::calls ? effect_of_step(board, part, stated).name : "";
   if (step.role == StepRole::custom) operation = leader_of(part, stated).kind->name;
+  if (step.undoes || (is_giving_up && step.role != StepRole::calls)) operation += " undone";
   auto found = std::find_if(board.key_spaces.begin(), board.key_spaces.end(), [&](const KeySpace& space) {
     return space.keeper == keeper && space.subscriber == subscriber && space.operation == operation;
   });
@@ -212,8 +206,16 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
                 .timeout = step.timeout.value_or(kUsualTimeout),
                 .on_409 = step.on_409.value_or(AfterAnswer::retry),
                 .on_422 = step.on_422.value_or(AfterAnswer::refuse),
-                .on_error = step.on_error.value_or(AfterAnswer::retry)};
-  if (row.role == StepRole::publishes && row.link != kNoLink) {
+                .on_error = step.on_error.value_or(AfterAnswer::retry),
+                .stated = static_cast<std::uint8_t>(&step - handler.steps.data()),
+                .undoes = !step.undoes.empty(),
+                .adds_to_read = step.adds_to_read,
+                .locks = step.locks || step.kind->role == StepRole::stores_offset};
+  if (row.undoes) board.has_undos = true;
+  if (row.role == StepRole::stores_offset) board.stores_offsets = true;
+  // A failed delivery aborts its Kafka transaction, so `on_giving_up` publishes outside it.
+  if (row.role == StepRole::publishes && row.link != kNoLink &&
+      &handler == &board.params<ConsumerParams>(consumer).handler) {
     const PartId server = board.links[index(row.link)].server;
     const bool reads_topic =
         board.parts[index(link_of(board, index(consumer)).server)].queue_kind->has_positions;
@@ -233,15 +235,10 @@ BoardStep laid_out(Board& board, PartId consumer, const Handler& handler, const 
   lay_out_options(board, handler, step, row);
   if (row.key == KeyOf::delivery_tag) board.has_tag_keys = true;
   if (row.key != KeyOf::none) {
-    row.key_space = key_space_of(board, consumer, row, step);
+    row.key_space = key_space_of(board, consumer, row, step,
+                                 &handler == &board.params<ConsumerParams>(consumer).on_giving_up);
     row.record_at = board.key_spaces[row.key_space].record_at;
   }
-  if (!has_effect(step.kind->role)) return row;
-  const Effect effect = effect_of_step(board, part, step);
-  const std::vector<Effect>& effects = board.effects_of(part);
-  const auto at = std::find_if(effects.begin(), effects.end(),
-                               [&effect](const Effect& each) { return each.is_same(effect); });
-  row.effect = static_cast<std::uint8_t>(at - effects.begin());
   return row;
 }
 
@@ -252,16 +249,92 @@ bool joins_transaction(const Board& board, const BoardStep& step) {
                                          : step.kind->joins_transaction && !server.keeps_records;
 }
 
-// The jobs are to have what the first consumer of each queue does, and the others do the same.
-void lay_out_effects(Board& board, PartId consumer) {
-  const Link& link = link_of(board, index(consumer));
-  std::vector<Effect>& effects = board.parts[index(board.parts[index(link.server)].origin)].effects;
-  for (Effect& effect : effects_of_handler(board, consumer)) {
-    const bool is_there = std::any_of(effects.begin(), effects.end(),
-                                      [&effect](const Effect& each) { return each.is_same(effect); });
-    if (!is_there) effects.push_back(std::move(effect));
+// Each condition becomes a step before the step that it guards, and so has that step's injection points.
+// `enough` comes last, so that a step that is skipped anyway declines no job.
+void add_conditions(Board& board, Part& part, const HandlerStep& step, const BoardStep& guarded,
+                    bool is_inside) {
+  using On = Condition::On;
+  const StepKind* const kind = find_step_kind("condition");
+  const std::size_t first = part.steps.size();
+  for (const On on : {On::redelivered, On::effect, On::enough}) {
+    for (const std::string* name : {&step.if_true, &step.unless}) {
+      if (name->empty() || on != (names_effect(*name) ? On::effect
+                                  : *name == kEnough  ? On::enough
+                                                      : On::redelivered))
+        continue;
+      part.steps.push_back({.kind = kind,
+                            .role = kind->role,
+                            .kind_index = kind->number,
+                            .is_inside = is_inside && on == On::effect,
+                            .key = KeyOf::none,
+                            .timeout = guarded.timeout,
+                            .stated = guarded.stated,
+                            .condition = {on, name == &step.if_true}});
+      board.has_conditions = true;
+    }
   }
-  board.most_effects = std::max(board.most_effects, static_cast<std::uint32_t>(effects.size()));
+  for (std::size_t at = first; at < part.steps.size(); ++at)
+    part.steps[at].condition.guards = static_cast<std::uint8_t>(part.steps.size());
+}
+
+void lay_out_steps(Board& board, PartId id, const Handler& list) {
+  Part& part = board.parts[index(id)];
+  bool is_inside = false;
+  for (const HandlerStep& step : list.steps) {
+    // Its broker or its client library has done that when it handed the message out.
+    if (board.params<ConsumerParams>(id).auto_ack && step.kind->role == StepRole::acknowledges) continue;
+    BoardStep row = laid_out(board, id, list, step);
+    row.is_inside = is_inside && joins_transaction(board, row);
+    add_conditions(board, part, step, row, is_inside);
+    part.steps.push_back(row);
+    if (step.kind->role == StepRole::opens) is_inside = true;
+    if (step.kind->role == StepRole::closes) is_inside = false;
+  }
+}
+
+// Returns null if the step can run where it stands.
+const char* why_misplaced(const Board& board, const Part& part, const StatedStep& each) {
+  const StepRole role = each.step.kind->role;
+  if (role != StepRole::calls && each.step.key == KeyOf::none)
+    return "step {1}, `{2}`, needs a key to detect duplicates";
+  if (each.is_giving_up && role == StepRole::acknowledges)
+    return "step {1}, `{2}`, cannot run here: `on_failure` settles the delivery after this list";
+  if (each.is_giving_up &&
+      (role == StepRole::custom || role == StepRole::saves || role == StepRole::stores_offset))
+    return "step {1}, `{2}`, can run only in the handler";
+  if (role != StepRole::stores_offset || part.links.empty()) return nullptr;
+  const auto* broker = std::any_cast<BrokerParams>(&server_of(board, part.links.front()).params);
+  if (broker != nullptr && !kind_of_queues(*broker).has_positions)
+    return R"(step {1}, `{2}`, needs offsets, so a broker with "redelivery": "offset")";
+  return link_of_step(board, part, each.step) == kNoLink
+             ? "step {1}, `{2}`, has no store: link this part to one that supports it"
+             : nullptr;
+}
+
+void check_steps(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
+  const Part& part = board.parts[index(id)];
+  const auto& params = board.params<ConsumerParams>(id);
+  const auto check_list = [&complaints](std::string_view name, const Handler& list) {
+    for (const HandlerFault& fault : check_handler(list)) {
+      const std::string who = fault.step < list.steps.size()
+                                  ? "step " + std::to_string(fault.step + 1) + ", `" +
+                                        std::string(list.steps[fault.step].kind->name) + "`,"
+                                  : "the handler";
+      complaints.push_back({name, {fault.message, {who}}});
+    }
+  };
+  check_list("handler", params.handler);
+  if (!params.on_giving_up.steps.empty()) check_list("on_giving_up", params.on_giving_up);
+  std::size_t steps = 0;
+  for (const StatedStep& each : stated_steps(part)) {
+    check_asked(board, part, each, complaints);
+    if (const char* why = why_misplaced(board, part, each))
+      complaints.push_back(
+          {each.list(), {why, {std::to_string(each.place + 1), std::string(each.step.kind->name)}}});
+    steps += 1 + std::size_t{!each.step.if_true.empty()} + std::size_t{!each.step.unless.empty()};
+  }
+  if (steps > kMostSteps && params.handler.steps.size() <= kMostSteps)
+    complaints.push_back({"handler", "has more than 32 steps, counting each condition and `on_giving_up`"});
 }
 
 // Where only an acknowledgment makes room for more, its consumer would wait for ever.
@@ -311,7 +384,7 @@ bool may_hold_for_long(const Board& board, const Part& part) {
   Duration each = params.requeue_after;
   for (const BoardStep& step : part.steps) {
     each = sum_of(each, step.takes.mean);
-    if (step.role == StepRole::custom || !step.takes.is_fixed())
+    if (step.role == StepRole::custom || step.role == StepRole::reads || !step.takes.is_fixed())
       return true;  // a custom step may wait for a key
     if (step.link != kNoLink && server_of(board, step.link).concurrency > 0) return true;
     if (step.requests > 1 && step.link != kNoLink && !board.links[index(step.link)].to_store)
@@ -323,6 +396,19 @@ bool may_hold_for_long(const Board& board, const Part& part) {
 }
 
 }  // namespace
+
+// Without a name, it is what the part that does the work calls its effect.
+Effect effect_of_step(const Board& board, const Part& part, const HandlerStep& step) {
+  const LinkId link = link_of_step(board, part, step);
+  const Part& holder = link == kNoLink ? part : server_of(board, link);
+  const PartKind* kind = step.kind->role == StepRole::calls ? holder.kind : part.kind;
+  const std::string& name = step.undoes.empty() ? step.name : step.undoes;
+  const bool is_own = name.empty() || name == kind->effect.noun;
+  return {.name = is_own ? std::string(kind->effect.noun) : name,
+          .done = is_own ? kind->effect.done : EffectWords{}.done,
+          .queue = board.links[index(part.links.front())].queue,
+          .holder = PartId{holder.first_replica}};
+}
 
 void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {
   const Part& part = board.parts[index(id)];
@@ -352,21 +438,7 @@ void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complai
     check_commits(board, id, complaints);
   }
   check_transactions(board, part, complaints);
-  for (const HandlerFault& fault : check_handler(params.handler)) {
-    const bool at_step = fault.step < params.handler.steps.size();
-    const std::string who = at_step ? "step " + std::to_string(fault.step + 1) + ", `" +
-                                          std::string(params.handler.steps[fault.step].kind->name) + "`,"
-                                    : "the handler";
-    complaints.push_back({"handler", {fault.message, {who}}});
-  }
-  for (std::size_t at = 0; at < params.handler.steps.size(); ++at) {
-    const HandlerStep& step = params.handler.steps[at];
-    check_asked(board, part, at, step, complaints);
-    if (step.kind->role != StepRole::calls && step.key == KeyOf::none)
-      complaints.push_back({"handler",
-                            {"step {1}, `{2}`, needs a key to detect duplicates",
-                             {std::to_string(at + 1), std::string(step.kind->name)}}});
-  }
+  check_steps(board, id, complaints);
 }
 
 void lay_out_consumer(Board& board, PartId id) {
@@ -377,19 +449,12 @@ void lay_out_consumer(Board& board, PartId id) {
   part.first_worker = board.workers;
   board.workers += part.workers;
   if (params.blocks_connection) board.has_blocking_client = true;
-  lay_out_effects(board, id);
-  bool is_inside = false;
+
   const QueueKind& queues = *board.parts[index(link_of(board, index(id)).server)].queue_kind;
   if (queues.has_positions) params.lists_failures = false;
-  for (const HandlerStep& step : params.handler.steps) {
-    // Its broker or its client library has done that when it handed the message out.
-    if (params.auto_ack && step.kind->role == StepRole::acknowledges) continue;
-    part.steps.push_back(laid_out(board, id, params.handler, step));
-    part.steps.back().is_inside = is_inside && joins_transaction(board, part.steps.back());
-    if (step.kind->role == StepRole::opens) is_inside = true;
-    if (step.kind->role == StepRole::closes) is_inside = false;
-  }
-
+  lay_out_steps(board, id, params.handler);
+  part.handler_steps = static_cast<std::uint8_t>(part.steps.size());
+  lay_out_steps(board, id, params.on_giving_up);
   Link& link = board.links[index(part.links.front())];
   for (const LinkId each : part.links) {
     board.links[index(each)].reconnect = board.links[index(each)].round_trip * params.reconnect_round_trips;

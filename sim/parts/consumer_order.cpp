@@ -4,32 +4,25 @@
 #include <string>
 
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
 namespace {
 
-// The stated steps in the order of Part::steps, which lacks `ack` if the worker has `auto_ack`.
-std::vector<const HandlerStep*> stated_steps(const Part& consumer) {
-  const auto& params = std::any_cast<const ConsumerParams&>(consumer.params);
-  std::vector<const HandlerStep*> steps;
-  for (const HandlerStep& step : params.handler.steps) {
-    if (!params.auto_ack || step.kind->role != StepRole::acknowledges) steps.push_back(&step);
-  }
-  return steps;
-}
-
 bool is_applied_by(const Board& board, const Part& consumer, std::size_t steps, const std::string& name) {
   return std::any_of(consumer.steps.data(), consumer.steps.data() + steps, [&](const BoardStep& step) {
-    return has_effect(step.role) && board.effects_of(consumer)[step.effect].name == name;
+    return has_effect(step.role) && !step.undoes && board.effects_of(consumer)[step.effect].name == name;
   });
 }
 
-// An effect of that name that another queue's consumers apply.
-std::uint8_t foreign_effect(const Board& board, const Part& consumer, const std::string& name) {
+// An effect of that name that another queue's consumers apply, or with `may_be_own` any consumer.
+std::uint8_t foreign_effect(const Board& board, const Part& consumer, const std::string& name,
+                            bool may_be_own) {
   const std::vector<Effect>& effects = board.effects_of(consumer);
   const QueueId own = board.links[index(consumer.links.front())].queue;
-  const auto found = std::find_if(effects.begin(), effects.end(),
-                                  [&](const Effect& each) { return each.name == name && each.queue != own; });
+  const auto found = std::find_if(effects.begin(), effects.end(), [&](const Effect& each) {
+    return each.name == name && (may_be_own || each.queue != own);
+  });
   return found == effects.end() ? BoardStep::kNoRequirement
                                 : static_cast<std::uint8_t>(found - effects.begin());
 }
@@ -50,17 +43,22 @@ Sentence why_unsatisfiable(const Board& board, const Part& consumer, const std::
           {place, name, names}};
 }
 
-void check_order_of_steps(const Board& board, const Part& consumer, std::vector<BoardProblem>& problems) {
-  const std::vector<const HandlerStep*> steps = stated_steps(consumer);
-  const HandlerStep* const first = std::any_cast<const ConsumerParams&>(consumer.params).handler.steps.data();
-  const std::string path = "board." + consumer.drafted + ".handler";
-  for (std::size_t at = 0; at < steps.size(); ++at) {
-    const std::string place = std::to_string(steps[at] - first + 1);
-    const std::string& required = steps[at]->required;
-    if (!required.empty() && consumer.steps[at].required == BoardStep::kNoRequirement &&
-        !is_applied_by(board, consumer, at, required))
-      problems.push_back({path, why_unsatisfiable(board, consumer, place, required)});
-    if (steps[at]->only_if_newer && !has_entities(board, board.origin_of(consumer))) {
+// A handler sees its own earlier writes, even before it commits them. `on_giving_up` runs after their
+// rollback.
+void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<BoardProblem>& problems) {
+  for (std::size_t at = 0; at < consumer.steps.size(); ++at) {
+    BoardStep& step = consumer.steps[at];
+    if (step.role == StepRole::tests) continue;
+    const StatedStep stated = stated_step(consumer, step);
+    const std::string path = "board." + consumer.drafted + '.' + std::string(stated.list());
+    const std::string place = std::to_string(stated.place + 1);
+    const std::string& required = stated.step.required;
+    if (!required.empty() && (stated.is_giving_up || !is_applied_by(board, consumer, at, required))) {
+      step.required = foreign_effect(board, consumer, required, stated.is_giving_up);
+      if (step.required == BoardStep::kNoRequirement)
+        problems.push_back({path, why_unsatisfiable(board, consumer, place, required)});
+    }
+    if (step.only_if_newer && !has_entities(board, board.origin_of(consumer))) {
       problems.push_back(
           {path,
            {"step {1} has \"only_if\", but the jobs have no versions; set \"entities\" on the users",
@@ -71,22 +69,12 @@ void check_order_of_steps(const Board& board, const Part& consumer, std::vector<
 
 }  // namespace
 
-// A handler sees its own earlier writes, even before it commits them.
-void lay_out_requirements(Board& board, Part& consumer) {
-  const std::vector<const HandlerStep*> steps = stated_steps(consumer);
-  for (std::size_t at = 0; at < steps.size(); ++at) {
-    BoardStep& step = consumer.steps[at];
-    if (step.sets) board.parts[index(board.origin_of(consumer))].effects[step.effect].sets = true;
-    if (!steps[at]->required.empty() && !is_applied_by(board, consumer, at, steps[at]->required))
-      step.required = foreign_effect(board, consumer, steps[at]->required);
-  }
-}
-
-void check_orders(const Board& board, std::vector<BoardProblem>& problems) {
+void lay_out_orders(Board& board, std::vector<BoardProblem>& problems) {
+  std::vector<BoardProblem> of_replicas;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
-    const Part& part = board.parts[at];
-    if (part.role == Role::consumer && part.first_replica == at) check_order_of_steps(board, part, problems);
-    if (part.entities == 0) continue;
+    Part& part = board.parts[at];
+    lay_out_order_of_steps(board, part, part.first_replica == at ? problems : of_replicas);
+    if (part.entities == 0 || part.amount != 0) continue;
     const std::vector<Effect>& effects = board.effects_of(part);
     if (std::any_of(effects.begin(), effects.end(), [](const Effect& effect) { return effect.sets; }))
       continue;

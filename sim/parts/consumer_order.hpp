@@ -8,8 +8,7 @@
 
 namespace ackboard {
 
-// Sets BoardStep::required, and marks the effects that set a value.
-void lay_out_requirements(Board& board, Part& consumer);
-void check_orders(const Board& board, std::vector<BoardProblem>& problems);
+// Sets BoardStep::required.
+void lay_out_orders(Board& board, std::vector<BoardProblem>& problems);
 
 }  // namespace ackboard

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/parts/broker.hpp"
+#include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
 namespace {
@@ -44,10 +45,11 @@ Sentence shares_no_record(const Board& board, std::size_t part) {
 
 bool publishes_twice_to_one(const Board& board, std::size_t part) {
   const std::vector<BoardStep>& steps = board.parts[part].steps;
-  return std::any_of(steps.begin(), steps.end(), [&steps](const BoardStep& step) {
+  return std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
     return step.role == StepRole::publishes &&
-           std::any_of(&step + 1, steps.data() + steps.size(), [&step](const BoardStep& other) {
-             return other.role == step.role && other.link == step.link && other.topic == step.topic;
+           std::any_of(&step + 1, steps.data() + steps.size(), [&](const BoardStep& other) {
+             return !board.parts[part].compensates() && !board.has_conditions && other.role == step.role &&
+                    other.link == step.link && other.topic == step.topic;
            });
   });
 }
@@ -79,6 +81,22 @@ Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
   return {};
 }
 
+Sentence ignored_options(const Board& board, const Part& part, bool is_giving_up) {
+  for (const StatedStep& each : stated_steps(part)) {
+    if (each.is_giving_up != is_giving_up) continue;
+    if (Sentence why = ignored_option(std::any_cast<const ConsumerParams&>(part.params), each.step);
+        !why.empty())
+      return why;
+    if (each.step.kind->role != StepRole::calls || each.step.key.value_or(KeyOf::none) == KeyOf::none)
+      continue;
+    const Part& called = board.parts[index(effect_of_step(board, part, each.step).holder)];
+    if (find_param_value(called, "idempotency_keys") == Value{false})
+      return {R"(sends a "key" that `{1}` ignores; set "idempotency_keys": true on it if it supports them)",
+              {called.drafted}};
+  }
+  return {};
+}
+
 Sentence pointless_handler(const Board& board, std::size_t part) {
   const auto& params = board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(part)});
   const bool settles = params.auto_ack || has_step(board, part, StepRole::acknowledges);
@@ -104,10 +122,7 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
     if (Sentence doubt = doubt_about_step(board, board.parts[part], step); !doubt.empty()) return doubt;
   }
   if (Sentence why = shares_no_record(board, part); !why.empty()) return why;
-  for (const HandlerStep& step : params.handler.steps) {
-    if (Sentence why = ignored_option(params, step); !why.empty()) return why;
-  }
-  return {};
+  return ignored_options(board, board.parts[part], false);
 }
 
 Sentence calls_nobody(const Board& board, std::size_t part) {
@@ -178,7 +193,7 @@ Sentence spent_by_no_step(const Board& board, std::size_t part) {
 }
 
 Sentence records_nothing(const Board& board, std::size_t part) {
-  if (has_step(board, part, StepRole::records)) return {};
+  if (has_step(board, part, StepRole::records) || board.has_rows) return {};
   return "does nothing: the handler has no step \"record\"";
 }
 
@@ -454,6 +469,28 @@ void add_group_params(std::vector<ParamSpec>& all) {
 }
 
 }  // namespace
+
+Sentence pointless_compensation(const Board& board, std::size_t part) {
+  const Part& worker = board.parts[part];
+  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
+  if (!worker.compensates()) return {};
+  const std::span<const BoardStep> handler = worker.handler();
+  const bool refuses = std::any_of(handler.begin(), handler.end(), [](const BoardStep& step) {
+    return step.on_error == AfterAnswer::refuse || step.on_409 == AfterAnswer::refuse ||
+           step.if_missing == IfMissing::refuse;
+  });
+  if (!refuses && params.on_failure == OnFailure::crash)
+    return R"(does not run after a failure, because "on_failure" is `crash`)";
+  const PartId broker = link_of(board, part).server;
+  const bool has_last_try =
+      params.gives_up_after || params.auto_ack || handler.back().role != StepRole::acknowledges ||
+      params.on_failure == OnFailure::refuse || params.on_failure == OnFailure::ack ||
+      (board.parts[index(broker)].tries != INT64_MAX &&
+       (params.on_failure == OnFailure::leave || board.params<BrokerParams>(broker).counts_given_back));
+  if (!refuses && !has_last_try)
+    return R"(does not run after a failure, because the message is retried without limit; limit the attempts, or set "on_failure": "refuse")";
+  return ignored_options(board, worker, true);
+}
 
 ParamSpec replicas_param() {
   return consumer_param<&ConsumerParams::replicas>(

@@ -16,6 +16,7 @@ inline const Link& link_of(const Board& board, std::size_t part) {
 std::vector<ParamSpec> consumer_params(const ConsumerParams& defaults, std::string_view handling_time_source);
 // Of a part of which there can be several, each crashing and restarting by itself.
 ParamSpec replicas_param();
+Sentence pointless_compensation(const Board& board, std::size_t part);
 void add_worker_params(std::vector<ParamSpec>& all);
 Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param);  // PartKind::lacks
 void adapt_consumer(Board& board, PartId part);

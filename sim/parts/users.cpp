@@ -44,6 +44,20 @@ Sentence always_has_a_queue(const Board& board, std::size_t) {
   return lacks_one ? "" : "does nothing without an `unroute` fault";
 }
 
+// With these bounds, no total overflows.
+constexpr std::int64_t kLargestAmount = 1'000'000'000, kLargestTotal = 1'000'000'000'000'000;
+
+ParamSpec total_spec(std::string_view name, std::string_view meaning, std::string_view unset,
+                     std::int64_t largest) {
+  return {.name = name,
+          .type = ParamType::integer,
+          .least = -largest,
+          .most = largest,
+          .meaning = meaning,
+          .unset = unset,
+          .is_traffic = true};
+}
+
 std::span<const ParamSpec> users_params() {
   static const std::vector<ParamSpec> specs{
       param<UsersParams, &UsersParams::jobs>(
@@ -125,6 +139,14 @@ std::span<const ParamSpec> users_params() {
                "which a `set` effect writes. The entity selects the partition or message group.",
            .unset = "jobs are unrelated",
            .is_traffic = true}),
+      param<UsersParams, &UsersParams::amount>(total_spec(
+          "amount", "What each job adds to the totals of its entity, such as a balance. A debit is negative.",
+          "entities have no totals", kLargestAmount)),
+      param<UsersParams, &UsersParams::opening>(
+          total_spec("opening", "The value of each total before the first job.", "0", kLargestTotal)),
+      param<UsersParams, &UsersParams::minimum>(
+          total_spec("minimum", "The lowest value that a total may have. The condition `enough` tests it.",
+                     "no minimum", kLargestTotal)),
   };
   return specs;
 }
@@ -142,6 +164,14 @@ void check_users(const Board& board, PartId id, std::vector<PartKind::Complaint>
                           {"is {1}, but `arrivals` lists {2} times; make them agree, or remove one",
                            {std::to_string(*params.jobs), std::to_string(times)}}});
   }
+  if (params.amount == 0) complaints.push_back({"amount", "is 0, so no total could be wrong"});
+  if (params.amount && !params.entities)
+    complaints.push_back({"amount", R"(needs "entities", the number of accounts that the jobs share)"});
+  if (!params.amount && (params.opening || params.minimum))
+    complaints.push_back(
+        {params.opening ? "opening" : "minimum", R"(needs "amount", which gives the entities totals)"});
+  if (params.minimum > params.opening.value_or(0))
+    complaints.push_back({"minimum", R"(is above "opening", so each total starts below it)"});
   if (part.links.size() != 1) {
     complaints.push_back(
         {"", {"needs exactly one link to a broker; it has {1}", {std::to_string(part.links.size())}}});
@@ -157,6 +187,10 @@ void lay_out_users(Board& board, PartId id) {
   board.jobs += part.jobs;
   part.entities = std::min(part.jobs, static_cast<std::uint32_t>(params.entities.value_or(0)));
   if (params.entities) board.has_entities = true;
+  if (params.minimum) board.has_minimum = true;
+  part.amount = params.amount.value_or(0);
+  part.opening = params.opening.value_or(0);
+  part.minimum = params.minimum;
   Link& link = board.links[index(part.links.front())];
   link.reconnect = link.round_trip * params.reconnect_round_trips;
   link.confirms = params.confirms;

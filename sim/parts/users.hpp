@@ -18,7 +18,7 @@ inline constexpr Duration kConfirmTimeout = 5s;  // then a publish is repeated; 
 struct UsersParams {
   std::optional<std::int64_t> jobs;  // not set: as many as `arrivals` lists
   Arrivals arrivals;
-  std::optional<std::int64_t> entities;
+  std::optional<std::int64_t> entities, amount, opening, minimum;
   bool confirms = true;
   Duration confirm_timeout = kConfirmTimeout;
   std::int64_t publishes = 3;

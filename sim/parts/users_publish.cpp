@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/parts/producer.hpp"
+#include "sim/parts/scheduler.hpp"
 #include "sim/parts/users_run.hpp"
 
 namespace ackboard {
@@ -54,6 +55,7 @@ void Users::on_confirm(const Event& event) {
   if (is_returned) {
     row.state = SubmissionState::told_failed;
     job_of(id).accepted = is_accepted_otherwise(row.job);
+    tell_schedulers(simulation_, row.job);
   } else {
     forget_unconfirmed(id);
   }
@@ -93,6 +95,7 @@ void Users::on_confirm_overdue() {
 void Users::accept(SubmissionId id) {
   row_of(id).state = SubmissionState::accepted;
   job_of(id).accepted = true;
+  if (!simulation_.state().scans.empty()) tell_schedulers(simulation_, row_of(id).job);
 }
 
 // After the last publish the user is told that the job failed. It may have been done all the same.

@@ -71,6 +71,14 @@ void add_worker_params(std::vector<ParamSpec>& all) {
        .source = "AWS Lambda: 3 s unless configured, and at most 15 min",
        .unset = "no limit"}));
   all.push_back(param<ConsumerParams, &ConsumerParams::outlives_crash>(outlives_crash_spec(keeps_no_key)));
+  all.push_back(param<ConsumerParams, &ConsumerParams::on_giving_up>(
+      {.name = "on_giving_up",
+       .type = ParamType::steps,
+       .standard = Handler{},
+       .meaning = "The steps that compensate, such as a refund. They run after the rollback, when the "
+                  "handler fails on its last attempt or rejects the message. A crash does not run them.",
+       .source = "most handlers do not compensate",
+       .in_vain = pointless_compensation}));
 }
 
 Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_view param) {

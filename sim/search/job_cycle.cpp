@@ -40,7 +40,7 @@ bool tells_jobs_apart(const Board& board, PartId id) {
     return part.jobs != board.jobs || users->arrivals.shape != Arrivals::Shape::every ||
            users->arrivals.gap == 0s;
   if (part.role == Role::broker) return part.queue_kind->has_positions;
-  return part.role == Role::relay ||
+  return part.role == Role::relay || board.has_rows || board.has_undos ||
          std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
            return step.role == StepRole::custom || step.role == StepRole::publishes ||
                   step.required != BoardStep::kNoRequirement;

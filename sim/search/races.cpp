@@ -19,7 +19,7 @@ bool is_same_attempt(const FaultPoint& one, const FaultPoint& other) {
 
 bool has_keyed_step(const Part& part) {
   return std::any_of(part.steps.begin(), part.steps.end(),
-                     [](const BoardStep& step) { return step.key != KeyOf::none; });
+                     [](const BoardStep& step) { return step.key != KeyOf::none || step.uses_rows; });
 }
 
 Schedule with_pause(Schedule schedule, const FaultPoint& point, Duration pause) {
@@ -47,26 +47,26 @@ bool Races::uses_key(const FaultPoint& point) const {
   const Part& part = board_.parts[point.place];
   const BoardStep& step = part.steps[point.step];
   const bool closes = step.role == StepRole::closes;
-  return step.key != KeyOf::none || (closes && has_keyed_step(part)) ||
-         (races_jobs_ && (closes || step.sets));
+  return step.key != KeyOf::none || step.uses_rows || (board_.has_conditions && has_effect(step.role)) ||
+         (closes && has_keyed_step(part)) || (races_jobs_ && (closes || step.sets));
 }
 
 // Attempts of different subscribers only meet at a key that both use.
 bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
   if ((one.job != other.job) != races_jobs_ || is_same_attempt(one, other)) return false;
   const std::vector<JobRow>& jobs = simulation_.state().jobs;
-  if (races_jobs_ && !board_.has_tag_keys &&
+  if (races_jobs_ && !board_.has_tag_keys && !board_.stores_offsets &&
       !(jobs[index(one.job)].is_alike && jobs[index(other.job)].is_alike) &&
       ordering_key(board_, one.job) != ordering_key(board_, other.job))
     return false;
   const std::vector<BoardStep>& own = board_.parts[one.place].steps;
   const std::vector<BoardStep>& others = board_.parts[other.place].steps;
-  return one.queue == other.queue || std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
-                                                        [](const BoardStep& a, const BoardStep& b) {
-                                                          return a.key != KeyOf::none &&
-                                                                 b.key != KeyOf::none &&
-                                                                 a.key_space == b.key_space;
-                                                        }) != own.end();
+  return one.queue == other.queue || board_.has_rows ||
+         std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
+                            [](const BoardStep& a, const BoardStep& b) {
+                              return a.key != KeyOf::none && b.key != KeyOf::none &&
+                                     a.key_space == b.key_space;
+                            }) != own.end();
 }
 
 bool Races::is_running(const FaultPoint& attempt) const {
@@ -127,6 +127,8 @@ void Races::for_each_race(const Probe& probe, const Visit& visit) {
 void Races::for_each_race_of_jobs(const Visit& visit) {
   races_jobs_ = true;
   if (can_race_) race_after({}, visit);
+  races_jobs_ = false;  // two services can race for one job
+  if (can_race_ && board_.has_conditions) race_after({}, visit);
 }
 
 void Races::race_after(const Schedule& schedule, const Visit& visit) {

@@ -100,8 +100,6 @@ struct SearchOptions {
 const FaultKind* kind_that_hits(const Board& board, const std::vector<const FaultKind*>& kinds,
                                 const FaultPoint& point);
 
-// Whether the measure counts something that went wrong with a job, such as a duplicate.
-bool counts_harm(const MeasureKind& measure);
 // Whether the measure is a duration, a rate or a backlog, which any pause makes worse.
 inline bool is_on_time(const MeasureKind& measure) {
   return measure.unit == Unit::duration || measure.unit == Unit::rate ||

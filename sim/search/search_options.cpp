@@ -46,14 +46,6 @@ std::vector<const FaultKind*> SearchOptions::kinds_after(const Board& board,
   return next;
 }
 
-bool counts_harm(const MeasureKind& measure) {
-  const ToldBy told = measure.told_by;
-  const bool is_harm = told == ToldBy::duplicate || told == ToldBy::lost_write ||
-                       told == ToldBy::dead_letter || told == ToldBy::half_done ||
-                       told == ToldBy::told_wrong || told == ToldBy::told_failed || told == ToldBy::stale;
-  return is_harm && !measure.name.starts_with("effects");
-}
-
 bool depends_only_on_outcomes(const Goal& goal) {
   const MeasureKind& measure = *goal.measure;
   if (goal.is_any() || measure.name == "applied" || measure.name == "settled" || measure.unit == Unit::money)

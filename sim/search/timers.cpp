@@ -9,12 +9,8 @@ namespace ackboard {
 namespace {
 
 Duration duration_named(const Part& part, std::string_view name) {
-  for (const ParamSpec& spec : part.kind->params()) {
-    if (spec.name != name) continue;
-    const Value value = spec.get(part.params);
-    if (const auto* duration = std::get_if<Duration>(&value)) return *duration;
-  }
-  return kEndless;
+  const Value value = find_param_value(part, name);
+  return std::holds_alternative<Duration>(value) ? std::get<Duration>(value) : kEndless;
 }
 
 void add_timers(const Board& board, std::size_t at, std::vector<Duration>& timers) {

@@ -51,6 +51,15 @@ std::span<const StepKind* const> step_kinds() {
   return kinds;
 }
 
+std::span<const StepKind* const> written_step_kinds() {
+  static const std::vector<const StepKind*> kinds = [] {
+    std::vector<const StepKind*> all(step_kinds().begin(), step_kinds().end());
+    std::erase_if(all, [](const StepKind* kind) { return kind->role == StepRole::tests; });
+    return all;
+  }();
+  return kinds;
+}
+
 std::span<const std::string_view> step_names() {
   static const std::vector<std::string_view> names = [] {
     std::vector<std::string_view> all;

@@ -288,7 +288,9 @@ void on_cache_event(Simulation& simulation, PartId part, const Event& event) {
       Store(simulation, part, simulation.params<CacheParams>(part))
           .run({part, call.attempt, call.delivery, request.client().steps.data(), &call.entry, request.id},
                request.step(), call.step, call.key);
-  request.answer(result == StepResult::repeat ? Answer::repeat : Answer::done);
+  request.answer(result == StepResult::repeat ? Answer::repeat
+                 : result == StepResult::skip ? Answer::skip
+                                              : Answer::done);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "sim/stores/called.hpp"
 
 #include "sim/parts/broker_run.hpp"
+#include "sim/stores/rows.hpp"
 
 namespace ackboard {
 namespace {
@@ -15,6 +16,8 @@ class CalledRequest : Request {
   void begin(EntryId cause) {
     call().entry = cause;
     if (is_throttled(*this)) return;
+    if (step().role == StepRole::tests)
+      return fails(false) ? refuse(Answer::error) : simulation.schedule_work(part, time_of_work(0s), id);
     if (!has_key_ && params_.requires_key) return refuse(Answer::missing_key);
     if (has_key_) {
       if (params_.keys_kept_for != kEndless) forget_old_keys(simulation, part, params_.keys_kept_for, true);
@@ -28,13 +31,18 @@ class CalledRequest : Request {
       return refuse(Answer::error);
     }
     note(What::work_begun);
-    if (params_.is_provider) ++simulation.state().counters.provider_calls;
+    if (params_.is_provider && !step().undoes) ++simulation.state().counters.provider_calls;
     simulation.schedule_work(part, time_of_work(handling_time()), id);
   }
 
   void finish() {
+    if (step().role == StepRole::tests) {
+      const Errand errand{part, call().attempt, call().delivery, client().steps.data(), &call().entry};
+      return answer(meets_condition(simulation, errand, call().step) ? Answer::done : Answer::skip);
+    }
     apply_effect(simulation, step(), part, call().attempt, call().delivery, call().entry);
-    if (const PartId broker = simulation.board().parts[index(part)].notifies; broker != kNoPart)
+    if (const PartId broker = simulation.board().parts[index(part)].notifies;
+        broker != kNoPart && !step().undoes)
       notify(broker);
     const bool fails_now = fails(true);
     remember(fails_now && params_.remembers_errors);

@@ -5,6 +5,7 @@
 
 #include "sim/parts/machine.hpp"
 #include "sim/stores/load.hpp"
+#include "sim/stores/rows.hpp"
 
 namespace ackboard {
 
@@ -33,13 +34,13 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
       }
       return StepResult::go_on;
     case StepRole::applies:
-      if (step.is_inside) {
-        open.pending_effects |= 1U << place;
-        note(What::effect_done, errand, step.effect);
-      } else {
-        apply_effect(simulation_, step, errand.part, errand.attempt, errand.delivery, *errand.entry);
-      }
+      if (step.uses_rows) return run_on_rows(errand, step, place);
+      apply(errand, step, place);
       return StepResult::go_on;
+    case StepRole::reads:
+    case StepRole::stores_offset:
+    case StepRole::tests:
+      return run_on_rows(errand, step, place);
     case StepRole::closes:
       return commit(errand);
     case StepRole::custom:  // one that has joined the transaction, which now locks its row
@@ -51,6 +52,20 @@ StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t p
       break;  // these ask somebody else
   }
   return StepResult::go_on;
+}
+
+inline void Store::apply(const Errand& errand, const BoardStep& step, std::size_t place) {
+  if (!step.is_inside)
+    return apply_effect(simulation_, step, errand.part, errand.attempt, errand.delivery, *errand.entry);
+  transaction(errand).pending_effects |= 1U << place;
+  note(What::effect_done, errand, step.effect);
+}
+
+[[gnu::noinline]] StepResult Store::run_on_rows(const Errand& errand, const BoardStep& step,
+                                                std::size_t place) {
+  const StepResult result = Rows(simulation_, errand, params_).run(place);
+  if (result == StepResult::go_on && step.role == StepRole::applies) apply(errand, step, place);
+  return result;
 }
 
 // Outside a transaction, the worker's row may still be that of an earlier commit that has not landed.
@@ -122,6 +137,7 @@ StepResult Store::commit(const Errand& errand) {
     note(What::commit_refused, errand);
     return StepResult::refuse;
   }
+  if (simulation_.board().has_rows && !Rows(simulation_, errand, params_).commit()) return StepResult::refuse;
   closed.is_open = false;
   note(What::transaction_committed, errand);
   for (std::size_t step = 0; closed.pending_effects != 0; ++step, closed.pending_effects >>= 1U) {
@@ -171,6 +187,7 @@ void Store::put_in_outbox(const Errand& errand) {
 
 void Store::roll_back(const Errand& errand) {
   TransactionRow& closed = transaction(errand);
+  if (simulation_.board().has_rows) Rows(simulation_, errand, params_).release();
   closed.is_open = closed.is_committing = false;
   closed.pending_effects = 0;
   note(What::rolled_back, errand);
@@ -376,6 +393,7 @@ class Database {
     forget_left_behind();
     request.answer(result == StepResult::go_on    ? Answer::done
                    : result == StepResult::repeat ? Answer::repeat
+                   : result == StepResult::skip   ? Answer::skip
                                                   : Answer::error);
   }
 
@@ -454,6 +472,23 @@ constexpr StepKind kDatabaseSteps[] = {
      .joins_transaction = true,
      .follows = "record",
      .if_first = "{1} needs a `record` step before it"},
+    {.name = "read",
+     .meaning = "Reads a committed total, such as a balance, for a later `add_to_read` or `enough`.",
+     .number = 11,
+     .role = StepRole::reads,
+     .joins_transaction = true},
+    {.name = "store_offset",
+     .meaning = "Stores the message's offset for its partition in the open transaction; a message at or "
+                "below the committed offset is a duplicate.",
+     .number = 12,
+     .role = StepRole::stores_offset,
+     .joins_transaction = true,
+     .if_repeated = "{1} appears twice; a delivery has one offset"},
+    {.name = "condition",
+     .meaning = "Tests the `if` or `unless` of the next step.",
+     .number = 13,
+     .role = StepRole::tests,
+     .joins_transaction = true},
 };
 
 }  // namespace

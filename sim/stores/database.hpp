@@ -103,6 +103,7 @@ enum class StepResult : std::uint8_t {
   wait,    // another attempt holds the key; this step is done again when that one lets go
   repeat,  // the key is there: the attempt is over
   refuse,  // the transaction could not be committed, and is rolled back
+  skip,    // a condition is not met
 };
 
 class Store {
@@ -122,6 +123,8 @@ class Store {
   StepResult record(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void save_result(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there);
+  StepResult run_on_rows(const Errand& errand, const BoardStep& step, std::size_t place);
+  void apply(const Errand& errand, const BoardStep& step, std::size_t place);
   void commit_custom_step(const Errand& errand, std::size_t step);
   void put_in_outbox(const Errand& errand);
   void forget_old_rows() {

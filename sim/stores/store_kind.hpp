@@ -39,6 +39,7 @@ enum class Answer : std::uint8_t {
   mismatch,     // 422: the key was used with a different amount
   missing_key,  // 400: a key is required
   error,        // 500, 429 or a failed statement. From a store, this and the three above fail the handler.
+  skip,         // a condition is not met
 };
 
 // A request as the part that received it sees it.

@@ -31,7 +31,7 @@ TEST_CASE("the catalog has every declared kind, in the order of the lists") {
   check_named(json["parts"], part_kinds());
   check_named(json["faults"], fault_kinds());
   check_named(json["protocols"], protocol_kinds());
-  check_named(json["steps"], step_kinds());
+  check_named(json["steps"], written_step_kinds());
   check_named(json["measures"], measure_kinds());
   CHECK(json["handlers"].size() == handler_presets().size());
 }

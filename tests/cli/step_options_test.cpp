@@ -81,7 +81,7 @@ Json fingerprint_in(const Answer& answer) {
 
 TEST_CASE("every option of every step has an effect, or gets a note or an error", "[large]") {
   const Json changes = Json::parse(kChanges);
-  for (const StepKind* kind : step_kinds()) {
+  for (const StepKind* kind : written_step_kinds()) {
     for (const ParamSpec& spec : step_params(*kind)) {
       const std::string option(spec.name);
       INFO(kind->name << ": " << option);

@@ -178,7 +178,7 @@ Delay Dealer::delay(Duration least, Duration most) {
 }
 
 HandlerStep Dealer::step(const BoardDraft& draft) {
-  HandlerStep dealt{step_kinds()[below(step_kinds().size())], std::nullopt};
+  HandlerStep dealt{written_step_kinds()[below(written_step_kinds().size())], std::nullopt};
   const StepRole role = dealt.kind->role;
   if (one_in(3)) dealt.takes = delay(0s, 50ms);
   if (one_in(8)) dealt.to = draft.parts[below(draft.parts.size())].name;

@@ -36,7 +36,7 @@ std::vector<Named> everything() {
     all.push_back({"fault", std::string(kind->name), std::string(kind->meaning), kind->params()});
   }
   add(all, "protocol", protocol_kinds());
-  add(all, "step", step_kinds());
+  add(all, "step", written_step_kinds());
   add(all, "measure", measure_kinds());
   for (const HandlerPreset& preset : handler_presets()) {
     all.push_back({"preset", std::string(preset.name), std::string(preset.meaning), {}});

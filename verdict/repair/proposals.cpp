@@ -22,12 +22,14 @@ struct Declaration {
 
 constexpr Declaration kDeclarations[] = {
     {Role::called, propose_for_called_part},   {Role::consumer, propose_for_full_batch},
+    {Role::consumer, propose_for_totals},      {Role::consumer, propose_for_undos},
     {Role::consumer, propose_for_event_order}, {Role::consumer, propose_claim_replacement},
     {Role::consumer, propose_for_handler},     {Role::consumer, propose_for_claim},
     {Role::store, propose_for_store},          {Role::consumer, propose_for_store},
     {Role::publisher, propose_for_users},      {Role::consumer, propose_for_consumer},
     {Role::broker, propose_for_broker},        {Role::consumer, propose_for_calls},
     {Role::consumer, propose_new_parts},       {Role::relay, propose_for_relay},
+    {Role::scheduler, propose_for_scheduler},
 };
 
 // Three values above or below the current one, within the parameter's bounds.
@@ -92,6 +94,19 @@ Remedy* Proposals::change_handler(std::string_view topic, Symptoms helps,
   Remedy& remedy = add(topic, helps, reason, value);
   remedy.change_handler = std::move(change);
   return &remedy;
+}
+
+void Proposals::change_each_list(const std::string& topic, Symptoms helps,
+                                 const std::function<void(Handler&)>& change, const char* reason,
+                                 const std::string& value) {
+  change_handler(topic, helps, change, reason, value);
+  const Handler& list = std::any_cast<const ConsumerParams&>(part_.params).on_giving_up;
+  Handler changed = list;
+  change(changed);
+  if (changed == list) return;
+  Remedy& remedy = add(topic + " on giving up", helps, reason, value);
+  remedy.change_handler = change;
+  remedy.list = "on_giving_up";
 }
 
 std::string param_text(const Part& part, std::string_view param) {

@@ -44,6 +44,9 @@ class Proposals {
   void set(std::string_view param, const std::string& value, Symptoms helps, const char* reason);
   Remedy* change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
                          const char* reason, const std::string& value = {});
+  // Offers the change for the handler, and separately for `on_giving_up`.
+  void change_each_list(const std::string& topic, Symptoms helps, const std::function<void(Handler&)>& change,
+                        const char* reason, const std::string& value = {});
 
  private:
   const Board& board_;

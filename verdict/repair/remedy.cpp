@@ -12,17 +12,18 @@
 namespace ackboard {
 namespace {
 
-const Handler* handler_named(const Board& board, const std::string& name) {
+const Handler* handler_named(const Board& board, const std::string& name, std::string_view list = "handler") {
   const std::optional<PartId> id = board.find_part(name);
   if (!id || board.parts[index(*id)].role != Role::consumer) return nullptr;
-  return &board.params<ConsumerParams>(*id).handler;
+  const auto& params = board.params<ConsumerParams>(*id);
+  return list == "handler" ? &params.handler : &params.on_giving_up;
 }
 
 // Steps that did not change keep the spelling that they have in `written`.
-Node handler_node(const Part& part, Handler handler, const Node* written) {
+Node handler_node(const Part& part, const std::vector<HandlerStep>& before, Handler handler,
+                  const Node* written) {
   handler.preset = {};
   Node node = value_node(*find_param(part, "handler"), handler);
-  const std::vector<HandlerStep>& before = std::any_cast<const ConsumerParams&>(part.params).handler.steps;
   if (written == nullptr || written->items.size() != before.size()) return node;
   for (std::size_t at = 0; at < handler.steps.size(); ++at) {
     const auto same = std::find(before.begin(), before.end(), handler.steps[at]);
@@ -85,6 +86,13 @@ Symptoms symptoms_of(const MeasureKind* measure) {
     case ToldBy::stale:
     case ToldBy::out_of_order:
       return kReordered | kUnapplied;
+    case ToldBy::wrong_total:
+      return kMiscounted | kDuplicated | kUnapplied;
+    case ToldBy::below_minimum:
+    case ToldBy::declined:
+      return kMiscounted | kDuplicated;
+    case ToldBy::unapplied:
+    case ToldBy::undone:
     case ToldBy::lost_write:
     case ToldBy::dead_letter:
     case ToldBy::half_done:
@@ -113,7 +121,7 @@ const ParamSpec* find_param(const Part& part, std::string_view name) {
 
 Node changed_document(const Variant& variant, const std::vector<Remedy>& changes) {
   Node document = variant.document;
-  std::map<std::string, Handler> handlers;
+  std::map<std::pair<std::string, std::string>, Handler> handlers;  // by part and list
   for (const Remedy& change : changes) {
     if (change.change_structure) change.change_structure(document);
     // The part may come from an earlier change that is no longer in the list.
@@ -121,14 +129,16 @@ Node changed_document(const Variant& variant, const std::vector<Remedy>& changes
     for (const ParamSetting& setting : change.settings)
       set_part_member(document, change.part, setting.name, value_from_text(setting.value));
     if (!change.change_handler) continue;
-    const Handler& original = *handler_named(variant.board, change.part);
-    change.change_handler(handlers.try_emplace(change.part, original).first->second);
+    const Handler& original = *handler_named(variant.board, change.part, change.list);
+    change.change_handler(handlers.try_emplace({change.part, change.list}, original).first->second);
   }
-  for (const auto& [name, handler] : handlers) {
+  for (const auto& [where, handler] : handlers) {
+    const auto& [name, list] = where;
     const Part& part = variant.board.parts[index(variant.board.find_part(name).value_or(PartId{}))];
-    const Node* written = variant.document.find("board")->find(name)->find("handler");
-    if (handler.steps != handler_named(variant.board, name)->steps)
-      set_part_member(document, name, "handler", handler_node(part, handler, written));
+    const Node* written = variant.document.find("board")->find(name)->find(list);
+    const std::vector<HandlerStep>& before = handler_named(variant.board, name, list)->steps;
+    if (handler.steps != before)
+      set_part_member(document, name, list, handler_node(part, before, handler, written));
   }
   return document;
 }

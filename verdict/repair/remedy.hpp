@@ -13,8 +13,9 @@ namespace ackboard {
 
 // What is wrong in a run, as a set of bits.
 using Symptoms = std::uint8_t;
-inline constexpr Symptoms kDuplicated = 1, kUnapplied = 2, kReordered = 4, kTooSlow = 8, kTooCostly = 16;
-inline constexpr Symptoms kEverySymptom = 31;
+inline constexpr Symptoms kDuplicated = 1, kUnapplied = 2, kReordered = 4, kTooSlow = 8, kTooCostly = 16,
+                          kMiscounted = 32;
+inline constexpr Symptoms kEverySymptom = 63;
 
 // What a violated goal on this measure can mean. Null stands for a run that never finishes.
 Symptoms symptoms_of(const MeasureKind* measure);
@@ -36,6 +37,7 @@ struct Remedy {
   bool is_foreign =
       false;              // it changes somebody else's system, so it can only explain why there is no repair
   bool may_lose = false;  // it prevents a duplicate by risking a loss, which only the goals can allow
+  std::string list = "handler";  // the parameter that `change_handler` changes
 
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {
     return part == other.part && topic == other.topic;

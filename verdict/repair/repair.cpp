@@ -137,6 +137,8 @@ void add_obstacles_or_closest(RepairReport& report, const Variant& variant, cons
 RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, bool is_thorough) {
   const Variant searched = variant_to_search(variant, options.keeps_faults);
   if (!searched.doubts.empty()) return {.outcome = RepairOutcome::inconclusive, .doubts = searched.doubts};
+  if (JudgedSearch storm = judge_retry_storm(searched, options.search); !storm.doubts.empty())
+    return {.outcome = RepairOutcome::inconclusive, .doubts = std::move(storm.doubts)};
   const UncertainCalls uncertain = uncertain_calls(searched, options.search);
   RepairLimits limits{.is_thorough = is_thorough};
   if (uncertain.rule_out_repair) limits.designs = 0;

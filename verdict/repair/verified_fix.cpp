@@ -31,8 +31,8 @@ std::vector<FixSetting> settings_of(const Repair& repair) {
   for (const Remedy& change : repair.changes) {
     const Part& part = fixed.board.parts[index(fixed.board.find_part(change.part).value_or(PartId{}))];
     if (change.change_handler) {
-      const ParamSpec& spec = *find_param(part, "handler");
-      add(change.part, "handler", value_text(spec, spec.get(part.params)));
+      const ParamSpec& spec = *find_param(part, change.list);
+      add(change.part, change.list, value_text(spec, spec.get(part.params)));
     }
     for (const ParamSetting& setting : change.settings) {
       const Node& value = *fixed.document.find("board")->find(change.part)->find(setting.name);

@@ -27,8 +27,9 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
     if (counts_harm(measure) && depends_only_on_outcomes(goal) && goal.met_by(0)) continue;
     const std::string name(measure.name);
     // Removing these would bring back a stricter default.
-    const bool allows_harm = counts_harm(measure) || (name == "settled" && goal.met_by(0)) ||
-                             (name == "applied" && goal.met_by(variant.board.jobs - 1));
+    const bool allows_harm =
+        counts_harm(measure) || (name == "settled" && goal.met_by(0)) ||
+        (name == "applied" && (goal.met_by(variant.board.jobs - 1) || !goal.met_by(variant.board.jobs)));
     set_member(goals, name, allows_harm ? string_node("any") : Node{});
     if (!name.starts_with("effects") || !goal.most) continue;
     const std::string duplicates = "duplicates" + name.substr(std::string_view("effects").size());
@@ -41,6 +42,16 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
     if (goals.find(duplicates) == nullptr)
       set_member(goals, duplicates, string_node(goal.met_by(once_each + 1) ? "any" : "none"));
   }
+}
+
+// If the file's debits can exhaust a total, a burst has enough for all its jobs but one. Otherwise it has
+// enough for all.
+std::int64_t opening_of_burst(const Part& users, std::int64_t jobs) {
+  const std::int64_t minimum = users.minimum.value_or(0),
+                     affordable = (users.opening - minimum) / -users.amount;
+  const bool runs_out = affordable < (users.jobs + users.entities - 1) / users.entities;
+  return runs_out ? minimum - users.amount * std::min(affordable, jobs - 1)
+                  : std::max(users.opening, minimum - users.amount * jobs);
 }
 
 }  // namespace
@@ -59,6 +70,8 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
     set_member(users, "jobs", value_from_text(std::to_string(scope.jobs)));
     set_member(users, "arrivals", string_node("at once"));
     if (part.entities > 0) set_member(users, "entities", value_from_text("1"));
+    if (part.minimum && part.amount < 0)
+      set_member(users, "opening", value_from_text(std::to_string(opening_of_burst(part, scope.jobs))));
   }
   if (Node* goals = derived.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   if (is_burst) set_member(derived.document, "until", {});

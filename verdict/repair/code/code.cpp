@@ -54,6 +54,15 @@ class StepCode {
                           "transactional") == "true"
                    ? "sendOffsetsToTransaction(...), then commitTransaction()"
                    : product_code(board_, worker_, "ack");
+      case StepRole::reads:
+        return "SELECT \"" + effect_name() + "\" FROM accounts WHERE id = :entity" +
+               (step_.locks ? " FOR UPDATE;" : ";");
+      case StepRole::stores_offset:
+        return "UPDATE offsets SET last = :offset WHERE partition = :partition AND last < :offset;\n  -- no "
+               "row updated: " +
+               skip();
+      case StepRole::tests:
+        return condition();
       case StepRole::custom:
         break;
     }
@@ -83,8 +92,26 @@ class StepCode {
 
   [[nodiscard]] std::string where() const { return " WHERE consumer = :consumer AND key = :" + key_ + ";"; }
 
+  [[nodiscard]] const std::string& effect_name() const {
+    return board_.effects_of(worker_)[step_.effect].name;
+  }
+
+  [[nodiscard]] std::string condition() const {
+    const std::string word = step_.condition.wants ? "only if " : "unless ";
+    if (step_.condition.on == Condition::On::redelivered) return word + "the message is redelivered:";
+    if (step_.condition.on == Condition::On::enough) return word + effect_name() + " + amount >= minimum:";
+    return word + "<" + server_.drafted + "> has the " + effect_name() + " of <business_id>:";
+  }
+
   [[nodiscard]] std::string effect() const {
-    const std::string& name = board_.effects_of(worker_)[step_.effect].name;
+    const std::string& name = effect_name();
+    if (step_.undoes)
+      return step_.sets ? "DELETE FROM \"" + name +
+                              "\" WHERE key = :business_id;\n  -- no row deleted: change nothing else"
+                        : "-- your undo of: " + name;
+    if (step_.locks)
+      return "UPDATE accounts SET \"" + name + "\" = " + (step_.adds_to_read ? ":read" : '"' + name + '"') +
+             " + :amount WHERE id = :entity;";
     std::string text =
         step_.only_if_newer
             ? "INSERT INTO \"" + name +
@@ -106,8 +133,8 @@ class StepCode {
     std::string text = "POST <" + server_.drafted + ">, " + counted(step_.requests, "attempt") +
                        ", timeout " + exact_text(step_.timeout);
     if (step_.key == KeyOf::none) return text + "\n  on 5xx: " + policy(step_.on_error);
-    return text + "\n  " + product_code(board_, server_, "key") + ": <" + key_ + ">-" +
-           board_.effects_of(worker_)[step_.effect].name + "\n  on 409: " + policy(step_.on_409) +
+    return text + "\n  " + product_code(board_, server_, "key") + ": <" + key_ +
+           (step_.undoes ? ">-undo-" : ">-") + effect_name() + "\n  on 409: " + policy(step_.on_409) +
            "; on 5xx: " + policy(step_.on_error);
   }
 
@@ -165,13 +192,18 @@ std::string handler_code(const Board& board, const Part& before, const Part& aft
   const Handler& now = std::any_cast<const ConsumerParams&>(after.params).handler;
   const bool has_new_database = before.links.size() != after.links.size();
   const bool keeps_order =
-      !has_new_database && now.steps.size() == after.steps.size() &&
+      !has_new_database &&
       std::equal(old.steps.begin(), old.steps.end(), now.steps.begin(), now.steps.end(),
                  [](const HandlerStep& one, const HandlerStep& other) { return one.kind == other.kind; });
   std::string text;
-  for (std::size_t at = 0; at < after.steps.size(); ++at) {
-    if (!keeps_order || old.steps[at] != now.steps[at])
-      text += StepCode(board, after, after.steps[at]).text() + "\n";
+  for (const BoardStep& step : after.handler()) {
+    if (!keeps_order || old.steps[step.stated] != now.steps[step.stated])
+      text += StepCode(board, after, step).text() + "\n";
+  }
+  if (param_text(before, "on_giving_up") != param_text(after, "on_giving_up")) {
+    text += "-- after the last attempt has failed:\n";
+    for (const BoardStep& step : std::span(after.steps).subspan(after.handler_steps))
+      text += StepCode(board, after, step).text() + "\n";
   }
   if (text.find("INTO processed") != std::string::npos &&
       (has_new_database || !has_step(old, StepRole::records)))
@@ -185,7 +217,8 @@ std::string changed_part_code(const Board& board, const Part& before, const Part
   std::string text = after.role == Role::consumer ? handler_code(board, before, after) : "";
   for (const ParamSpec& spec : after.kind->params()) {
     const std::string value = param_text(after, spec.name);
-    if (spec.name == "handler" || value == param_text(before, spec.name)) continue;
+    if (spec.name == "handler" || spec.type == ParamType::steps || value == param_text(before, spec.name))
+      continue;
     const std::string code = product_code(board, after, spec.name);
     text += code.empty() ? std::string(spec.name) + " = " + (value.empty() ? "none" : value) +
                                " (Ackboard's name for this setting)"

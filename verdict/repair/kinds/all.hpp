@@ -21,6 +21,9 @@ void propose_for_event_order(Proposals& proposals);
 void propose_new_parts(Proposals& proposals);
 void propose_for_relay(Proposals& proposals);
 void propose_for_store(Proposals& proposals);
+void propose_for_scheduler(Proposals& proposals);
+void propose_for_totals(Proposals& proposals);
+void propose_for_undos(Proposals& proposals);
 void propose_for_users(Proposals& proposals);
 
 }  // namespace ackboard

@@ -57,7 +57,7 @@ bool publishes_directly_after_commit(const Proposals& proposals) {
 }
 
 void write_only_if_newer(Handler& handler) {
-  for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets;
+  for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets && step.undoes.empty();
 }
 
 void retry_if_missing(Handler& handler) {
@@ -124,9 +124,11 @@ void propose_for_handler(Proposals& proposals) {
 
 void propose_for_event_order(Proposals& proposals) {
   if (proposals.board().has_entities) {
-    proposals.change_handler("version", kReordered, write_only_if_newer,
-                             later("store each event's version with the value, and write only if the event "
-                                   "is newer, in one statement, so that a late event changes nothing."));
+    proposals.change_handler(
+        "version", kReordered, write_only_if_newer,
+        later("store each event's version with the value, and write only if the event "
+              "is newer, in one statement, so that a late event changes nothing. This drops the older event, "
+              "so it is unsafe for totals such as a balance; state those with \"amount\"."));
   }
   proposals.change_handler(
       "if_missing", kUnapplied, retry_if_missing,

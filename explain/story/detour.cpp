@@ -1,0 +1,245 @@
+#include "explain/story/detour.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "explain/story/comeback.hpp"
+#include "explain/story/parts.hpp"
+#include "explain/story/road.hpp"
+#include "explain/story/trouble.hpp"
+#include "io/text/say.hpp"
+#include "sim/parts/scheduler.hpp"
+
+namespace ackboard {
+namespace {
+
+class Detour {
+ public:
+  Detour(const Chronicle& chronicle, const JobTrack& track)
+      : draft(chronicle),
+        chronicle_(chronicle),
+        track_(track),
+        effects_(chronicle.board().effects_of(track.job)) {}
+
+  // Adds a clause for each deciding event before `end`. Of events that read alike it tells the first.
+  void say_events(EntryId end = Road::kAtTheEnd) {
+    constexpr std::ptrdiff_t kEntriesAtEachEnd = 300;  // of a job that goes round in circles
+    const std::span<const EntryId> entries = chronicle_.entries_of(track_.job);
+    const auto last = std::lower_bound(entries.begin(), entries.end(), end);
+    std::set<std::string> told;
+    for (auto at = entries.begin(); at != last; ++at) {
+      if (at - entries.begin() == kEntriesAtEachEnd && last - at > kEntriesAtEachEnd)
+        at = last - kEntriesAtEachEnd;
+      StoryDraft clause(chronicle_);
+      say_event(clause, *at);
+      const std::string outline = clause.outline();
+      if (outline.empty() || draft.tells(clause.first_time())) continue;
+      if (told.insert(outline).second) draft.clause().say("{1}", {clause});
+      draft.mention_all(clause);
+    }
+  }
+
+  void say_end() {
+    if (track_.standing.is_undone()) draft.clause("{1}; in the end {2}").say("all its effects were undone");
+    if (!track_.standing.has_some() || track_.completed != kNoEntry) return;
+    draft.clause("{1}; in the end {2}").say("it has {1}, but lacks {2}", {names(true), names(false)});
+  }
+
+  // The required effects that stand, or those that do not.
+  [[nodiscard]] std::string names(bool stands) const {
+    std::vector<std::string> all;
+    for (std::size_t at = 0; at < effects_.size(); ++at) {
+      if (effects_[at].is_required && track_.standing.stands(at) == stands)
+        all.push_back('`' + effects_[at].name + '`');
+    }
+    return in_series(all);
+  }
+
+  StoryDraft draft;
+
+ private:
+  void say_event(StoryDraft& clause, EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const Part& part = chronicle_.part_of(id);
+    const auto by_part = [&](const char* words) { clause.say(words, {part.name, at_time(id)}); };
+    const auto of_effect = [&](const char* words) {
+      clause.say(words, {effects_[entry.detail].name, at_time(id)});
+    };
+    switch (entry.what) {
+      case What::applied:
+        return of_effect(id == track_.repeats_of[entry.detail].front()
+                             ? later("`{1}` was applied {2}")
+                             : later("`{1}` was applied again {2}"));
+      case What::applied_again:
+        return of_effect(later("`{1}` was applied again {2}"));
+      case What::undone:
+        return of_effect(later("`{1}` was undone {2}"));
+      case What::undone_again:
+        return of_effect(later("`{1}` was undone {2} although it did not stand"));
+      case What::condition_met:
+      case What::step_skipped:
+        return say_condition(clause, id);
+      case What::giving_up:
+        return by_part(later("{1} gave up {2}"));
+      case What::selected:
+        return by_part(later("{1} selected it {2}"));
+      case What::scans_futile:
+        return void(clause.say("no later scan of {1} changes anything", {part.drafted}).mention(id));
+      case What::published:
+        return entry.delivery > 1 && part.role != Role::scheduler &&
+                       chronicle_[entry.cause].what != What::asked_again
+                   ? by_part(later("{1} published it again {2}"))
+                   : void();
+      case What::received:
+        return entry.delivery > 1 ? by_part(later("{1} received it again {2}")) : void();
+      case What::called:
+        return entry.detail > 1 ? by_part(later("{1} retried its call {2}")) : void();
+      case What::recognized:
+        return by_part(later("{1} only replayed its first response {2}"));
+      case What::suppressed:
+        return by_part(chronicle_.board().stores_offsets && !track_.standing.has_some()
+                           ? later("{1} skipped it {2} because a later offset was stored")
+                           : later("{1} skipped it as a duplicate {2}"));
+      case What::dead_lettered:
+        return by_part(later("{1} dead-lettered it {2}"));
+      case What::dropped:
+      case What::lost_in_crash:
+      case What::ignored:
+      case What::unrouted:
+        return by_part(later("{1} dropped it {2}"));
+      default:
+        return say_fault(clause, id);
+    }
+  }
+
+  void say_fault(StoryDraft& clause, EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    if (entry.what == What::attempt_stopped) return say_stop(clause, chronicle_, track_.delivery(entry));
+    if (entry.what == What::lease_ended || entry.what == What::returned || entry.what == What::send_failed) {
+      const DeliveryTrack& delivery = track_.delivery(entry);
+      if (!delivery.has(What::failed)) say_comeback(clause, chronicle_, delivery);
+    } else if (entry.what == What::failed) {
+      const EntryId trouble = trouble_behind(chronicle_, id);
+      trouble == kNoEntry ? void(clause.say("its handler failed {1}", {at_time(id)}))
+                          : say_trouble(clause, chronicle_, trouble);
+    } else if (!event_kind(entry.what).trouble.empty()) {
+      say_trouble(clause, chronicle_, id);
+    } else if (entry.what == What::asked_again || event_kind(entry.what).category == EventCategory::loss) {
+      say_crash_or_loss(clause, chronicle_, id, track_.job);
+    }
+  }
+
+  void say_condition(StoryDraft& clause, EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const Part& worker = chronicle_.board().parts[index(consumer_of(chronicle_, track_.delivery(entry)))];
+    const bool is_copy = track_.message(entry.message).copy > 1 || entry.delivery > 1;
+    clause.say("{1} {2} {3}", {worker.name, condition_words(chronicle_, track_, entry), at_time(id)});
+    if (entry.what == What::step_skipped)
+      clause.extend("{1} and skipped {2}", {step_words(worker, guarded_place(entry.detail))});
+    if (entry.what == What::condition_met && is_copy) clause.extend("{1} for a later delivery");
+  }
+
+  const Chronicle& chronicle_;
+  const JobTrack& track_;
+  const std::vector<Effect>& effects_;
+};
+
+}  // namespace
+
+std::string condition_words(const Chronicle& chronicle, const JobTrack& track, const Entry& entry) {
+  const Board& board = chronicle.board();
+  const BoardStep& step =
+      board.parts[index(consumer_of(chronicle, track.delivery(entry)))].steps[condition_place(entry.detail)];
+  const bool is_true = (entry.what == What::condition_met) == step.condition.wants;
+  if (step.condition.on == Condition::On::redelivered)
+    return is_true ? say("saw a redelivery") : say("saw a first delivery");
+  const std::string& name = board.effects_of(entry.job)[step.effect].name;
+  if (step.condition.on == Condition::On::enough)
+    return is_true ? say("found enough in `{1}`", {name}) : say("found too little in `{1}`", {name});
+  return is_true ? say("found `{1}` committed", {name}) : say("did not find `{1}`", {name});
+}
+
+Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
+  const Entry& entry = chronicle[again];
+  const bool is_undo = entry.what == What::undone_again;
+  const bool was_applied = entry.detail < track.repeats_of.size() &&
+                           !track.repeats_of[entry.detail].empty() &&
+                           track.repeats_of[entry.detail].front() < again;
+  Detour detour(chronicle, track);
+  detour.draft.say(
+      !is_undo      ? later("{1} had `{2}` applied again {3}")
+      : was_applied ? later("{1} had `{2}` undone again {3}")
+                    : later("{1} had `{2}` undone {3} without having it"),
+      {job_words(track.job), chronicle.board().effects_of(track.job)[entry.detail].name, at_time(again)});
+  detour.say_events(again);
+  const std::vector<BoardStep>& steps = chronicle.part_of(track.delivery(entry)[What::attempt_started]).steps;
+  const bool lacks_key = std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
+    return step.role == StepRole::calls && step.effect == entry.detail && step.undoes == is_undo &&
+           step.key == KeyOf::none;
+  });
+  if (was_applied && lacks_key)
+    detour.draft.clause().say("the request to {1} had no idempotency key", {chronicle.part_of(again).name});
+  if (track.delivery(entry).has(What::offset_stored) && track.message(entry.message).copy > 1)
+    detour.draft.clause().say("that copy had an offset of its own");
+  return detour.draft.finish(StoryKind::duplicate, again);
+}
+
+Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
+  Detour detour(chronicle, track);
+  detour.draft.say(
+      "{1} lost its {2}",
+      {job_words(track.job), say("effect `{1}`", {chronicle.board().effects_of(track.job)[effect].name})});
+  detour.say_events();
+  detour.say_end();
+  return detour.draft.finish(StoryKind::lost_write, chronicle.entries_of(track.job).back());
+}
+
+Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
+  Detour detour(chronicle, track);
+  detour.draft.say("{1} was dead-lettered {2} after {3}",
+                   {job_words(track.job), at_time(set_aside),
+                    nth_try(chronicle.terms(), std::max(chronicle[set_aside].delivery, 1U))});
+  detour.say_events(set_aside);
+  detour.say_end();
+  return detour.draft.finish(StoryKind::dead_lettered, set_aside);
+}
+
+Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
+  Detour detour(chronicle, track);
+  const Standing& standing = track.standing;
+  const StoryPlace job = job_words(track.job);
+  if (track.completed != kNoEntry) {
+    detour.draft.say("{1} has all its effects", {job});
+  } else if (standing.has_some()) {
+    detour.draft.say("{1} has {2}, but lacks {3}", {job, detour.names(true), detour.names(false)});
+  } else {
+    detour.draft.say(standing.is_undone()     ? later("{1} was undone")
+                     : standing.is_declined() ? later("{1} was declined")
+                                              : later("{1} has no effect"),
+                     {job});
+  }
+  detour.say_events();
+  const EntryId last = chronicle.entries_of(track.job).back();
+  if (const PartId scheduler = awaited_scheduler(chronicle, track);
+      scheduler != kNoPart && chronicle[last].what != What::scans_futile)
+    detour.draft.clause().say("the run ended before the next scan of {1}",
+                              {chronicle.board().parts[index(scheduler)].drafted});
+  return {detour.draft.sentence(), detour.draft.mention(last).entries(), last};
+}
+
+PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track) {
+  const Board& board = chronicle.board();
+  for (const PartId id : board.schedulers) {
+    const auto& params = board.params<SchedulerParams>(id);
+    const EntryId up = chronicle.last_event(What::restarted, id, kNoEntry, Road::kAtTheEnd);
+    if (chronicle.last_event(What::crashed, id, up, Road::kAtTheEnd) != kNoEntry ||
+        board.origin_of(board.parts[index(id)]) != board.origin_of(board.users_of(track.job)))
+      continue;
+    const bool has_needed =
+        params.needed == BoardStep::kNoRequirement || track.standing.stands(params.needed);
+    if (has_needed && !track.standing.stands(params.excluded) && is_accepted(chronicle, track)) return id;
+  }
+  return kNoPart;
+}
+
+}  // namespace ackboard

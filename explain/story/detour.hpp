@@ -1,0 +1,22 @@
+// Explains a job on which a condition, a scan or a compensation has acted (JobTrack::has_detour). Such a job
+// has no single cause, so its story lists the deciding events in the order of time.
+#pragma once
+
+#include "explain/story/draft.hpp"
+
+namespace ackboard {
+
+// `again` is an entry `applied_again` or `undone_again`.
+Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again);
+Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::size_t effect);
+Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside);
+// Says how the job ended: applied, undone, declined, half done, or without an effect.
+Cause tell_detour(const Chronicle& chronicle, const JobTrack& track);
+
+// "found `charge` committed" or "did not find `paid`". The entry is a `condition_met` or a `step_skipped`.
+std::string condition_words(const Chronicle& chronicle, const JobTrack& track, const Entry& entry);
+
+// The scheduler whose next scan would select the job; kNoPart if there is none.
+PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track);
+
+}  // namespace ackboard

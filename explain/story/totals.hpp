@@ -1,0 +1,36 @@
+// Why a total is wrong, or fell below its minimum.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "explain/story/draft.hpp"
+
+namespace ackboard {
+
+// Replays the totals of a run. It reads all entries in the order of time.
+class TotalReplay {
+ public:
+  explicit TotalReplay(const Board& board) : board_(&board), amounts_(board.total_rows) {}
+
+  void read(const Entry& entry);
+  // The present value for the job's entity. Precondition: the effect has a total.
+  [[nodiscard]] std::int64_t value(JobId job, std::size_t effect) const;
+
+ private:
+  const Board* board_;
+  std::vector<std::int32_t> amounts_;
+  std::map<std::tuple<MessageId, std::uint32_t, std::uint8_t>, std::int32_t>
+      reads_;  // by delivery and effect
+  std::int32_t last_change_ = 0;
+};
+
+struct WrongTotal {
+  Cause cause;
+  JobId job = kNoJob;  // if no update was lost, the job whose duplicate or missing effects explain the total
+};
+WrongTotal find_wrong_total(const Chronicle& chronicle);
+
+Cause tell_overdraft(const Chronicle& chronicle);
+
+}  // namespace ackboard

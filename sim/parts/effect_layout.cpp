@@ -1,0 +1,233 @@
+#include "sim/parts/effect_layout.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/consumer.hpp"
+#include "sim/parts/scheduler.hpp"
+
+namespace ackboard {
+namespace {
+
+std::vector<Effect>& effects_at_origin(Board& board, const Part& part) {
+  return board.parts[index(board.origin_of(part))].effects;
+}
+
+const BrokerQueue& queue_of_consumer(const Board& board, const Part& consumer) {
+  return board.queues[index(board.links[index(consumer.links.front())].queue)];
+}
+
+bool has_users_with(const Board& board, const Part& part, bool (*test)(const Part&)) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& users) {
+    return users.role == Role::publisher && board.origin_of(users) == board.origin_of(part) && test(users);
+  });
+}
+
+bool has_amounts(const Board& board, const Part& part) {
+  return has_users_with(board, part, [](const Part& users) { return users.amount != 0; });
+}
+
+// A recovery applies the job's effect of the same name, and adds an optional effect only if there is none.
+void add_effects_of(Board& board, const Part& consumer, bool are_required) {
+  std::vector<Effect>& effects = effects_at_origin(board, consumer);
+  for (const StatedStep& each : stated_steps(consumer)) {
+    const bool is_required = !each.is_recovery() && !queue_of_consumer(board, consumer).is_for_recovery;
+    if (!has_effect(each.step.kind->role) || !each.step.undoes.empty() || is_required != are_required)
+      continue;
+    Effect effect = effect_of_step(board, consumer, each.step);
+    effect.is_required = is_required;
+    effect.has_total = is_required && each.step.kind->role == StepRole::applies && !each.step.sets &&
+                       has_amounts(board, consumer);
+    const auto is_this = [&](const Effect& known) {
+      return is_required ? known.is_same(effect) : known.name == effect.name;
+    };
+    if (std::none_of(effects.begin(), effects.end(), is_this)) effects.push_back(std::move(effect));
+  }
+  board.most_effects = std::max(board.most_effects, static_cast<std::uint32_t>(effects.size()));
+}
+
+class NameResolver {
+ public:
+  NameResolver(Board& board, Part& part, std::vector<BoardProblem>& problems)
+      : board_(board), part_(part), effects_(effects_at_origin(board, part)), problems_(problems) {}
+
+  void resolve_steps() {
+    for (BoardStep& step : part_.steps) {
+      const StatedStep stated = stated_step(part_, step);
+      where_ = std::string(stated.list()) + '.' + std::to_string(stated.place);
+      if (has_effect(step.role) || step.role == StepRole::reads) resolve_own_effect(step, stated.step);
+      if (step.role == StepRole::tests) resolve_condition(step, stated.step);
+    }
+  }
+
+  void resolve_scheduler() {
+    auto& params = std::any_cast<SchedulerParams&>(part_.params);
+    where_ = "if";
+    if (!params.if_true.empty()) find(params.if_true, params.needed);
+    where_ = "unless";
+    if (!params.unless.empty()) find(params.unless, params.excluded);
+  }
+
+  void lay_out_totals() {
+    if (!has_amounts(board_, part_)) return;
+    where_ = "amount";
+    if (part_.amount == 0) return complain("is missing, although other users of the same broker have one");
+    const auto totals =
+        std::count_if(effects_.begin(), effects_.end(), [](const Effect& each) { return each.has_total; });
+    if (totals == 0)
+      complain(R"(is stated, but no step changes a total; add an `effect` without "does": "set")");
+    // Of several totals, one that nothing reads may be a table of inserted rows, which lock nothing.
+    for (Effect& effect : effects_) effect.is_row = effect.is_row || (effect.has_total && totals == 1);
+    part_.rows_at = board_.total_rows;
+    board_.total_rows += std::size_t{part_.entities} * board_.most_effects;
+  }
+
+ private:
+  void complain(Sentence message, std::string unknown = {}, std::vector<std::string> known = {}) {
+    if (&board_.parts[part_.first_replica] == &part_)
+      problems_.push_back({"board." + part_.drafted + '.' + where_, std::move(message), std::move(unknown),
+                           std::move(known)});
+  }
+
+  bool find(const std::string& name, std::uint8_t& place) {
+    std::vector<std::string> names;
+    names.reserve(effects_.size());
+    for (const Effect& effect : effects_) names.push_back(effect.name);
+    const auto count = std::count(names.begin(), names.end(), name);
+    if (count == 1)
+      place = static_cast<std::uint8_t>(std::find(names.begin(), names.end(), name) - names.begin());
+    if (count == 0)
+      complain({"names `{1}`, but no step applies an effect of that name", {name}}, name, names);
+    if (count > 1)
+      complain(
+          {"names `{1}`, which several queues apply separately; give their effects different names", {name}});
+    return count == 1;
+  }
+
+  void resolve_own_effect(BoardStep& step, const HandlerStep& stated) {
+    const Effect own = effect_of_step(board_, part_, stated);
+    const auto same = std::find_if(effects_.begin(), effects_.end(),
+                                   [&own](const Effect& each) { return each.is_same(own); });
+    if (same != effects_.end() && !step.undoes) {
+      step.effect = static_cast<std::uint8_t>(same - effects_.begin());
+    } else if (!find(own.name, step.effect)) {
+      return;
+    }
+    Effect& effect = effects_[step.effect];
+    if (step.role != StepRole::reads && !step.adds_to_read) return;
+    if (!has_amounts(board_, part_))
+      return complain(R"(uses a total, but the users have none; set "entities" and "amount" on them)");
+    if (!effect.has_total)
+      return complain({"uses the total of `{1}`, but only an `effect` that adds has a total", {own.name}});
+    if (step.adds_to_read && last_read(step, own.name) == nullptr)
+      complain({"has `add_to_read`, which needs a `read` of `{1}` before it", {own.name}});
+    if (step.role != StepRole::reads) return;
+    effect.is_row = true;
+    ask_holder(step);
+    if (step.locks && !step.is_inside)
+      complain({"locks `{1}`, which is not in this worker's database", {own.name}});
+  }
+
+  void resolve_condition(BoardStep& step, const HandlerStep& guarded) {
+    const std::string& name = step.condition.wants ? guarded.if_true : guarded.unless;
+    if (names_effect(name)) return find(name, step.effect) ? ask_holder(step) : void();
+    if (std::any_of(effects_.begin(), effects_.end(),
+                    [&name](const Effect& each) { return each.name == name; }))
+      complain({"tests `{1}`, which is both a condition and an effect; rename the effect", {name}});
+    if (name != kEnough) return;
+    const BoardStep* const own = last_read(step, effect_of_step(board_, part_, guarded).name);
+    if (const BoardStep* read = own != nullptr ? own : last_read(step, "")) step.effect = read->effect;
+    if (!has_users_with(board_, part_, [](const Part& users) { return users.minimum.has_value(); }))
+      complain(R"(tests `enough`, but the users have no "minimum")");
+  }
+
+  // The last `read` before the step in the same list. An empty name matches every total.
+  [[nodiscard]] const BoardStep* last_read(const BoardStep& step, const std::string& name) const {
+    const BoardStep* found = nullptr;
+    const std::size_t first = stated_step(part_, step).is_giving_up ? part_.handler_steps : 0;
+    for (const BoardStep* each = &part_.steps[first]; each != &step; ++each) {
+      if (each->role == StepRole::reads &&
+          (name.empty() || effect_of_step(board_, part_, stated_step(part_, *each).step).name == name))
+        found = each;
+    }
+    return found;
+  }
+
+  // Sends the step to the part that holds its effect.
+  void ask_holder(BoardStep& step) {
+    const Effect& effect = effects_[step.effect];
+    const Part& holder = board_.parts[index(effect.holder)];
+    const auto link = std::find_if(part_.links.begin(), part_.links.end(), [&](LinkId each) {
+      return board_.links[index(each)].server == effect.holder;
+    });
+    step.link = link == part_.links.end() ? kNoLink : *link;
+    step.is_inside = step.is_inside && (step.link == kNoLink || holder.kind->is_transactional);
+    if (holder.role == Role::consumer &&
+        (&holder != &part_ || queue_of_consumer(board_, part_).consumers.size() > 1))
+      complain({"looks up `{1}`, which `{2}` keeps in a table of its own; link the workers to a database",
+                {effect.name, holder.drafted}});
+    if (holder.role != Role::consumer && step.link == kNoLink)
+      complain({"looks up `{1}` at `{2}`, but has no link to it; add a link from `{3}` to `{2}`",
+                {effect.name, holder.drafted, part_.drafted}});
+  }
+
+  Board& board_;
+  Part& part_;
+  std::vector<Effect>& effects_;
+  std::vector<BoardProblem>& problems_;
+  std::string where_;  // the parameter that a complaint is about
+};
+
+void mark_step(Board& board, const Part& consumer, BoardStep& step) {
+  const bool looks_up = step.role == StepRole::tests && step.condition.on == Condition::On::effect;
+  step.uses_rows = looks_up || step.role == StepRole::reads || step.role == StepRole::stores_offset ||
+                   (step.role == StepRole::applies && board.has_rows);
+  if (!has_effect(step.role)) return;
+  Effect& effect = effects_at_origin(board, consumer)[step.effect];
+  step.locks = effect.is_row && step.role == StepRole::applies;
+  step.only_counts =
+      !step.sets && effect.is_required && !effect.has_total && !board.has_undos && board.schedulers.empty();
+  effect.sets = effect.sets || (step.sets && !step.undoes && effect.is_required && !effect.has_total);
+  board.has_versions = board.has_versions || (effect.sets && board.has_entities);
+}
+
+}  // namespace
+
+std::vector<StatedStep> stated_steps(const Part& consumer) {
+  const auto& params = std::any_cast<const ConsumerParams&>(consumer.params);
+  std::vector<StatedStep> steps;
+  for (const Handler* list : {&params.handler, &params.on_giving_up}) {
+    for (std::size_t at = 0; at < list->steps.size(); ++at)
+      steps.push_back({list->steps[at], at, list != &params.handler});
+  }
+  return steps;
+}
+
+StatedStep stated_step(const Part& consumer, const BoardStep& step) {
+  const auto& params = std::any_cast<const ConsumerParams&>(consumer.params);
+  const bool is_giving_up = &step - consumer.steps.data() >= consumer.handler_steps;
+  return {(is_giving_up ? params.on_giving_up : params.handler).steps[step.stated], step.stated,
+          is_giving_up};
+}
+
+void lay_out_effects(Board& board) {
+  for (const bool are_required : {true, false}) {
+    for (const Part& part : board.parts) {
+      if (part.role == Role::consumer) add_effects_of(board, part, are_required);
+    }
+  }
+}
+
+void resolve_effect_names(Board& board, std::vector<BoardProblem>& problems) {
+  for (Part& part : board.parts) {
+    if (part.role == Role::consumer) NameResolver(board, part, problems).resolve_steps();
+    if (part.role == Role::scheduler) NameResolver(board, part, problems).resolve_scheduler();
+    if (part.role == Role::publisher) NameResolver(board, part, problems).lay_out_totals();
+  }
+  if (!problems.empty()) return;
+  board.has_rows = board.total_rows > 0 || board.has_conditions || board.stores_offsets;
+  for (Part& part : board.parts) {
+    for (BoardStep& step : part.steps) mark_step(board, part, step);
+  }
+}
+
+}  // namespace ackboard

@@ -1,0 +1,184 @@
+#include "sim/stores/rows.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "sim/stores/store_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+// Rows are named like keys, in key spaces that no step has.
+constexpr std::uint16_t kTotalSpace = 0xFFFF, kOffsetSpace = 0xFFFE, kEffectSpace = 0xFFFD;
+
+bool writes_row(const BoardStep& step) {
+  return step.role == StepRole::applies || step.role == StepRole::stores_offset;
+}
+
+template <class Visit>
+void for_each_bit(std::uint32_t bits, Visit visit) {
+  for (; bits != 0; bits &= bits - 1) visit(static_cast<std::size_t>(std::countr_zero(bits)));
+}
+
+}  // namespace
+
+bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t place) {
+  using On = Condition::On;
+  State& state = simulation.state();
+  const BoardStep& step = errand.steps[place];
+  const DeliveryRow& delivery = state.deliveries[errand.delivery];
+  const JobId job = state.messages[index(delivery.message)].job;
+  const auto note = [&](What what, std::size_t detail) {
+    *errand.entry = simulation.note_of(what, errand.part, errand.delivery, *errand.entry,
+                                       static_cast<std::uint8_t>(detail));
+  };
+  bool is_true = delivery.number > 1;
+  if (step.condition.on == On::effect) is_true = simulation.stands(job, step.effect);
+  if (step.condition.on == On::enough) is_true = is_enough(simulation, job, errand.delivery, step.effect);
+  note(is_true == step.condition.wants ? What::condition_met : What::step_skipped,
+       condition_detail(place, step.condition.guards));
+  if (step.condition.on == On::enough && step.condition.wants) {
+    UndoRow& row = state.undos[simulation.effect_place(job, step.effect)];
+    if (!is_true && !row.is_declined) {
+      row.last = state.now;
+      row.is_declined = true;
+      note(What::declined, step.effect);
+    }
+  }
+  return is_true == step.condition.wants;
+}
+
+StepResult Rows::run(std::size_t place) {
+  const BoardStep& step = errand_.steps[place];
+  const MessageRow& message = message_of(errand_.delivery);
+  if (const StepResult result = step.locks ? lock(place) : StepResult::go_on; result != StepResult::go_on)
+    return result;
+  if (step.role == StepRole::stores_offset && message.place < state_.record[offset_place(errand_.delivery)])
+    return StepResult::repeat;
+  if (step.is_inside) own().pending_effects |= 1U << place;
+  if (!step.is_inside && writes_row(step)) outdate_others(step);
+  if (step.role == StepRole::stores_offset) return note(What::offset_stored, StepResult::go_on);
+  if (step.role == StepRole::tests && !meets_condition(simulation_, errand_, place)) return StepResult::skip;
+  if (step.role != StepRole::reads) return StepResult::go_on;
+  read_total(simulation_, message.job, errand_.delivery, step.effect);
+  return note(What::total_read, StepResult::go_on, step.effect);
+}
+
+// Of two serializable transactions that update one row, the first to commit wins.
+StepResult Rows::lock(std::size_t place) {
+  const BoardStep& step = errand_.steps[place];
+  if (step.is_inside && (own().outdated >> place & 1U) != 0) return note(What::conflict, StepResult::refuse);
+  const std::uint64_t row = row_of(step, errand_.delivery);
+  const std::uint32_t holder = holder_of(row);
+  if (holder == kNone || state_.transactions[holder].delivery == errand_.delivery) return StepResult::go_on;
+  if (step.is_inside && waits_for_this(holder)) return note(What::deadlock, StepResult::refuse);
+  state_.waiting.push_back({row, errand_.attempt, errand_.call});
+  return note(What::waiting_for_row, StepResult::wait);
+}
+
+// A transaction has no serial order if others have both overtaken one of its reads and missed one of its
+// writes.
+bool Rows::commit() {
+  bool has_old_read = false, has_late_write = false;
+  for_each_bit(own().pending_effects & own().outdated, [&](std::size_t at) {
+    (writes_row(errand_.steps[at]) ? has_late_write : has_old_read) = true;
+  });
+  if (has_old_read && has_late_write) return note(What::conflict, StepResult::refuse) == StepResult::go_on;
+  release();
+  for_each_bit(own().pending_effects, [this](std::size_t at) {
+    const BoardStep& step = errand_.steps[at];
+    if (!step.uses_rows) return;
+    outdate_others(step);
+    if (step.role == StepRole::stores_offset)
+      state_.record[offset_place(errand_.delivery)] = message_of(errand_.delivery).place + 1;
+    if (step.role != StepRole::applies) own().pending_effects &= ~(1U << at);
+  });
+  return true;
+}
+
+void Rows::release() {
+  own().outdated = 0;
+  for_each_bit(state_.waiting.empty() ? 0 : own().pending_effects, [this](std::size_t at) {
+    if (errand_.steps[at].locks)
+      wake_waiters(simulation_, errand_.part, row_of(errand_.steps[at], errand_.delivery));
+  });
+}
+
+void Rows::outdate_others(const BoardStep& step) {
+  if (!is_serializable_) return;
+  const std::uint64_t row = row_of(step, errand_.delivery);
+  for (TransactionRow& other : state_.transactions) {
+    if (!other.is_open || other.delivery == errand_.delivery) continue;
+    const std::vector<BoardStep>& steps = steps_of(other.delivery);
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+      const BoardStep& theirs = steps[at];
+      const bool conflicts = writes_row(step) || (writes_row(theirs) && !theirs.locks);
+      if (conflicts && is_here(theirs, other.delivery) && row_of(theirs, other.delivery) == row)
+        other.outdated |= 1U << at;
+    }
+  }
+}
+
+// Returns a row of State::transactions, or kNone. `row` may also be a key of the deduplication table.
+std::uint32_t Rows::holder_of(std::uint64_t row) const {
+  for (std::uint32_t id = 0; id < state_.transactions.size(); ++id) {
+    const TransactionRow& each = state_.transactions[id];
+    bool holds = each.has_key && each.key == row;
+    for_each_bit(each.pending_effects, [&](std::size_t at) {
+      const BoardStep& step = steps_of(each.delivery)[at];
+      holds = holds || (step.locks && is_here(step, each.delivery) && row_of(step, each.delivery) == row);
+    });
+    if (holds) return id;
+  }
+  return kNone;
+}
+
+bool Rows::waits_for_this(std::uint32_t transaction) const {
+  for (std::size_t hops = 0; hops < state_.waiting.size() && transaction != errand_.transaction; ++hops) {
+    const auto waiting =
+        std::find_if(state_.waiting.begin(), state_.waiting.end(),
+                     [transaction](const WaitingRow& row) { return row.attempt == transaction; });
+    if (waiting == state_.waiting.end()) return false;
+    transaction = holder_of(waiting->key);
+  }
+  return transaction == errand_.transaction;
+}
+
+std::uint64_t Rows::row_of(const BoardStep& step, std::uint32_t delivery) const {
+  if (step.role == StepRole::stores_offset)
+    return key_named(KeyOf::none, kOffsetSpace, offset_place(delivery));
+  const Board& board = simulation_.board();
+  const JobId job = message_of(delivery).job;
+  return board.effects_of(job)[step.effect].is_row
+             ? key_named(KeyOf::none, kTotalSpace, total_place(board, job, step.effect))
+             : key_named(KeyOf::none, kEffectSpace, simulation_.effect_place(job, step.effect));
+}
+
+std::size_t Rows::offset_place(std::uint32_t delivery) const {
+  const MessageRow& message = message_of(delivery);
+  const Board& board = simulation_.board();
+  return board.offsets_at + board.queues[index(message.queue)].first_partition + message.partition;
+}
+
+bool Rows::is_here(const BoardStep& step, std::uint32_t delivery) const {
+  const std::vector<Link>& links = simulation_.board().links;
+  return step.uses_rows &&
+         errand_.part == (step.link == kNoLink ? links[index(state_.deliveries[delivery].link)].client
+                                               : links[index(step.link)].server);
+}
+
+const MessageRow& Rows::message_of(std::uint32_t delivery) const {
+  return state_.messages[index(state_.deliveries[delivery].message)];
+}
+
+const std::vector<BoardStep>& Rows::steps_of(std::uint32_t delivery) const {
+  const Board& board = simulation_.board();
+  return board.parts[index(board.links[index(state_.deliveries[delivery].link)].client)].steps;
+}
+
+StepResult Rows::note(What what, StepResult result, std::uint8_t detail) {
+  *errand_.entry = simulation_.note_of(what, errand_.part, errand_.delivery, *errand_.entry, detail);
+  return result;
+}
+
+}  // namespace ackboard
