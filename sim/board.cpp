@@ -248,6 +248,9 @@ class BoardMaker {
 
   // Publishers first: how many jobs there are decides how long a record is.
   void lay_out() {
+    for (Part& part : board_.parts)
+      part.key_lifetime =
+          find_duration(part, part.role == Role::called ? "keys_kept_for" : "record_kept_for");
     for (const Role role : {Role::publisher, Role::broker, Role::store, Role::called, Role::relay,
                             Role::consumer, Role::scheduler}) {
       if (role == Role::consumer) lay_out_effects(board_);
@@ -339,6 +342,11 @@ Value find_param_value(const Part& part, std::string_view name) {
     if (spec.name == name) return spec.get(part.params);
   }
   return {};
+}
+
+Duration find_duration(const Part& part, std::string_view name) {
+  const Value value = find_param_value(part, name);
+  return std::holds_alternative<Duration>(value) ? std::get<Duration>(value) : kEndless;
 }
 
 const Part& Board::record_keeper(const Part& consumer) const {

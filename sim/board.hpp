@@ -165,7 +165,8 @@ struct Part {
   PartId notifies = kNoPart;             // the broker to which a provider sends an event for each charge
   std::int64_t amount = 0, opening = 0;  // of users; an amount of 0 means that they have no totals
   std::optional<std::int64_t> minimum;
-  std::size_t rows_at = 0;  // of users, in State::totals; of a scheduler, in State::scans
+  Duration key_lifetime = kEndless;  // of its idempotency keys or deduplication records
+  std::size_t rows_at = 0;           // of users, in State::totals; of a scheduler, in State::scans
 
   [[nodiscard]] std::span<const BoardStep> handler() const { return std::span(steps).first(handler_steps); }
   [[nodiscard]] bool compensates() const { return steps.size() > handler_steps; }
@@ -173,6 +174,7 @@ struct Part {
 
 // The value of the part's parameter of that name; monostate if it has none.
 Value find_param_value(const Part& part, std::string_view name);
+Duration find_duration(const Part& part, std::string_view name);  // kEndless if it has none
 
 // What crosses a link.
 enum class Talk : std::uint8_t {

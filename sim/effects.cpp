@@ -81,9 +81,10 @@ struct EffectWrite {
   const bool stood = simulation.stands(write.job, step.effect);
   step.undoes ? write.undo(stood) : write.apply(stood);
   if (simulation.stands(write.job, step.effect) == stood) return;
-  if (simulation.board().has_undos) {
+  if (!write.state.undos.empty()) {
     UndoRow& row = write.undo_row();
     row.stands = !stood;
+    row.is_declined = false;
     if (row.stands && row.cancelled > 0) ++row.redone;
   }
   if (write.effect().is_required && stood) ++write.state.jobs[index(write.job)].missing;
@@ -111,11 +112,9 @@ Withdrawal withdrawal_of(const Simulation& simulation, JobId job) {
   for (std::size_t effect = 0; effect < effects.size(); ++effect) {
     if (!effects[effect].is_required) continue;
     const UndoRow& row = simulation.state().undos[simulation.effect_place(job, effect)];
-    const bool stands = simulation.stands(job, effect);
-    has_some = has_some || stands;
+    has_some = has_some || simulation.stands(job, effect);
     found.is_undone = found.is_undone || row.cancelled > 0;
-    // A redelivery that finds too little after the job's own debit does not decline the job.
-    found.is_declined = found.is_declined || (row.is_declined && !stands);
+    found.is_declined = found.is_declined || row.is_declined;
     found.at = std::max(found.at, row.last);
   }
   found.is_undone = found.is_undone && !has_some;

@@ -26,7 +26,7 @@ struct UndoRow {                // one for each job and effect
   std::uint32_t surplus = 0;    // undos that had nothing to cancel
   std::uint32_t redone = 0;     // applications after an undo, which are no duplicates
   bool stands = false;
-  bool is_declined = false;  // a test of `enough` on this total has failed
+  bool is_declined = false;  // a test of `enough` on this total has failed since it was last applied
 
   void hash(StateHasher& to) const {
     to.add(stands, is_declined, cancelled > 0, surplus > 0);

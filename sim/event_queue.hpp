@@ -4,8 +4,8 @@
 // of slots that hold the payloads. A key packs time, sequence and slot into 128 bits, so one comparison
 // orders it.
 //
-// Removing the first event leaves a hole at the root, and the next event that is scheduled fills it. Most
-// events schedule one successor, so most of the time a removal and an insertion cost one pass instead of two.
+// The few earliest keys are in a sorted array in front of the heap. Most events schedule a successor that
+// comes before all timers, so most events never enter the heap.
 //
 // Ties: at one instant, what was scheduled first happens first. A sequence number can be reserved ahead, for
 // events that are known now but put into the queue later (arrivals, leases).
@@ -18,6 +18,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -45,7 +46,7 @@ class EventQueue {
     end_ = kRoot;
     slots_.clear();
     first_free_ = kNoSlot;
-    hole_ = false;
+    near_size_ = 0;
     live_ = 0;
     cancelled_ = 0;
     next_sequence_ = 0;
@@ -101,13 +102,13 @@ class EventQueue {
   // The time of the first event that will happen. Precondition: not empty().
   [[nodiscard]] Time next_time() {
     settle();
-    return time_of(keys_[kRoot]);
+    return time_of(near_first());
   }
 
   // The first event that will happen. Precondition: not empty().
   [[nodiscard]] const Payload& next() {
     settle();
-    return slots_[slot_of(keys_[kRoot])].payload;
+    return slots_[slot_of(near_first())].payload;
   }
 
   // Removes and returns the first event that will happen. Precondition: not empty().
@@ -118,10 +119,10 @@ class EventQueue {
 
   // The same, when next_time() was asked and nothing was cancelled since. The next push() reuses its slot.
   Taken take_first() {
-    const Slot slot = slot_of(keys_[kRoot]);
-    const Taken taken{time_of(keys_[kRoot]), slots_[slot].payload};
+    const Slot slot = slot_of(near_first());
+    const Taken taken{time_of(near_first()), slots_[slot].payload};
     release_slot(slot);
-    hole_ = true;
+    --near_size_;
     --live_;
     return taken;
   }
@@ -129,17 +130,20 @@ class EventQueue {
   // The pending events as (time, sequence, payload), unordered. For hashing a state and for tests.
   template <class Visit>
   void for_each(Visit visit) const {
-    for (std::size_t at = hole_ ? kRoot + 1 : kRoot; at < end_; ++at) {
-      const SlotRow& row = slots_[slot_of(keys_[at])];
-      if (row.next_free != kCancelled) visit(time_of(keys_[at]), sequence_of(keys_[at]), row.payload);
-    }
+    const auto visit_key = [&](Key key) {
+      const SlotRow& row = slots_[slot_of(key)];
+      if (row.next_free != kCancelled) visit(time_of(key), sequence_of(key), row.payload);
+    };
+    for (std::size_t at = near_size_; at > 0; --at) visit_key(near_[at]);
+    for (std::size_t at = kRoot; at < end_; ++at) visit_key(keys_[at]);
   }
 
   // Frees the cancelled events if there are many, since for_each() has to pass over each of them.
   void drop_cancelled() {
     if (cancelled_ < live_ + kLeastKeys) return;
+    while (near_size_ > 0) push_to_heap(near_[near_size_--]);
     std::size_t kept = kRoot;
-    for (std::size_t at = hole_ ? kRoot + 1 : kRoot; at < end_; ++at) {
+    for (std::size_t at = kRoot; at < end_; ++at) {
       if (slots_[slot_of(keys_[at])].next_free == kCancelled) {
         release_slot(slot_of(keys_[at]));
       } else {
@@ -149,7 +153,6 @@ class EventQueue {
     std::sort(keys_.data() + kRoot, keys_.data() + kept);  // sorted keys are a heap
     std::fill(keys_.data() + kept, keys_.data() + end_, kLast);
     end_ = kept;
-    hole_ = false;
     cancelled_ = 0;
   }
 
@@ -164,7 +167,7 @@ class EventQueue {
 
   // The root stands at 3, so that the children of i, 4(i - 2) and the three after it, share a cache line.
   static constexpr std::size_t kRoot = 3;
-  static constexpr std::size_t kLeastKeys = 16;
+  static constexpr std::size_t kLeastKeys = 16, kMostNear = 15;
   static constexpr Key kLast = ~Key{0};
   static constexpr unsigned kSlotBits = 24;
 
@@ -192,13 +195,22 @@ class EventQueue {
 
   [[gnu::noinline]] void insert(Key key) {
     ++live_;
-    if (hole_) {
-      hole_ = false;
-      sift_down(kRoot, key);
-    } else {
-      if (end_ + 4 >= keys_.size()) keys_.resize(2 * keys_.size(), kLast);
-      sift_up(end_++, key);
-    }
+    if (key > keys_[kRoot]) return push_to_heap(key);
+    std::size_t at = near_size_++;
+    for (; near_[at] < key; --at) near_[at + 1] = near_[at];
+    near_[at + 1] = key;
+    if (near_size_ == kMostNear) spill();
+  }
+
+  [[gnu::noinline]] void spill() {
+    push_to_heap(near_[1]);
+    std::copy(near_.begin() + 2, near_.end(), near_.begin() + 1);
+    --near_size_;
+  }
+
+  [[gnu::noinline]] void push_to_heap(Key key) {
+    if (end_ + 4 >= keys_.size()) keys_.resize(2 * keys_.size(), kLast);
+    sift_up(end_++, key);
   }
 
   void release_slot(Slot slot) {
@@ -206,24 +218,24 @@ class EventQueue {
     first_free_ = slot;
   }
 
-  // The least key that is not the hole; kLast if there is none.
-  [[nodiscard]] Key first_key() const { return keys_[hole_ ? least_child(first_child(kRoot)) : kRoot]; }
+  [[nodiscard]] Key near_first() const { return near_[near_size_]; }
+  // kLast if there is none.
+  [[nodiscard]] Key first_key() const { return near_size_ > 0 ? near_first() : keys_[kRoot]; }
 
-  // Closes the hole and drops what was cancelled, so that the root is the first event that will happen.
+  // Drops what was cancelled, so that near_first() is the first event that will happen. Precondition: not
+  // empty().
   void settle() {
-    if (hole_) remove_root();
-    while (cancelled_ != 0 && slots_[slot_of(keys_[kRoot])].next_free == kCancelled) {
-      --cancelled_;
-      release_slot(slot_of(keys_[kRoot]));
-      remove_root();
-      if (end_ == kRoot) return;
+    for (;; --near_size_, --cancelled_) {
+      if (near_size_ == 0) move_root_near();
+      if (slots_[slot_of(near_first())].next_free != kCancelled) return;
+      release_slot(slot_of(near_first()));
     }
   }
 
   // The last key is almost always a late one, so the hole is led to the bottom first and the key put there:
   // one comparison less for each level than sifting it down from the root.
-  void remove_root() {
-    hole_ = false;
+  [[gnu::noinline]] void move_root_near() {
+    near_[++near_size_] = keys_[kRoot];
     const Key last = keys_[--end_];
     keys_[end_] = kLast;
     if (end_ == kRoot) return;
@@ -259,22 +271,14 @@ class EventQueue {
     keys[at] = key;
   }
 
-  void sift_down(std::size_t at, Key key) {
-    Key* const keys = keys_.data();
-    for (std::size_t child = first_child(at); child < end_; child = first_child(at)) {
-      const std::size_t least = least_child(child);
-      if (key <= keys[least]) break;
-      keys[at] = keys[least];
-      at = least;
-    }
-    keys[at] = key;
-  }
-
+  // From index 1, the latest first. All are earlier than the keys of the heap.
+  std::array<Key, kMostNear + 1> near_{kLast};
+  std::size_t near_size_ = 0;
   std::vector<Key, CacheLineAllocator<Key>> keys_;
   std::size_t end_ = kRoot;  // behind the last key
   std::vector<SlotRow> slots_;
   Slot first_free_ = kNoSlot;
-  bool hole_ = false;
+
   std::size_t live_ = 0;
   std::size_t cancelled_ = 0;  // keys that are still there
   std::uint64_t next_sequence_ = 0;

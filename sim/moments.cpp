@@ -26,7 +26,8 @@ void Simulation::schedule_injected_moments(std::size_t first) {
     has_long_faults_ = has_long_faults_ || injection.amount > kLongFault;
     if (injection.point.question != Question::moment) continue;
     state_.fault_hits.resize(board_.faults.size() + injections_.size());
-    const bool hits_link = kind_of(board_, injection.point).is_of_link;
+    const bool hits_link =
+        is_moment_of(injection.point, Signal::disconnect) || is_moment_of(injection.point, Signal::rebalance);
     const std::size_t places = hits_link ? board_.links.size() : board_.parts.size();
     for (std::size_t place = 0; place < places; ++place) {
       if (is_hit_at_moment(injection, hits_link, place))

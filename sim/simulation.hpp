@@ -402,7 +402,7 @@ class Simulation {
   std::span<const Injection> injections_;
   std::size_t injections_hit_ = 0;
   std::size_t points_at_last_hit_ = 0;
-  mutable std::vector<std::uint64_t> hashed_words_;  // of state_hash(), kept so that it allocates nothing
+  mutable std::vector<std::byte> hashed_bytes_;  // of state_hash(), kept so that it allocates nothing
   mutable std::vector<PendingEvent> hashed_events_;
   std::vector<FaultPoint>* watched_ = nullptr;
   std::vector<Stream> streams_;  // by part: arrivals of users, handling of consumers

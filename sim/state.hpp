@@ -262,13 +262,14 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   std::uint32_t outdated = 0;         // bit i: a concurrent transaction has committed the row of step i
   std::uint32_t delivery = kNone;
   std::uint32_t left_by = kNone;  // the worker, where that has gone on to its next transaction
+  bool was_missed = false;  // a concurrent transaction has committed after it read a row that this one writes
   bool is_open = false;
   bool is_committing = false;  // that has arrived, and takes time: it stands, whatever becomes of the client
   bool has_key = false;        // it has inserted the key
   bool awaits_result = false;  // and the result is still to come
   bool was_there = false;      // a row of that key was, without a result
   void hash(StateHasher& to) const {
-    to.add(is_open, pending_effects, outdated, has_key, locked);
+    to.add(is_open, pending_effects, outdated, was_missed, has_key, locked);
     to.add_exact(has_key ? key : 0U, is_open ? looked_up : 0U, is_committing, awaits_result, was_there);
     if (is_open && to.is_exact()) to.add_delivery(delivery);
   }
@@ -359,6 +360,9 @@ struct LinkRow {  // the connection of a link, as each end knows it
     to.add(to.history(client_session), client_session - server_session, client_up, server_up, outstanding);
     to.add_exact(cuts, loses_all, to.has_tag_keys() ? tags : 0U, outstanding == 0 ? kStart : ticks_from);
     if (to.counts_heartbeats()) to.add_exact(connected_at);
+    const bool delays = std::max({silent_until, to_client, to_server}) > to.now();
+    to.add_exact(delays);
+    if (!delays) return;
     for (const Time until : {silent_until, to_client, to_server}) to.add_exact(std::max(until, to.now()));
   }
 };
@@ -381,6 +385,8 @@ static_assert(sizeof(PartRow) == 32);
 struct ScanRow {              // one for each scheduler and job
   Time old_enough = kNever;   // kNever until the job is accepted
   bool is_candidate = false;  // it meets the scheduler's conditions
+  std::uint16_t in_block =
+      0;  // in the first row of a block of jobs: its candidates, so that a scan can skip it
 
   void hash(StateHasher& to) const {
     to.add(is_candidate);
@@ -389,44 +395,66 @@ struct ScanRow {              // one for each scheduler and job
 };
 static_assert(sizeof(ScanRow) == 16);
 
+// A search copies the state for each schedule. Most of its tables are empty or have one row, and need no
+// call.
+template <class Row>
+struct RowVector : std::vector<Row> {
+  using std::vector<Row>::vector;
+  RowVector(const RowVector&) = default;
+  RowVector(RowVector&&) noexcept = default;
+  RowVector& operator=(RowVector&&) noexcept = default;
+  ~RowVector() = default;
+
+  RowVector& operator=(const RowVector& other) {
+    if (other.empty()) {
+      this->clear();
+    } else if (other.size() == 1 && this->size() == 1) {
+      this->front() = other.front();
+    } else {
+      std::vector<Row>::operator=(other);
+    }
+    return *this;
+  }
+};
+
 struct State {
   Time now{};
   Duration skipped{};  // in rounds of a loop that a search did not simulate; it only ages keys
   EventQueue<Event> queue;
-  std::vector<JobRow> jobs;
-  std::vector<SubmissionRow> submissions;  // the first of each job, then the others as they come
-  std::vector<EffectRow> effects;          // job x most_effects
-  std::vector<UndoRow> undos;              // as `effects`, on a board with undos or a minimum
-  std::vector<TotalRow> totals;            // entity x most_effects
-  std::vector<std::int32_t> reads;         // delivery x most_effects: the TotalRow::amounts that it read
-  std::vector<ScanRow> scans;
-  std::vector<RelayedRow> relayed;  // job x brokers without users
-  std::vector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
-  std::vector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
-  std::vector<MessageRow> messages;
-  std::vector<MessageId> places;  // of all queues, in the order in which they were taken
-  std::vector<DeliveryRow> deliveries;
-  std::vector<AttemptRow> attempts;          // of all consumers
-  std::vector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
-  std::vector<WaitingRow> waiting;           // for keys, in the order in which they came
-  std::vector<CallRow> calls;
-  std::vector<std::uint32_t> record;  // key space x job: keys that are business ids; then entity x effect
-  std::vector<KeyRow> keys;           // all others, sorted
-  std::vector<KeptRow> kept;
-  std::vector<StoreRow> store_rows;
-  std::vector<Time> load;                // see stores/load.cpp
-  std::vector<ReadySet> ready;           // places, one for each partition of each queue
-  std::vector<std::uint32_t> unsettled;  // the same: how many of it consumers hold, where that is limited
-  std::vector<StagedRow> staged;
-  std::vector<std::uint32_t> next_consumer;  // of each queue: ordinal among its links of who is served next
-  std::vector<PartitionRow> partitions;      // as `ready`
-  std::vector<MemberRow> members;            // by link
-  std::vector<PositionRow> positions;        // of each link, one for each partition
-  std::vector<LinkRow> links;
-  std::vector<PartRow> parts;
-  std::vector<std::byte> part_bytes;  // fixed-size states of the parts
+  RowVector<JobRow> jobs;
+  RowVector<SubmissionRow> submissions;  // the first of each job, then the others as they come
+  RowVector<EffectRow> effects;          // job x most_effects
+  RowVector<UndoRow> undos;              // as `effects`, on a board with undos or a minimum
+  RowVector<TotalRow> totals;            // entity x most_effects
+  RowVector<std::int32_t> reads;         // delivery x most_effects: the TotalRow::amounts that it read
+  RowVector<ScanRow> scans;
+  RowVector<RelayedRow> relayed;  // job x brokers without users
+  RowVector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
+  RowVector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
+  RowVector<MessageRow> messages;
+  RowVector<MessageId> places;  // of all queues, in the order in which they were taken
+  RowVector<DeliveryRow> deliveries;
+  RowVector<AttemptRow> attempts;          // of all consumers
+  RowVector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
+  RowVector<WaitingRow> waiting;           // for keys, in the order in which they came
+  RowVector<CallRow> calls;
+  RowVector<std::uint32_t> record;  // key space x job: keys that are business ids; then entity x effect
+  RowVector<KeyRow> keys;           // all others, sorted
+  RowVector<KeptRow> kept;
+  RowVector<StoreRow> store_rows;
+  RowVector<Time> load;                // see stores/load.cpp
+  RowVector<ReadySet> ready;           // places, one for each partition of each queue
+  RowVector<std::uint32_t> unsettled;  // the same: how many of it consumers hold, where that is limited
+  RowVector<StagedRow> staged;
+  RowVector<std::uint32_t> next_consumer;  // of each queue: ordinal among its links of who is served next
+  RowVector<PartitionRow> partitions;      // as `ready`
+  RowVector<MemberRow> members;            // by link
+  RowVector<PositionRow> positions;        // of each link, one for each partition
+  RowVector<LinkRow> links;
+  RowVector<PartRow> parts;
+  RowVector<std::byte> part_bytes;  // fixed-size states of the parts
   // Points that each fault's selector matched so far; of one at a moment, whether it found anything to hit.
-  std::vector<std::uint32_t> fault_hits;
+  RowVector<std::uint32_t> fault_hits;
   Counters counters;
   std::uint64_t fingerprint = 0;
   const char* failed_check = nullptr;  // the first Simulation::require() that failed

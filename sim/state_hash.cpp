@@ -48,11 +48,18 @@ std::uint64_t magnitude_of(Duration duration) {
 
 StateHasher::StateHasher(const Simulation& simulation, Kind kind)
     : simulation_(simulation),
-      words_(simulation.hashed_words_),
+      bytes_(simulation.hashed_bytes_),
       now_(simulation.now()),
       kind_(kind),
       has_tag_keys_(simulation.board().has_tag_keys),
       counts_heartbeats_(may_miss_heartbeats(simulation.board())) {}
+
+[[gnu::noinline]] void StateHasher::grow() {
+  const std::ptrdiff_t size = next_ - bytes_.data();
+  bytes_.resize(2 * bytes_.size() + 1024);
+  next_ = bytes_.data() + size;
+  end_ = bytes_.data() + bytes_.size();
+}
 
 // A delivery's number grows without end, so the recurrence hash counts back from the message's last delivery.
 void StateHasher::add_delivery(const DeliveryRow& row) {
@@ -88,7 +95,8 @@ void StateHasher::add_batch(std::uint32_t first) {
 void StateHasher::add_lease(const DeliveryRow& delivery) {
   const std::vector<PendingEvent>& pending = simulation_.hashed_events_;
   const PendingEvent end{delivery.lease_end, delivery.lease_sequence, {}};
-  add(end.at, std::lower_bound(pending.begin(), pending.end(), end, is_before) - pending.begin());
+  add(end.at, static_cast<std::uint32_t>(std::lower_bound(pending.begin(), pending.end(), end, is_before) -
+                                         pending.begin()));
 }
 
 bool StateHasher::limits_tries(PartId broker) const {
@@ -125,7 +133,8 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   for (std::size_t at = 0; at < parts.size(); ++at)
     board_.parts[at].kind->hash_state(part_bytes.data() + part_at_[at], hash);
   if (kind != StateHasher::Kind::situation) counters.hash(hash);
-  const XXH128_hash_t result = XXH3_128bits(hashed_words_.data(), hash.size_ * sizeof(std::uint64_t));
+  const XXH128_hash_t result =
+      XXH3_128bits(hashed_bytes_.data(), static_cast<std::size_t>(hash.next_ - hashed_bytes_.data()));
   return {result.low64, result.high64};
 }
 

@@ -11,7 +11,9 @@
 // a static_assert on the row's size follows it, and tests/sim/hashed_fields_test.cpp changes every field.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <vector>
 
 #include "sim/ids.hpp"
@@ -33,10 +35,16 @@ class StateHasher {
   // Adds integers, enums, durations and times to all hashes. A time counts from now.
   template <class... Values>
   void add(Values... values) {
-    if (words_.size() - size_ < sizeof...(values)) words_.resize(2 * words_.size() + 64);
-    std::uint64_t* next = words_.data() + size_;
-    ((*next++ = word(values)), ...);
-    size_ += sizeof...(values);
+    constexpr std::size_t kBytes = (sizeof(Values) + ...);
+    if (static_cast<std::size_t>(end_ - next_) < kBytes) [[unlikely]]
+      grow();
+    std::byte* next = next_;
+    const auto put = [&next](auto value) {
+      std::memcpy(next, &value, sizeof(value));
+      next += sizeof(value);
+    };
+    [&put](auto... words) { (put(words), ...); }(word(values)...);
+    next_ = next;
   }
   // Leaves values out of the recurrence hash. Use it for what differs between two rounds of the same loop.
   template <class... Values>
@@ -69,17 +77,19 @@ class StateHasher {
  private:
   friend class Simulation;
   template <class Number>
-  static std::uint64_t word(Number number) {
-    return static_cast<std::uint64_t>(number);
+  static Number word(Number number) {
+    return number;
   }
-  static std::uint64_t word(Duration duration) { return word(duration.count()); }
+  static std::uint64_t word(Duration duration) { return static_cast<std::uint64_t>(duration.count()); }
   [[nodiscard]] std::uint64_t word(Time at) const {
     return kind_ == Kind::situation ? magnitude_of(at - now_) : word(at - now_);
   }
 
+  void grow();
+
   const Simulation& simulation_;
-  std::vector<std::uint64_t>& words_;  // reused between hashes; only the first size_ count
-  std::size_t size_ = 0;
+  std::vector<std::byte>& bytes_;  // reused between hashes; only those before next_ count
+  std::byte *next_ = bytes_.data(), *end_ = next_ + bytes_.size();
   Time now_;
   Kind kind_;
   bool has_tag_keys_;

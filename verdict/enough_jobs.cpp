@@ -27,7 +27,9 @@ std::uint32_t within_length_limits(const Board& board, std::int64_t jobs) {
 std::uint32_t jobs_needed_at_once(const Variant& variant) {
   const Board& board = variant.board;
   std::int64_t needed =
-      std::any_of(variant.goals.begin(), variant.goals.end(), is_order_goal) || board.has_entities ? 2 : 1;
+      std::any_of(variant.goals.begin(), variant.goals.end(), is_order_goal) || board.has_entities
+          ? jobs_of_one_entity(board)
+          : 1;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     const Part& part = board.parts[at];
     const PartId id{static_cast<std::uint16_t>(at)};
@@ -44,8 +46,11 @@ std::uint32_t jobs_needed_at_once(const Variant& variant) {
         link.has_positions && (part.workers > 1 || !consumer.handler_commits() || board.stores_offsets);
     // The consumers of a queue take turns, so each must get a batch.
     const auto batches = consumer.batch > 1 ? consumer.batch * std::ssize(queue.consumers) : 1;
-    needed =
-        std::max({needed, batches, consumer.ack_every, board.has_tag_keys || shares_offset ? second : 1});
+    needed = std::max(
+        {needed, batches, consumer.ack_every,
+         board.has_tag_keys || shares_offset || board.params<BrokerParams>(link.server).ack_covers_earlier
+             ? second
+             : 1});
   }
   return within_length_limits(board, needed);
 }

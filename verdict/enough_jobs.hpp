@@ -20,4 +20,7 @@ std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_
 // board's jobs have nothing in common, or if it has faults of its own.
 std::optional<Scope> scope_of_two_jobs(const Variant& variant);
 
+// How many jobs race for an entity. With a minimum, two get their amount and a third is one too many.
+inline std::uint32_t jobs_of_one_entity(const Board& board) { return board.has_minimum ? 3 : 2; }
+
 }  // namespace ackboard

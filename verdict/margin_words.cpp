@@ -28,6 +28,7 @@ struct GivingWay {
 };
 std::vector<GivingWay> ways_to_give() {
   return {
+      {What::selected, later("{1} selects the job")},
       {What::expired, later("the message expires at {1}")},
       {What::overflowed, later("the queue at {1} overflows")},
       {What::refused, later("{1} is full")},
@@ -104,6 +105,9 @@ std::string_view assumption_name(Assumption assumption) {
 }
 
 std::string margin_condition(const Margin& margin) {
+  const Schedule& faults = margin.limit.faults;
+  if (!faults.empty() && faults.back().point.question == Question::working && faults.back().point.request > 0)
+    return say("a request to {1} stalls for up to", {margin.where});
   return say(condition_words(margin.assumption), {margin.where});
 }
 

@@ -47,7 +47,7 @@ std::optional<std::string> doubt_about_until(const Board& board, const SearchOpt
   const Duration latest = std::max(tries(options, "repeat") ? assumed.retry_within.value_or(0s) : 0s,
                                    tries(options, "redrive") ? assumed.redrive_within.value_or(0s) : 0s);
   std::vector<Duration> memories{board.longest_memory};
-  for (const Part& part : board.parts) memories.push_back(key_lifetime(part));
+  for (const Part& part : board.parts) memories.push_back(part.key_lifetime);
   for (const Duration memory : memories) {
     if (memory > 0s && memory <= latest) needed = std::max(needed, memory + 2s);
   }

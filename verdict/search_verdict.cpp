@@ -97,6 +97,9 @@ class StagedSearch {
   StagedSearch(const Variant& variant, SearchOptions options)
       : file_(variant), options_(std::move(options)), size_(size_of_search(variant, options_)) {
     if (!options_.tries_all_jobs) options_.most_pairs = kMostSchedulesInFull;
+    // A run whose scans never end has failed already, and each further scan multiplies its pairs.
+    if (!options_.tries_all_jobs && size_.is_endless && !variant.board.schedulers.empty())
+      options_.most_pairs = 0;
     options_.always_counts_work |= size_.chooses_jobs;
     judged_.result.exhausted = true;
   }
@@ -114,8 +117,7 @@ class StagedSearch {
     if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
     if (passes()) search_burst();
-    if (passes() && options_.most_faults >= 1 && has_recovery(file_.board))
-      add_timed_pairs(smallest(), search_recovery);
+    if (passes() && options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
     if (passes()) add_margins();
     judged_.coverage = coverage_;
@@ -300,6 +302,18 @@ class StagedSearch {
   [[nodiscard]] Stage smallest() const {
     const Stage one = small(scope_of_first(file_.board, 1));
     return one.variant != nullptr ? one : first_.variant != nullptr ? first_ : file();
+  }
+
+  void search_recoveries() {
+    add_timed_pairs(smallest(), search_recovery);
+    const Stage rivals = passes() && file_.board.total_rows > 0
+                             ? small({Scope::Traffic::at_once, jobs_of_one_entity(file_.board)})
+                             : Stage{};
+    if (rivals.variant == nullptr) return;
+    add_timed_pairs(rivals,
+                    [](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+                      return search_recovery(board, goals, with_faults_up_to(1, with));
+                    });
   }
 
   void search_pairs_in_time() {

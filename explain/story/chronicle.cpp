@@ -23,6 +23,7 @@ void Standing::read(EntryId id, const Entry& entry) {
   if (entry.what == What::declined) rows_[entry.detail].is_declined = true;
   if (entry.what == What::applied || entry.what == What::applied_again) {
     Row& row = rows_[entry.detail];
+    row.is_declined = false;
     if (row.count++ == 0 && row.is_required && ++standing_ == required_) completed_ = id;
   }
   if (entry.what != What::undone || --rows_[entry.detail].count > 0 || !rows_[entry.detail].is_required)
@@ -33,8 +34,7 @@ void Standing::read(EntryId id, const Entry& entry) {
 }
 
 bool Standing::is_declined() const {
-  return std::any_of(rows_.begin(), rows_.end(),
-                     [](const Row& row) { return row.is_declined && row.count == 0; });
+  return std::any_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.is_declined; });
 }
 
 void StepCount::read(What what, std::uint8_t detail) {

@@ -97,11 +97,13 @@ class Detour {
       case What::recognized:
         return by_part(later("{1} only replayed its first response {2}"));
       case What::suppressed:
-        return by_part(chronicle_.board().stores_offsets && !track_.standing.has_some()
+        return by_part(is_behind_later_offset(entry)
                            ? later("{1} skipped it {2} because a later offset was stored")
                            : later("{1} skipped it as a duplicate {2}"));
       case What::dead_lettered:
         return by_part(later("{1} dead-lettered it {2}"));
+      case What::redriven:
+        return void(clause.say("it was moved out of the dead-letter queue {1}", {at_time(id)}));
       case What::dropped:
       case What::lost_in_crash:
       case What::ignored:
@@ -110,6 +112,17 @@ class Detour {
       default:
         return say_fault(clause, id);
     }
+  }
+
+  [[nodiscard]] bool is_behind_later_offset(const Entry& skipped) const {
+    const DeliveryTrack& own = track_.delivery(skipped);
+    const std::vector<BoardStep>& steps = chronicle_.board().parts[index(skipped.part)].steps;
+    const std::vector<DeliveryTrack>& all = track_.message(skipped.message).deliveries;
+    return !own.has(What::offset_stored) &&
+           std::any_of(steps.begin(), steps.end(),
+                       [](const BoardStep& step) { return step.role == StepRole::stores_offset; }) &&
+           std::none_of(all.begin(), all.end(),
+                        [](const DeliveryTrack& each) { return each.has(What::transaction_committed); });
   }
 
   void say_fault(StoryDraft& clause, EntryId id) const {
@@ -132,7 +145,9 @@ class Detour {
   void say_condition(StoryDraft& clause, EntryId id) const {
     const Entry& entry = chronicle_[id];
     const Part& worker = chronicle_.board().parts[index(consumer_of(chronicle_, track_.delivery(entry)))];
-    const bool is_copy = track_.message(entry.message).copy > 1 || entry.delivery > 1;
+    const bool is_copy =
+        chronicle_[track_.publishes[track_.message(entry.message).publish].published].delivery > 1 ||
+        entry.delivery > 1;
     clause.say("{1} {2} {3}", {worker.name, condition_words(chronicle_, track_, entry), at_time(id)});
     if (entry.what == What::step_skipped)
       clause.extend("{1} and skipped {2}", {step_words(worker, guarded_place(entry.detail))});

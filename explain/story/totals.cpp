@@ -127,8 +127,12 @@ Cause tell_overdraft(const Chronicle& chronicle) {
   draft.say("{1} fell to {2} {3}, below its minimum of {4}",
             {total_words(board, entry->job, entry->detail), value_after(chronicle, id), at_time(id),
              std::to_string(board.users_of(entry->job).minimum.value_or(0))});
-  const bool has_raced = chronicle.track(entry->job).delivery(*entry).has(What::condition_met) &&
-                         say_outdated_read(draft, chronicle, id);
+  const std::vector<BoardStep>& steps =
+      board.parts[index(consumer_of(chronicle, chronicle.track(entry->job).delivery(*entry)))].steps;
+  const bool is_tested = std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
+    return step.condition.on == Condition::On::enough && steps[step.condition.guards].effect == entry->detail;
+  });
+  const bool has_raced = is_tested && say_outdated_read(draft, chronicle, id);
   draft.clause().say(has_raced ? later("{1} still relied on the value that it had read")
                                : later("{1} changed it without a test for `enough`"),
                      {job_words(entry->job)});

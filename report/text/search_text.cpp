@@ -223,12 +223,12 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
     if (!goal.is_implied || goal.measure->counted == "entities")
       goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
   }
-  const bool implies_applied =
-      std::any_of(search.variant->goals.begin(), search.variant->goals.end(),
-                  [](const Goal& goal) { return goal.is_implied && goal.measure->name == "applied"; });
-  return paragraph(
-      "Goals checked: ", listed(goals) + (implies_applied ? ". Every job must also be applied." : "."),
-      style.columns);
+  std::string text = listed(goals) + ".";
+  for (const Goal& goal : search.variant->goals) {
+    if (goal.is_implied && goal.measure->name == "applied")
+      text += " Every job must also be a" + std::string(goal.measure->label.substr(1)) + ".";
+  }
+  return paragraph("Goals checked: ", text, style.columns);
 }
 
 }  // namespace

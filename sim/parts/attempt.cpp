@@ -234,7 +234,10 @@ void Attempt::fail(OnFailure then) {
 bool Attempt::has_to_give_up() {
   const auto then = OnFailure{row_.failure};
   if (!part_.compensates() || row_.gives_up || then == OnFailure::crash) return false;
-  if (then == OnFailure::ack) return params_.on_failure == OnFailure::ack;  // else a step chose to end there
+  // A step can also acknowledge without having failed, as after a 409.
+  if (then == OnFailure::ack)
+    return params_.on_failure == OnFailure::ack ||
+           (current_step().on_error == AfterAnswer::ack && current_step().on_409 != AfterAnswer::ack);
   if (then == OnFailure::refuse || (row_.acknowledged && !params_.puts_back)) return true;
   if (then == OnFailure::requeue && !simulation_.params<BrokerParams>(link_.server).counts_given_back)
     return false;

@@ -548,7 +548,7 @@ std::span<const ParamSpec> broker_params() {
             {.name = "ack_covers_earlier",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning = "Lease broker: if true, an `ack_every` acknowledgment is cumulative and covers all "
+             .meaning = "Lease broker: if true, each acknowledgment is cumulative and covers all "
                         "earlier deliveries, handled or not.",
              .source = "true for JetStream AckAll; SQS, Service Bus, Pub/Sub, Redis and beanstalkd "
                        "acknowledge each message",

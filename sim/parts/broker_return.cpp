@@ -35,6 +35,8 @@ void Broker::on_acknowledgment(const Event& event) {
     if (is_put_back) hold_again(row.message, note(What::reopened, row.message, row.number, event.cause));
     if (side == BrokerSide::unsettled || is_behind || is_put_back)
       on_negative_acknowledgment(meant, kind, event.cause);
+  } else if (settles && params_.ack_covers_earlier && kind_.is_timed()) {
+    settle_up_to(delivery, event.cause);
   } else if (settles) {
     kind_.on_acknowledgment(*this, delivery, event.cause);
   }

@@ -82,6 +82,15 @@ Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
 }
 
 Sentence ignored_options(const Board& board, const Part& part, bool is_giving_up) {
+  for (const BoardStep& step : part.steps) {
+    const StatedStep stated = stated_step(part, step);
+    if (!has_effect(step.role) || stated.is_giving_up != is_giving_up) continue;
+    const Effect own = effect_of_step(board, part, stated.step);
+    const PartId holder = board.effects_of(part)[step.effect].holder;
+    if (own.holder != holder && (stated.is_recovery() || board.queues[index(own.queue)].is_for_recovery))
+      return {"changes `{1}` at `{2}`, although `{3}` holds that effect; it counts all the same",
+              {own.name, board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}};
+  }
   for (const StatedStep& each : stated_steps(part)) {
     if (each.is_giving_up != is_giving_up) continue;
     if (Sentence why = ignored_option(std::any_cast<const ConsumerParams&>(part.params), each.step);
@@ -483,8 +492,9 @@ Sentence pointless_compensation(const Board& board, std::size_t part) {
     return R"(does not run after a failure, because "on_failure" is `crash`)";
   const PartId broker = link_of(board, part).server;
   const bool has_last_try =
-      params.gives_up_after || params.auto_ack || handler.back().role != StepRole::acknowledges ||
-      params.on_failure == OnFailure::refuse || params.on_failure == OnFailure::ack ||
+      (params.gives_up_after && params.on_failure == OnFailure::requeue) || params.auto_ack ||
+      handler.back().role != StepRole::acknowledges || params.on_failure == OnFailure::refuse ||
+      params.on_failure == OnFailure::ack ||
       (board.parts[index(broker)].tries != INT64_MAX &&
        (params.on_failure == OnFailure::leave || board.params<BrokerParams>(broker).counts_given_back));
   if (!refuses && !has_last_try)

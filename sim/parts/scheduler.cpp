@@ -10,16 +10,16 @@
 namespace ackboard {
 namespace {
 
-// After this many scans that change nothing, later ones are taken to change nothing either. A fault of the
-// file may spare a later scan, so such a board gets more.
+// After this many scans that change nothing, only those after the expiry of a key are simulated. A fault of
+// the file may spare a later scan, so such a board gets more.
 constexpr std::uint32_t kFutileScans = 8, kFutileScansWithFaults = 2'000;
+constexpr std::uint32_t kJobsInBlock = 512;
 
 // Only a scan that can select a job is an event, so a run ends although the scheduler never does.
 struct SchedulerState {
   Time next_scan, last_scan, last_change;
   std::uint32_t timer;
   std::uint32_t candidates;
-  std::uint32_t first, end;  // all candidates are among these jobs
   std::uint32_t idle_scans;  // since `last_change`, that found the board idle
   bool is_futile;
 
@@ -28,7 +28,7 @@ struct SchedulerState {
     if (candidates > 0) to.add_exact(to.history(idle_scans), to.history(last_change - kStart));
   }
 };
-static_assert(sizeof(SchedulerState) == 48);
+static_assert(sizeof(SchedulerState) == 40);
 
 class Scheduler {
  public:
@@ -55,34 +55,40 @@ class Scheduler {
     const auto is = [&](std::uint8_t effect, bool stands) {
       return effect == BoardStep::kNoRequirement || simulation_.stands(job, effect) == stands;
     };
-    own_.candidates -= std::uint32_t{row.is_candidate};
+    std::uint16_t& in_block = row_of(number - number % kJobsInBlock).in_block;
+    if (row.is_candidate) {
+      --own_.candidates;
+      --in_block;
+    }
     row.is_candidate = is_accepted && is(params_.needed, true) && is(params_.excluded, false);
     own_.last_change = state_.now;
-    own_.idle_scans = 0;
+
     if (row.is_candidate) {
-      own_.first = own_.candidates++ == 0 ? number : std::min(own_.first, number);
-      own_.end = std::max(own_.end, number + 1);
+      ++own_.candidates;
+      ++in_block;
       scan_by(row.old_enough);
     }
-    if (std::exchange(own_.is_futile, false)) scan_by(state_.now);
+    own_.is_futile = false;
+    if (std::exchange(own_.idle_scans, 0) > 0) scan_by(state_.now);
     if (own_.candidates == 0) cancel();
   }
 
   void on_event(const Event& event) {
     if (event.signal != Signal::scan_due) return;  // a returned message waits for the next scan
     own_.timer = kNone;
+    const Time useful = next_useful_scan();
     own_.last_scan = state_.now;
-    while (!row_of(own_.first).is_candidate) ++own_.first;
-    own_.is_futile = has_become_futile();
+    own_.is_futile = useful == kNever;
     Time next = kNever;
-    for (std::uint32_t job = own_.first; job < own_.end; ++job) {
+    for (std::uint32_t job = 0; job < board_.jobs; ++job) {
       const ScanRow row = row_of(job);
+      if (job % kJobsInBlock == 0 && row.in_block == 0) job += kJobsInBlock - 1;
       if (!row.is_candidate) continue;
       next = std::min(next, row.old_enough);
       if (own_.is_futile) simulation_.note(What::scans_futile, id_, JobId{job}, kNoMessage, 0, kNoEntry);
       if (!own_.is_futile && row.old_enough <= state_.now) publish(JobId{job});
     }
-    if (!own_.is_futile) scan_by(next);
+    if (!own_.is_futile) scan_by(std::max(next, useful));
   }
 
   void on_crash(EntryId /*cause*/) { cancel(); }
@@ -106,7 +112,7 @@ class Scheduler {
   }
 
   // A scan can still succeed once a key has expired or a fault has ended, so this waits for both.
-  bool has_become_futile() {
+  Time next_useful_scan() {
     bool is_idle = true;
     state_.queue.for_each([&is_idle](Time, std::uint64_t, const Event& event) {
       is_idle = is_idle && (event.signal == Signal::scan_due || event.signal == Signal::message_expires);
@@ -114,9 +120,14 @@ class Scheduler {
     Time calm = own_.last_change;
     for (const Fault& fault : board_.faults)
       calm = std::max(calm, later(kStart, std::max(fault.select.from, fault.select.to).value_or(0s)));
-    if (!is_idle || state_.now <= later(later(calm, params_.older_than), params_.longest_memory))
-      return false;
-    return ++own_.idle_scans > (board_.faults.empty() ? kFutileScans : kFutileScansWithFaults);
+    calm = later(calm, params_.older_than);
+    if (!is_idle || state_.now <= calm ||
+        ++own_.idle_scans <= (board_.faults.empty() ? kFutileScans : kFutileScansWithFaults))
+      return state_.now;
+    // Each scan may write a key anew.
+    return own_.last_scan > later(later(calm, params_.longest_memory), params_.longest_memory)
+               ? kNever
+               : next_expiry(simulation_, own_.last_scan);
   }
 
   // The scheduler waits for no confirm: the next scan finds a job whose message was lost.
@@ -215,7 +226,7 @@ void lay_out_scheduler(Board& board, PartId id) {
   for (const Part& each : board.parts) {
     for (const BoardStep& step : each.steps) {
       if (step.key != KeyOf::none)
-        add(key_lifetime(board.parts[index(board.key_spaces[step.key_space].keeper)]));
+        add(board.parts[index(board.key_spaces[step.key_space].keeper)].key_lifetime);
       add(marker_lifetime(board, step));
     }
   }

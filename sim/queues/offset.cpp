@@ -198,9 +198,23 @@ class Group {
     row.moves = false;
     const EntryId moved = simulation_.note(What::partition_moved, broker_.id(), kNoJob, kNoMessage,
                                            row.committed, cause, link_detail(row.owner));
+    if (simulation_.board().stores_offsets) seek_to_stored_offset(at, moved);
     read_again(at, 0, moved);
     pass_over_committed(at, moved);
     if (!row.has_position && broker_.params().begins_at == BeginsAt::latest) skip_all(at, moved);
+  }
+
+  // A consumer with `store_offset` never resumes past the offset in its database, whatever the group has
+  // committed.
+  void seek_to_stored_offset(std::uint32_t at, EntryId cause) {
+    const State& state = simulation_.state();
+    const std::uint32_t stored = state.record[simulation_.board().offsets_at + queue_.first_partition + at];
+    if (stored == 0) return;
+    PartitionRow& row = partitions()[at];
+    for (std::uint32_t place = stored; place < row.position; ++place)
+      reopen(place, broker_.message_row(state.places[stored - 1]), cause);
+    row.position = std::min(row.position, stored);
+    row.has_position = true;
   }
 
   // Who is to read what.

@@ -226,7 +226,7 @@ bool JobCycle::find_phases(const RunOptions& run) {
   ignores_waiting_ =
       std::none_of(calls.begin(), calls.end(), [](const CallRow& call) { return call.request > 1; }) &&
       std::all_of(board_.parts.begin(), board_.parts.end(), [&](const Part& part) {
-        return (key_lifetime(part) - 1h) / 10 > simulation.now() - kStart;
+        return (part.key_lifetime - 1h) / 10 > simulation.now() - kStart;
       });
   for (const Goal& goal : goals_) fault_free_.push_back(goal.measure->value(tally, board_));
   return tally.ending == Ending::drained && tally.fault.empty() && tally.counters.draws == 0 &&

@@ -8,11 +8,6 @@
 namespace ackboard {
 namespace {
 
-Duration duration_named(const Part& part, std::string_view name) {
-  const Value value = find_param_value(part, name);
-  return std::holds_alternative<Duration>(value) ? std::get<Duration>(value) : kEndless;
-}
-
 void add_timers(const Board& board, std::size_t at, std::vector<Duration>& timers) {
   const Part& part = board.parts[at];
   for (const ParamSpec& spec : part.kind->params()) {
@@ -121,9 +116,9 @@ Time next_expiry(const Simulation& simulation, Time after, bool with_windows) {
   const auto add = [&](Time end) { first = end > after ? std::min(first, end) : first; };
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     const Part& part = board.parts[at];
-    const Duration lifetime = state.parts[at].oldest_key == kNone ? kEndless : key_lifetime(part);
+
     for (std::uint32_t key = state.parts[at].oldest_key; key != kNone; key = state.kept[key].next)
-      add(later(state.kept[key].at, lifetime));
+      add(later(state.kept[key].at, part.key_lifetime));
     const auto* broker =
         with_windows && board.known > 0 ? std::any_cast<BrokerParams>(&part.params) : nullptr;
     if (broker == nullptr || !broker->drops_repeats_for) continue;
@@ -134,14 +129,10 @@ Time next_expiry(const Simulation& simulation, Time after, bool with_windows) {
   return first;
 }
 
-Duration key_lifetime(const Part& part) {
-  return duration_named(part, part.role == Role::called ? "keys_kept_for" : "record_kept_for");
-}
-
 Duration marker_lifetime(const Board& board, const BoardStep& step) {
   if (step.role == StepRole::records && step.link != kNoLink) {
     const Part& store = board.parts[index(board.links[index(step.link)].server)];
-    return store.kind->keeps_records ? key_lifetime(store) : kEndless;
+    return store.kind->keeps_records ? store.key_lifetime : kEndless;
   }
   const std::span<const ParamSpec> options = step.kind->options();
   for (std::size_t at = 0; at < options.size(); ++at) {
@@ -152,7 +143,7 @@ Duration marker_lifetime(const Board& board, const BoardStep& step) {
 
 Duration shortest_time_to_live(const Board& board) {
   Duration shortest = kEndless;
-  for (const Part& part : board.parts) shortest = std::min(shortest, duration_named(part, "time_to_live"));
+  for (const Part& part : board.parts) shortest = std::min(shortest, find_duration(part, "time_to_live"));
   return shortest;
 }
 

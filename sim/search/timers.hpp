@@ -33,8 +33,6 @@ inline Duration edge_of(Duration gap) { return std::min<Duration>(gap / 10, 1s);
 // as a claim. Otherwise kEndless.
 Duration marker_lifetime(const Board& board, const BoardStep& step);
 
-// How long the component keeps an idempotency key. kEndless if it keeps them for ever or has none.
-Duration key_lifetime(const Part& part);
 // The first time after `after` at which a key, a claim or a deduplication window expires. No event marks it.
 Time next_expiry(const Simulation& simulation, Time after, bool with_windows = true);
 // kEndless if no broker expires messages.

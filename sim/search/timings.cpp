@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/run_on_threads.hpp"
 #include "sim/search/job_cycle.hpp"
@@ -18,7 +19,8 @@ constexpr std::uint32_t kProbedJobs = 2, kMostJobsSharingAcks = 16;
 bool shares_acknowledgments(const Board& board, std::size_t at) {
   const Part& part = board.parts[at];
   if (part.role != Role::consumer || part.workers < 2) return false;
-  return board.links[index(part.links.front())].has_positions ||
+  const Link& link = board.links[index(part.links.front())];
+  return link.has_positions || board.params<BrokerParams>(link.server).ack_covers_earlier ||
          board.params<ConsumerParams>(PartId{static_cast<std::uint16_t>(at)}).ack_every > 1;
 }
 

@@ -39,7 +39,8 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
        condition_detail(place, step.condition.guards));
   if (step.condition.on == On::enough && step.condition.wants) {
     UndoRow& row = state.undos[simulation.effect_place(job, step.effect)];
-    if (!is_true && !row.is_declined) {
+    // A redelivery that finds too little after the job's own debit does not decline the job.
+    if (!is_true && !row.is_declined && !simulation.stands(job, step.effect)) {
       row.last = state.now;
       row.is_declined = true;
       note(What::declined, step.effect);
@@ -80,10 +81,15 @@ StepResult Rows::lock(std::size_t place) {
 // writes.
 bool Rows::commit() {
   bool has_old_read = false, has_late_write = false;
-  for_each_bit(own().pending_effects & own().outdated, [&](std::size_t at) {
-    (writes_row(errand_.steps[at]) ? has_late_write : has_old_read) = true;
+  for_each_bit(own().pending_effects, [&](std::size_t at) {
+    const bool is_outdated = (own().outdated >> at & 1U) != 0, writes = writes_row(errand_.steps[at]);
+    has_old_read = has_old_read || (is_outdated && !writes);
+    has_late_write = has_late_write || (writes && (is_outdated || own().was_missed));
   });
-  if (has_old_read && has_late_write) return note(What::conflict, StepResult::refuse) == StepResult::go_on;
+  if (has_old_read && has_late_write) {
+    note(What::conflict, StepResult::refuse);
+    return false;
+  }
   release();
   for_each_bit(own().pending_effects, [this](std::size_t at) {
     const BoardStep& step = errand_.steps[at];
@@ -98,6 +104,7 @@ bool Rows::commit() {
 
 void Rows::release() {
   own().outdated = 0;
+  own().was_missed = false;
   for_each_bit(state_.waiting.empty() ? 0 : own().pending_effects, [this](std::size_t at) {
     if (errand_.steps[at].locks)
       wake_waiters(simulation_, errand_.part, row_of(errand_.steps[at], errand_.delivery));
@@ -112,9 +119,9 @@ void Rows::outdate_others(const BoardStep& step) {
     const std::vector<BoardStep>& steps = steps_of(other.delivery);
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const BoardStep& theirs = steps[at];
-      const bool conflicts = writes_row(step) || (writes_row(theirs) && !theirs.locks);
-      if (conflicts && is_here(theirs, other.delivery) && row_of(theirs, other.delivery) == row)
-        other.outdated |= 1U << at;
+      if (!is_here(theirs, other.delivery) || row_of(theirs, other.delivery) != row) continue;
+      if (!writes_row(step) && writes_row(theirs)) other.was_missed = true;
+      if (writes_row(step)) other.outdated |= 1U << at;
     }
   }
 }

@@ -43,7 +43,8 @@ constexpr const char* kChanges = R"({
   "timeout": {"timeout": "50 ms"}, "on_error": {"on_error": "ack"},
   "on_409": {"on_409": "ack", "key": "business_id"}, "on_422": {"on_422": "ack", "key": "business_id"},
   "only_if": {"only_if": "newer", "does": "set"}, "requires": {"requires": "order"},
-  "if_missing": {"if_missing": "ack", "requires": "order"}, "ttl": {"ttl": "5 ms"},
+  "if_missing": {"if_missing": "ack", "requires": "order"}, "if": {"if": "order"}, "unless": {"unless": "redelivered"}, "undoes": {"undoes": "order"}, "lock": {"lock": true},
+  "ttl": {"ttl": "5 ms"},
   "on_busy": {"on_busy": "wait"}, "release": {"release": "on_failure"},
   "until_timeout": {"until_timeout": true, "on_busy": "wait"}})";
 
@@ -52,6 +53,8 @@ constexpr const char* kHandlers = R"([
   ["effect", "call", "publish", "ack"],
   ["begin", "record", "effect", "call", "save_result", "commit", "publish", "ack"],
   ["effect", "check", "call", "record", "publish", "ack"],
+  ["begin", "read", "effect", {"step": "effect", "name": "fee"}, "call", "commit", "publish", "ack"],
+  ["begin", "store_offset", "effect", "call", "commit", "publish", "ack"],
   ["claim", "effect", "call", "complete", "publish", "ack"]])";
 
 Json handler_with(const Json& step) {
@@ -70,6 +73,9 @@ Answer run_with(const Json& step, bool auto_ack = false) {
   Json scenario = Json::parse(kBusyBoard);
   scenario["board"]["w"]["handler"] = handler_with(step);
   scenario["board"]["w"]["auto_ack"] = auto_ack;
+  if (step.at("step") == "read") scenario["board"]["users"]["amount"] = 1;
+  if (step.at("step") == "store_offset") scenario["board"]["queue"]["redelivery"] = "offset";
+  if (step.at("step") == "read" || step.at("step") == "store_offset") scenario["until"] = "1 min";
   return ackboard_says({"run", "-", "--format", "json"}, scenario.dump());
 }
 
@@ -88,6 +94,7 @@ TEST_CASE("every option of every step has an effect, or gets a note or an error"
       Json step = changes.at(option);
       step["step"] = kind->name;
       if (kind->name == "call" && option == "name") step[option] = "effect";  // merges the two effects
+      if (kind->name == "read" && option == "name") step[option] = "fee";
       const Answer with = run_with(step);
       step.erase(option);
       const Answer without = run_with(step);

@@ -10,6 +10,7 @@
 #include "io/values/value_text.hpp"
 #include "levels/level/lesson.hpp"
 #include "sim/measure_kind.hpp"
+#include "sim/parts/users.hpp"
 #include "sim/step_kind.hpp"
 #include "tests/fuzz/harness.hpp"
 
@@ -79,10 +80,22 @@ Dealer::Element Dealer::element(const BoardDraft& draft, std::size_t at) {
 
 BoardDraft Dealer::board() {
   BoardDraft draft;
-  for (const PartKind* kind : part_kinds())
-    draft.parts.push_back({std::string(kind->name), kind, kind->defaults()});
+  for (const PartKind* kind : part_kinds()) {
+    // A scheduler is added later, and only to some boards, because fewer measures of those have a second
+    // count.
+    if (kind->role != Role::scheduler)
+      draft.parts.push_back({std::string(kind->name), kind, kind->defaults()});
+  }
   join(draft);
   for (std::size_t at = 0; at < draft.parts.size(); ++at) mend(draft, at);
+  if (one_in(6)) {  // totals need several parameters at once
+    BoardDraft totals = draft;
+    auto& users = std::any_cast<UsersParams&>(totals.parts.front().params);
+    users.entities = between(1, 2);
+    users.amount = -1;
+    users.minimum = between(-3, 0);
+    keep_if_good(draft, std::move(totals));
+  }
   for (std::size_t more = below(4); more > 0; --more)
     add_part(draft, *part_kinds()[below(part_kinds().size())]);
   for (std::size_t changes = below(12); changes > 0; --changes) change(draft);
@@ -191,6 +204,12 @@ HandlerStep Dealer::step(const BoardDraft& draft) {
     dealt.required = one_in(2) ? "value" : "charge";
     if (one_in(2)) dealt.if_missing = static_cast<IfMissing>(below(if_missing_names().size()));
   }
+  constexpr std::string_view kConditions[] = {"effect", "charge", "value", kRedelivered, kEnough};
+  if (has_effect(role) && one_in(6))
+    (one_in(2) ? dealt.if_true : dealt.unless) = kConditions[below(std::size(kConditions))];
+  if (has_effect(role) && one_in(6)) dealt.undoes = kConditions[below(3)];
+  dealt.adds_to_read = role == StepRole::applies && !dealt.sets && one_in(6);
+  dealt.locks = role == StepRole::reads && one_in(2);
   const std::span<const ParamSpec> options = dealt.kind->options();
   for (std::size_t at = 0; at < options.size(); ++at) {
     if (one_in(2)) dealt.options.at(at) = option_number(value(options[at], draft));
@@ -248,7 +267,15 @@ Value Dealer::value(const ParamSpec& spec, const BoardDraft& draft) {
     }
     case ParamType::handler:
       return handler(draft);
+    case ParamType::steps: {
+      const Handler list{{}, {step(draft)}};
+      return check_handler(list).empty() && list.steps[0].kind->role != StepRole::publishes ? list
+                                                                                            : Handler{};
+    }
+    case ParamType::integer:
+      return one_in(8) ? between(least, most) : between(-3, 3);
     case ParamType::name:
+      if (spec.name != "queue") return std::string_view(one_in(2) ? "effect" : "charge");
       return std::string_view(one_in(2) ? "second" : "");
     case ParamType::part:
       return std::string_view(draft.parts[below(draft.parts.size())].name);
@@ -268,6 +295,8 @@ Node Dealer::goals(const BoardDraft& draft) {
   const bool has_entities = made.board && made.board->has_entities;
   for (const MeasureKind* measure : measure_kinds()) {
     if (!one_in(4) || (measure->told_by == ToldBy::stale && !has_entities)) continue;
+    if (measure->told_by == ToldBy::wrong_total && !(made.board && made.board->total_rows > 0)) continue;
+    if (measure->told_by == ToldBy::below_minimum && !(made.board && made.board->has_minimum)) continue;
     const bool truth = measure->unit == Unit::truth;
     const std::string amount_text = exact_text(measure->unit, amount(0, range_of(measure->unit).most));
     const std::string text = std::string(kComparisons[below(std::size(kComparisons))]) + amount_text;

@@ -57,6 +57,10 @@ class Sample {
     state.staged = {{.delivery = 0}};
     state.positions = {{.delivery = 0}};
     state.links[0].outstanding = 1;
+    state.undos.resize(1);
+    state.totals.resize(1);
+    state.reads.resize(1);
+    state.scans = {{.old_enough = kStart + 1h}};
     state.relayed.resize(1);
     state.known.resize(1);
     state.outbox.resize(1);
@@ -123,6 +127,11 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.submissions[0], "entry call", "job identity amount stored_by", last_published, job, previous,
          next, entry, state, publishes, identity, amount, stored_by, call);
   FIELDS(state.effects[0], "entry", "first", first, entry, effects);
+  FIELDS(state.undos[0], "", "last redone", last, cancelled, surplus, redone, stands, is_declined);
+  FIELDS(state.totals[0], "", "", amounts, was_below_minimum);
+  // `in_block` follows from the candidates.
+  FIELDS(state.scans[0], "in_block", "old_enough", old_enough, is_candidate, in_block);
+  sample.check("", "", "reads", sample.state.reads[0]);
   FIELDS(state.relayed[0], "", "publishes", publishes, stored);
   FIELDS(state.outbox[0], "", "all", submission, store);
   FIELDS(state.staged[0], "", "submission", delivery, submission, link);
@@ -143,11 +152,11 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.attempts[0], "event next_free entry first_call poll_timer silence_timer kill_timer kept_by",
          "started number call batch failure", started, delivery, event, next_free, number, entry, call,
          first_call, batch, poll_timer, silence_timer, kill_timer, kept_by, step, requests, failure, phase,
-         open, throws, acknowledged, holds_place, applied_first, has_effect);
+         open, throws, acknowledged, holds_place, applied_first, has_effect, gives_up);
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
-         key, looked_up, locked, pending_effects, delivery, left_by, is_open, is_committing, has_key,
-         awaits_result, was_there);
+         key, looked_up, locked, pending_effects, outdated, delivery, left_by, was_missed, is_open,
+         is_committing, has_key, awaits_result, was_there);
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.

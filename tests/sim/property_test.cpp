@@ -70,7 +70,9 @@ TEST_CASE("the random designs use every event of webhooks, claims, time limits, 
   }
   for (const EventKind& kind : event_kinds()) {
     INFO(kind.name);
-    if (kind.what >= What::send_failed) CHECK(seen.contains(kind.name));
+    // The events of recovery have random boards of their own, in tests/explain/random_recovery_test.cpp.
+    const bool is_of_recovery = kind.what >= What::condition_met && kind.what <= What::scans_futile;
+    if (kind.what >= What::send_failed && !is_of_recovery) CHECK(seen.contains(kind.name));
   }
 }
 

@@ -12,6 +12,7 @@
 #include "sim/parts/users.hpp"
 #include "tests/support/trace_attempts.hpp"
 #include "tests/support/trace_jobs.hpp"
+#include "tests/support/trace_standing.hpp"
 
 namespace ackboard {
 namespace {
@@ -282,6 +283,8 @@ TraceMeasures measures_of_trace(std::span<const Entry> trace, const Board& board
   sum_up_jobs(board, story, ending, all);
   sum_up_latencies(story, all);
   all["stale"] = stale_entities(trace, board, story);
+  all["undone"] = all["declined"] = 0;
+  all["wrong_totals"] = all["below_minimum"] = std::nullopt;
   all["monthly_cost"] = monthly_cost(board);
   all["order_kept"] = story.order_kept ? 1 : 0;
   all["settled"] = ending == Ending::drained ? 1 : 0;
@@ -330,12 +333,13 @@ bool is_hidden(const MeasureKind& measure, const Board& board, Ending ending) {
 }  // namespace
 
 std::string wrong_measures(std::span<const Entry> trace, const Board& board, const Tally& tally) {
-  const TraceMeasures expected = measures_of_trace(trace, board, tally.ending);
+  const TraceMeasures expected = has_detours(board) ? standing_measures(trace, board, tally)
+                                                    : measures_of_trace(trace, board, tally.ending);
   const auto text = [](std::optional<std::int64_t> value) { return value ? std::to_string(*value) : "none"; };
   std::string wrong;
   for (const MeasureKind* measure : measure_kinds()) {
     const std::string name(measure->name);
-    if (is_hidden(*measure, board, tally.ending)) continue;
+    if (has_detours(board) ? !expected.contains(name) : is_hidden(*measure, board, tally.ending)) continue;
     const auto found = expected.find(name);
     if (found == expected.end()) {
       wrong += name + " is not counted from the trace\n";

@@ -3,6 +3,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
 #include "tests/support/texts.hpp"
 
 namespace ackboard::testing::search_verdicts_test {
@@ -20,6 +21,11 @@ TEST_CASE("a search judges the designs of real teams as reality does", "[large]"
     INFO(answer.out << answer.error);
     CHECK(answer.status == status);
   }
+}
+
+TEST_CASE("a search finds what only a slow job of long traffic suffers", "[large]") {
+  CHECK(ackboard_says({"search", "-"}, finding("search/claim-expires-at-a-slow-job")).status == 1);
+  CHECK(ackboard_says({"search", "-"}, finding("search/outages-one-lease-apart")).status == 1);
 }
 
 }  // namespace ackboard::testing::search_verdicts_test

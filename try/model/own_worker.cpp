@@ -46,6 +46,8 @@ std::string why_not(const Board& board, const Part& part) {
   const auto& consumer = std::any_cast<const ConsumerParams&>(part.params);
   if (link.loses_one_alone) return "the broker redelivers when a lease expires";
   if (link.has_positions) return "the broker tracks offsets instead of acknowledgments";
+  if (board.has_rows || board.has_undos || part.compensates() || !board.schedulers.empty())
+    return "the board has conditions, totals, compensation or a scheduler";
   if (consumer.auto_ack) return "the worker uses auto-ack";
   if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
   if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";

@@ -1,6 +1,8 @@
 #include "verdict/search/recovery.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "sim/parts/scheduler.hpp"
 #include "sim/search/fault_menu.hpp"
@@ -26,12 +28,15 @@ class RecoverySearch {
 
   SearchResult run() {
     const std::vector<Probe> probes = faults_from({}, kStart);
+    for (const Probe& probe : probes) {
+      if (probe.fault.point.question == Question::asking_again) repeats_[probe.fault.point.job] = probe;
+    }
     const bool has_pairs = options_.most_faults >= 2;
     if (options_.stage) options_.stage("compensations and scans", probes.size() * (has_pairs ? 2 : 1));
     for (const bool are_pairs : {false, true}) {
       for (const Probe& probe : probes) {
         if (are_pairs && (!has_pairs || !result_.breaks.empty())) break;
-        most_work_ = judge_.work() + kEventsOfRecoveryPairs / probes.size() * 4;
+        most_work_ = work_ + judge_.work() + kEventsOfRecoveryPairs / probes.size() * 4;
         try_lasting_failure({}, probe, are_pairs);
         for (const PartId scheduler : board_.schedulers) try_pauses(probe, scheduler, are_pairs);
         if (are_pairs) try_lasting_failures_after(probe);
@@ -53,13 +58,16 @@ class RecoverySearch {
 
   // The faults at the injection points that a run with this schedule reaches from that time on.
   std::vector<Probe> faults_from(const Schedule& schedule, Time from) {
+    return faults_from(schedule, from, jobs_);
+  }
+  std::vector<Probe> faults_from(const Schedule& schedule, Time from, const std::vector<JobId>& jobs) {
     start(schedule, 100);
     simulation_.watch(&points_);
     std::vector<Probe> probes;
     for (points_.clear(); probes.size() < kMostFaultsInRecovery && simulation_.step(); points_.clear()) {
       for (const FaultPoint& point : points_) {
         const auto is_hit = [&](const Injection& fault) { return fault.hits(point, simulation_.now()); };
-        if (simulation_.now() < from || std::find(jobs_.begin(), jobs_.end(), point.job) == jobs_.end() ||
+        if (simulation_.now() < from || std::find(jobs.begin(), jobs.end(), point.job) == jobs.end() ||
             menu_.kind_at(point) == nullptr || std::any_of(schedule.begin(), schedule.end(), is_hit))
           continue;
         const std::vector<Duration> pause{options_.assumed(board_).pause.value_or(0s)};
@@ -74,8 +82,7 @@ class RecoverySearch {
   void try_lasting_failures_after(const Probe& first) {
     for (const Probe& second : faults_from({first.fault}, first.at)) {
       const FaultPoint& point = second.fault.point;
-      if (point.number == 2 || (point.number == 1 && point.copy == 2))
-        try_lasting_failure({first.fault}, second, false);
+      if (point.number + point.copy <= 3 && !is_over()) try_lasting_failure({first.fault}, second, false);
     }
   }
 
@@ -83,23 +90,53 @@ class RecoverySearch {
     const FaultPoint& point = probe.fault.point;
     if (point.question != Question::answering || judge_.ask_to_stop()) return;
     const Part& worker = board_.parts[point.place];
-    if (!worker.compensates() || point.step >= worker.handler_steps ||
+    if ((!worker.compensates() && board_.schedulers.empty()) || point.step >= worker.handler_steps ||
         worker.steps[point.step].role == StepRole::acknowledges)
       return;
     schedule.push_back({point, probe.at - kStart, kNever - 1ns});
-    start(schedule, 10);
-    const std::vector<AttemptRow>& attempts = simulation_.state().attempts;
-    const auto gives_up = [&](const AttemptRow& row) {
-      if (!row.gives_up || !row.is_active()) return false;
-      const Passage whose = simulation_.passage_of(simulation_.state().deliveries[row.delivery]);
-      return whose.job == point.job && whose.copy == point.copy && whose.queue == point.queue;
-    };
-    while (std::none_of(attempts.begin(), attempts.end(), gives_up)) {
+    start(schedule, 30);
+    while (simulation_.injections_hit() == 0 || simulation_.now() < probe.at || !has_led_to_recovery(point)) {
+      ++work_;
       if (!simulation_.step()) return;
     }
     const Time now = simulation_.now();
     schedule.back().at = later(now, 1s - (now - kStart) % 1s);
     adds_faults ? add_each_fault(schedule, now, true) : judge(schedule, true);
+    if (!adds_faults && schedule.size() == 1 && board_.total_rows > 0 && board_.jobs > 1)
+      race_next_job(schedule.front(), now);
+  }
+
+  // The worker gives up, the broker has given the message up, or a scan is about to select the job.
+  bool has_led_to_recovery(const FaultPoint& point) {
+    State& state = simulation_.state();
+    const auto is_its = [&point](const MessageRow& row) {
+      return row.job == point.job && row.copy == point.copy && index(row.queue) == point.queue;
+    };
+    const auto gives_up = [&](const AttemptRow& row) {
+      return row.gives_up && row.is_active() &&
+             is_its(state.messages[index(state.deliveries[row.delivery].message)]);
+    };
+    const auto is_gone = [&](const MessageRow& row) {
+      return is_its(row) && row.state > MessageState::unsettled;
+    };
+    return std::any_of(state.attempts.begin(), state.attempts.end(), gives_up) ||
+           std::any_of(state.messages.begin(), state.messages.end(), is_gone) ||
+           (!options_.assume.pause && !state.queue.empty() && state.queue.next().signal == Signal::scan_due);
+  }
+
+  // The next job of the entity waits until the recovery is about to write, and the recovery then waits for
+  // that job.
+  void race_next_job(const Injection& failure, Time from) {
+    const std::vector<Probe> rivals = faults_from({failure}, kStart, {JobId{job_number(failure.point.job)}});
+    const auto is_before_step = [](const Probe& probe) {
+      return probe.fault.point.question == Question::pausing;
+    };
+    const auto rival = std::find_if(rivals.begin(), rivals.end(), is_before_step);
+    if (rival == rivals.end()) return;
+    for (const Probe& own : faults_from({failure}, std::max(from, rival->at + 1ns))) {
+      if (is_before_step(own))
+        judge({failure, {rival->fault.point, own.at - rival->at}, own.fault}, true, true);
+    }
   }
 
   // A pause that the file assumes limits this one too. The margins then show how far the scan is.
@@ -135,13 +172,30 @@ class RecoverySearch {
   }
 
   void add_each_fault(const Schedule& first, Time from, bool forces_failure) {
-    for (const Probe& second : faults_from(first, from)) judge({first.front(), second.fault}, forces_failure);
+    const std::vector<Probe> seconds = faults_from(first, from);
+    // A client retry is injected at the job's arrival, and timed to come during the recovery and after it.
+    if (const auto repeat = repeats_.find(first.front().point.job); repeat != repeats_.end()) {
+      const Duration latest = options_.assumed(board_).retry_within.value_or(0s);
+      std::set<Duration> delays{latest};
+      for (const Probe& second : seconds) {
+        if (second.fault.point.question == Question::pausing)
+          delays.insert(std::min(second.at - repeat->second.at, latest));
+      }
+      for (const Duration delay : delays)
+        judge({{repeat->second.fault.point, delay}, first.front()}, forces_failure);
+    }
+    for (const Probe& second : seconds) judge({first.front(), second.fault}, forces_failure);
   }
 
-  void judge(const Schedule& schedule, bool forces_failure) {
-    const bool is_single = schedule.size() == 1, is_over = !is_single && judge_.work() > most_work_;
+  bool is_over() {
+    const bool is_over = !options_.tries_all_timings && work_ + judge_.work() > most_work_;
     result_.has_more_timed_pairs |= is_over;
-    if (is_over || judge_.ask_to_stop()) return;
+    return is_over;
+  }
+
+  void judge(const Schedule& schedule, bool forces_failure, bool is_race = false) {
+    const bool is_single = schedule.size() == 1 || is_race;
+    if ((!is_single && is_over()) || judge_.ask_to_stop()) return;
     MissedGoals missed = judge_.judge(schedule).value_or(0);
     missed &= goals_on_harm(goals_, judge_.last_ending());
     if (missed != 0) missed &= ~excused(missed, forces_failure);
@@ -175,8 +229,10 @@ class RecoverySearch {
   RunJudge judge_;
   Simulation simulation_;
   std::vector<JobId> jobs_;
+  std::map<JobId, Probe> repeats_;
   std::vector<FaultPoint> points_;
   std::uint64_t most_work_ = 0;  // for the pairs of the present first fault
+  std::uint64_t work_ = 0;       // events outside the judge
   SearchResult result_;
 };
 

@@ -6,6 +6,7 @@
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "verdict/run/run_words.hpp"
+#include "verdict/search/recovery.hpp"
 
 namespace ackboard {
 namespace {
@@ -63,6 +64,10 @@ void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& s
     add_once(limits,
              "Goals and limits that depend on the traffic were checked at some jobs only. --all-jobs "
              "tries every fault and pair at every job.");
+  if (has_recovery(search.variant->board))
+    add_once(limits,
+             "To reach each compensation and scan, a step also failed at every attempt or paused until the "
+             "scan. Such a job may end undone or dead-lettered, but not half done.");
   if (search.result.has_more_timed_pairs)
     add_once(limits, "Timed pairs reached their limit on work. --all-timings tries the rest.");
   const std::vector<Goal>& goals = search.stated->goals;

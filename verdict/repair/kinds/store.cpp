@@ -14,11 +14,11 @@ void propose_for_store(Proposals& proposals) {
       {"record_kept_for", "for ever", kDuplicated,
        later("keep each deduplication key for as long as a duplicate can arrive, so that a late copy is "
              "skipped.")},
-      {"isolation", "serializable", kDuplicated,
-       later("use serializable isolation, so that only one of two concurrent copies can commit.")},
       {"isolation", "serializable", kMiscounted,
        later("use serializable isolation and retry a serialization failure, so that no write is based on an "
              "outdated read.")},
+      {"isolation", "serializable", kDuplicated,
+       later("use serializable isolation, so that only one of two concurrent copies can commit.")},
       {"concurrency", kHigher, kTooSlow, later("allow {1} connections, so that fewer requests wait.")},
       {"memory", kLower, kTooCostly, later("lower the memory to {1}, which costs less.")},
       {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},

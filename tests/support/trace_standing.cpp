@@ -1,0 +1,60 @@
+#include "tests/support/trace_standing.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "explain/story/totals.hpp"
+
+namespace ackboard {
+
+bool has_detours(const Board& board) {
+  return board.has_rows || board.has_undos || !board.schedulers.empty() ||
+         std::any_of(board.parts.begin(), board.parts.end(),
+                     [](const Part& part) { return part.compensates(); });
+}
+
+TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board, const Tally& tally) {
+  const auto entity_of = [&board](JobId job) {
+    const Part& users = board.users_of(job);
+    return JobId{static_cast<std::uint32_t>(index(users.first_job) +
+                                            (index(job) - index(users.first_job)) % users.entities)};
+  };
+  TotalReplay totals(board);
+  std::set<JobId> below, wrong;
+  std::int64_t duplicates = 0, applied = 0, undone = 0, declined = 0, half_done = 0;
+  for (const Entry& entry : trace) {
+    totals.read(entry);
+    duplicates += std::int64_t{entry.what == What::applied_again || entry.what == What::undone_again};
+    if (entry.what == What::overdrawn &&
+        totals.value(entry.job, entry.detail) < board.users_of(entry.job).minimum)
+      below.insert(entity_of(entry.job));
+  }
+  const Chronicle chronicle(board, trace);
+  std::map<JobId, std::int64_t> applied_of;
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    const Standing standing = chronicle.standing_of(JobId{job});
+    const bool is_applied = standing.completed() != kNoEntry;
+    applied += std::int64_t{is_applied};
+    undone += std::int64_t{standing.is_undone()};
+    declined += std::int64_t{standing.is_declined()};
+    half_done += std::int64_t{!is_applied && standing.has_some()};
+    if (board.users_of(JobId{job}).amount != 0) applied_of[entity_of(JobId{job})] += std::int64_t{is_applied};
+  }
+  for (const auto& [entity, jobs] : applied_of) {
+    const Part& users = board.users_of(entity);
+    for (std::size_t effect = 0; effect < board.effects_of(users).size(); ++effect) {
+      if (board.effects_of(users)[effect].has_total &&
+          totals.value(entity, effect) != users.opening + jobs * users.amount)
+        wrong.insert(entity);
+    }
+  }
+  TraceMeasures all{
+      {"duplicates", duplicates}, {"applied", applied}, {"undone", undone}, {"declined", declined}};
+  if (board.has_minimum) all["below_minimum"] = std::ssize(below);
+  if (tally.ending != Ending::drained || !tally.drained_at || tally.deliveries_running > 0) return all;
+  all["half_done"] = half_done;
+  if (board.total_rows > 0) all["wrong_totals"] = std::ssize(wrong);
+  return all;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,117 @@
+// The search finds the bugs of refunds, sweepers and balances without their faults, and `fix` repairs them.
+#include "sim/simulation.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
+#include "tests/support/texts.hpp"
+#include "verdict/search_verdict.hpp"
+
+namespace ackboard::testing::recovery_search_test {
+namespace {
+
+std::string design(const std::string& name, const std::string& patch = "{}") {
+  return testing::patched(finding("designs/" + name), patch);
+}
+
+// The counterexample to that goal must have the event, and must also fail once it is written into the file.
+void check_found(const std::string& scenario, std::string_view measure, What event,
+                 const std::string& name = "bug", std::uint32_t faults = 1) {
+  INFO(scenario);
+  const Variant file = searched(scenario, name);
+  const JudgedSearch judged = judge_search(file, usual_search(faults));
+  const Variant& variant = searched_variant(judged, file);
+  const std::vector<Break>& breaks = judged.result.breaks;
+  const auto found = std::find_if(breaks.begin(), breaks.end(), [&](const Break& each) {
+    return variant.goals.at(static_cast<std::size_t>(std::countr_zero(each.bit))).measure->name == measure;
+  });
+  REQUIRE(found != breaks.end());
+  Simulation simulation(variant.board);
+  simulation.reset({.keep = Keep::trace});
+  simulation.inject(found->faults);
+  while (simulation.step()) {
+  }
+  CHECK(std::any_of(simulation.trace().begin(), simulation.trace().end(),
+                    [event](const Entry& entry) { return entry.what == event; }));
+  CHECK_FALSE(passes_with(variant, found->faults));
+}
+
+constexpr const char* kPatientRefund =
+    R"({"board": {"queue": {"tries": 20}, "worker": {"requeue_after": "5 s",
+  "handler": [{"step": "call", "key": "business_id"}, "begin", "record", {"step": "effect", "name": "order"}, "commit", "ack"],
+  "on_giving_up": [{"step": "call", "undoes": "charge", "if": "charge", "unless": "order"}]}}, "goals": {"half_done": "any"}})";
+
+// The sweeper's copy has a new message ID.
+constexpr const char* kOverlappingSweeper =
+    R"({"board": {"users": {"jobs": 1}, "queue": {"drops_retries": true, "ack_timeout": "1 d"},
+  "worker": {"auto_ack": null, "workers": 2, "requeue_after": "5 s",
+  "handler": [{"step": "claim", "ttl": "30 min"}, {"step": "effect", "name": "mail"}, "ack"]}}})";
+
+}  // namespace
+
+TEST_CASE("the search makes the faulty undo, scan or read of each design run") {
+  check_found(design("if-refund-of-the-winner"), "half_done", What::undone);
+  check_found(design("scheduler-cancels-a-paid-order"), "half_done", What::selected);
+  check_found(design("scheduler-recovers-a-lost-job"), "lost_writes", What::failed);
+  check_found(design("total-lost-update"), "wrong_totals", What::update_lost);
+  check_found(design("undo-after-a-timeout"), "half_done", What::undone);
+  check_found(design("undo-runs-twice", R"({"goals": {"duplicates of charge": "none"}})"),
+              "duplicates of charge", What::undone_again);
+}
+
+TEST_CASE("the search reaches a compensation behind twenty attempts") {
+  check_found(design("undo-runs-twice", kPatientRefund), "duplicates", What::undone_again, "bug", 2);
+}
+
+TEST_CASE("the search pauses a step until the scan, unless the file assumes shorter pauses") {
+  const std::string scenario = design("scheduler-recovers-a-lost-job", kOverlappingSweeper);
+  check_found(scenario, "duplicates", What::selected, "fix");
+  const Answer assumed = ackboard_says(
+      {"search", "-", "--variant", "fix", "--faults", "1", "--set", "search.assume.pause=1 min"}, scenario);
+  INFO(assumed.out);
+  CHECK(assumed.status == 0);
+  CHECK(says(assumed.out, "then sweeper selects the job (duplicate)"));
+}
+
+TEST_CASE("the search races debits that the file's traffic keeps apart") {
+  const std::string apart = design(
+      "total-lost-update",
+      R"({"board": {"users": {"jobs": 8, "arrivals": "every 1 h"}, "worker": {"requeue_after": "5 s"}}})");
+  check_found(apart, "wrong_totals", What::update_lost);
+  check_found(
+      testing::patched(apart, R"({"variants": {"fix": null}, "board": {"users": {"minimum": 0}, "worker": {
+    "handler": ["begin", "record", "read", {"step": "effect", "if": "enough"}, "commit", "ack"]}}})"),
+      "below_minimum", What::overdrawn);
+}
+
+TEST_CASE("a recovery also meets client retries, other jobs and its own replicas", "[large]") {
+  check_found(design("retry-after-a-refund"), "half_done", What::undone, "", 2);
+  check_found(design("lost-update-behind-a-minimum"), "wrong_totals", What::update_lost, "");
+  check_found(design("two-reconcilers-refund"), "duplicates", What::undone_again, "");
+  check_found(design("undo-loses-an-update"), "wrong_totals", What::update_lost, "");
+  CHECK(ackboard_says({"run", "-"}, design("refunded-is-not-declined")).status == 1);
+  CHECK(ackboard_says({"run", "-"}, design("serializable-write-skew")).status == 0);
+}
+
+TEST_CASE("explain names what stands and what is missing, and the values of a lost update") {
+  const auto explained = [](const char* name) {
+    return ackboard_says({"explain", "-", "--variant", "bug"}, design(name)).out;
+  };
+  CHECK(
+      says(explained("scheduler-cancels-a-paid-order"), "Job 1 has `charge`, but lacks `stock` and `paid`"));
+  CHECK(says(explained("total-lost-update"), "The total `balance` is 81 instead of 62: job 2 read 100"));
+  CHECK(says(explained("undo-runs-twice"), "send an idempotency key with each undo"));
+  CHECK(says(explained("undo-after-a-timeout"), "undo nothing if `payout` is committed"));
+}
+
+TEST_CASE("fix repairs a lost update, and warns that a version check drops a debit", "[large]") {
+  const Answer total =
+      ackboard_says({"fix", "-", "--variant", "bug", "--faults", "1"}, design("total-lost-update"));
+  CHECK(total.status == 0);
+  CHECK(says(total.out, R"(SET "balance" = "balance" + :amount)"));
+  CHECK_FALSE(says(total.out, "newer"));
+  const Answer value = ackboard_says({"fix", "-", "--variant", "bug", "--faults", "1"},
+                                     finding("model/balance-gets-a-version-check"));
+  CHECK(says(value.out, R"(unsafe for totals such as a balance; state those with "amount")"));
+}
+
+}  // namespace ackboard::testing::recovery_search_test
