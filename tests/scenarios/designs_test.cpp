@@ -242,4 +242,32 @@ TEST_CASE("a board of SQS without a lease is an error, for nothing else brings i
   CHECK(answer.error.find("needs a lease broker; set it to `lease`") != std::string::npos);
 }
 
+TEST_CASE("only the wallet with a locked read declines the third debit") {
+  CHECK(run_design("wallet", "read-then-write").count("wrong_totals") == 1);
+  CHECK(run_design("wallet", "check-then-add").count("below_minimum") == 1);
+  const Run locked = run_design("wallet", "for-update");
+  CHECK(locked.count("applied") == 2);
+  CHECK(locked.count("declined") == 1);
+}
+
+TEST_CASE("the saga undoes a late order in full, and needs serializable to agree on one outcome") {
+  CHECK(run_design("order-saga", "confirm-always").count("half_done") == 1);
+  CHECK(run_design("order-saga", "one-outcome").count("undone") == 1);
+  const auto search = ackboard_says({"search", testing::source_path("scenarios/designs/order-saga.json"),
+                                     "--faults", "1", "--set", "board.postgres.isolation=read_committed"});
+  CHECK(search.status == 1);
+}
+
+TEST_CASE("an offset in the database stops a redelivery, but not a client's retry") {
+  const std::string file = "offsets-in-the-database.json";
+  CHECK(run_file(file, "in-kafka").count("duplicates") == 1);
+  const auto status_with = [&file](const std::string& kinds) {
+    return ackboard_says({"search", testing::source_path("scenarios/" + file), "--variant", "in-the-database",
+                          "--faults", "1", "--kinds", kinds})
+        .status;
+  };
+  CHECK(status_with("lose,crash,rebalance") == 0);
+  CHECK(status_with("repeat") == 1);
+}
+
 }  // namespace ackboard::designs_test
