@@ -53,4 +53,14 @@ TEST_CASE("a search finds each reported duplicate, and the lost write that a cla
   }
 }
 
+TEST_CASE("a search finds the lost top-up, and none under serializable with enough retries") {
+  CHECK(violated_in_search("top-ups-overwrite-each-other", "no-lock") == Goals{"wrong_totals"});
+  CHECK(violated_in_search("top-ups-overwrite-each-other", "more-retries").empty());
+}
+
+TEST_CASE("a search finds the payment of a cancelled order, even with a check before the charge") {
+  CHECK(violated_in_search("payment-after-the-cancellation", "pay-always").contains("half_done"));
+  CHECK(violated_in_search("payment-after-the-cancellation", "check-first").contains("half_done"));
+}
+
 }  // namespace ackboard::testing::incident_searches_test
