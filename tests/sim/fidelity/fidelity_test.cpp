@@ -12,6 +12,7 @@
 
 #include "tests/sim/fidelity/real_broker.hpp"
 #include "tests/sim/fidelity/real_lease_offset.hpp"
+#include "tests/sim/fidelity/real_postgres.hpp"
 #include "tests/sim/fidelity/real_redis.hpp"
 #include "tests/sim/fidelity/real_workers.hpp"
 #include "tests/support/catch.hpp"
@@ -33,6 +34,7 @@ struct System {
 
 constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
                            "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 186};
+constexpr System kTotals{"Totals in PostgreSQL", "Real server: 15.18", true, 26};
 constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
 constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
 constexpr System kRedisCache{"Redis as a cache", "Real server: 7.0.15", true, 25};
@@ -40,10 +42,11 @@ constexpr System kBeanstalkd{"beanstalkd", "Real server: 1.12", true, 28};
 constexpr System kSqs{"Amazon SQS", "**Emulator**: fauxqs 1.9.2", false, 12};
 constexpr System kKafka{"Kafka", "**Mock broker**: the librdkafka 2.0.2 client with its mock cluster", false,
                         45};
-constexpr const System* kSystems[] = {&kRabbitMq,   &kJetStream, &kRedis, &kRedisCache,
-                                      &kBeanstalkd, &kSqs,       &kKafka};
+constexpr const System* kSystems[] = {&kRabbitMq,   &kTotals,     &kJetStream, &kRedis,
+                                      &kRedisCache, &kBeanstalkd, &kSqs,       &kKafka};
 
 const System* system_of(std::string_view id) {
+  if (id.starts_with("PG.")) return &kTotals;
   if (id.starts_with("JS.")) return &kJetStream;
   if (id.starts_with("RS.")) return &kRedis;
   if (id.starts_with("RC.")) return &kRedisCache;
@@ -71,7 +74,7 @@ constexpr LeftOut kLeftOut[] = {
     {&kRabbitMq, 4, "`basic.recover`; acknowledging twice", "Simulated handlers do neither."},
     {&kRabbitMq, 4,
      "Transaction races without a unique index, decided in microseconds; a lock on another row",
-     "The model gives one outcome per event order and locks only the key."},
+     "The model gives one outcome per event order; the lock has no comparison."},
     {&kRabbitMq, 7, "Size and write time of deduplication rows",
      "No count depends on them; set times with `takes`."},
     {&kRabbitMq, 1, "Nacks in a custom order", "A simulated handler nacks only its current delivery."},
@@ -87,7 +90,7 @@ constexpr LeftOut kLeftOut[] = {
     {&kSqs, 2, "FIFO message groups and deduplication IDs",
      "`message_groups` and `drops_repeats_for` model them, but no test compares these recordings."},
     {&kKafka, 2, "A clean close; offsets stored in a database",
-     "Simulated processes stop only by crashing, and commit offsets to the broker."},
+     "Simulated processes stop only by crashing; `store_offset` has no comparison."},
     {&kKafka, 9, "Failed or custom commits; offset resets; offsets out of range",
      "A simulated consumer commits only what it acknowledged; the other cases have no comparison."},
     {&kKafka, 4, "Producers that crash, reorder messages or use another hash",
@@ -110,6 +113,15 @@ Each recording is a small client that loses, crashes or repeats something at a k
 Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
 A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
 `p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
+)";
+
+constexpr const char* kNotesOnTotals = R"(
+Each example with a balance debits 60 twice from 100. [A script](../tests/recorders/record_postgres.py) records
+[real-postgres.json](../tests/data/real-postgres.json) again. Every final balance matches. The tests leave out two known differences:
+
+- `PG.serializable.snapshot`: PostgreSQL reads from the transaction's snapshot, fails the update, and declines the debit on the retry.
+  A simulated read sees the latest commit, so the first attempt declines it.
+- `PG.deadlock.opposite_order`: PostgreSQL aborted the first waiter, whose `deadlock_timeout` expires first. The simulator aborts the second at once.
 )";
 
 // The IDs of all measured recordings that a comparison checked.
@@ -205,7 +217,8 @@ std::string page() {
          rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
                      {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
          rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
-         rules_table(findings, "Redis as a cache", {&kRedisCache}) + left_out_section() +
+         rules_table(findings, "Redis as a cache", {&kRedisCache}) +
+         rules_table(findings, "Totals in PostgreSQL", {&kTotals}) + kNotesOnTotals + left_out_section() +
          real_workers::markdown() + derived_section(findings);
 }
 
@@ -217,6 +230,7 @@ TEST_CASE("each record of a real broker is compared or left out for a reason", "
   for (const std::string& id : real_broker::ids_of_file()) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_lease_offset::kFile)) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_redis::kFile)) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_postgres::kFile)) stored.insert(id);
   CHECK(compared == stored);
   for (const System* system : kSystems) {
     INFO(system->name);
