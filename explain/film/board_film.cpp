@@ -11,6 +11,8 @@
 #include "explain/playback/recording.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/story.hpp"
+#include "explain/story/totals.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 namespace {
@@ -39,6 +41,7 @@ class StayCollector {
     if (entry.what == What::reconnected) end_outage(entry.part, link_of(entry));
     if (entry.what == What::keys_erased)
       close([&](const Stay& stay) { return stay.stand == Stand::noted && stay.part == entry.part; });
+    totals_.read(entry);
     if (!film_.shows(entry.job)) return;
     take_of_claim(entry);
     take_of_queue(entry);
@@ -113,6 +116,10 @@ class StayCollector {
       case What::told_failed:
         open(Stand::told_failed, entry);
         return;
+      case What::selected:
+        close([&](const Stay& stay) { return stay.stand == Stand::selected && stay.job == entry.job; });
+        open(Stand::selected, entry);
+        return;
       default:
         return;
     }
@@ -178,7 +185,15 @@ class StayCollector {
       case What::effect_done:
       case What::applied:
       case What::applied_again:
+      case What::undone:
+      case What::undone_again:
         return take_effect(entry);
+      case What::update_lost:
+        film_.stays.back().total = totals_.value(entry.job, entry.detail);
+        return;
+      case What::declined:
+        open(Stand::declined, entry).which = entry.detail;
+        return;
       case What::transaction_committed:
         ink_notes(entry);
         std::erase(open_, attempt);
@@ -214,11 +229,25 @@ class StayCollector {
       if (is_it) part = stay.part;
       return is_it;
     });
-    Stay& stay = open(Stand::done, entry);
+    const auto is_of = [&](const Stay& stay, Stand stand) {
+      return stay.stand == stand && stay.job == entry.job && stay.which == entry.detail && !stay.is_pencil &&
+             stay.to == kFilmEnd;
+    };
+    if (entry.what == What::applied) close([&](const Stay& stay) { return is_of(stay, Stand::declined); });
+    const auto last = std::find_if(film_.stays.rbegin(), film_.stays.rend(),
+                                   [&](const Stay& stay) { return is_of(stay, Stand::done); });
+    if (entry.what == What::undone && last != film_.stays.rend()) {
+      last->to = now_;
+      part = last->part;
+    }
+    const bool undoes = entry.what == What::undone || entry.what == What::undone_again;
+    Stay& stay = open(undoes ? Stand::undone : Stand::done, entry);
     stay.part = part;
     stay.which = entry.detail;
     stay.is_pencil = entry.what == What::effect_done;
-    stay.is_again = entry.what == What::applied_again;
+    stay.is_again = entry.what == What::applied_again || entry.what == What::undone_again;
+    if (!stay.is_pencil && has_total(board_, entry.job, entry.detail))
+      stay.total = totals_.value(entry.job, entry.detail);
   }
 
   void ink_notes(const Entry& entry) {
@@ -239,6 +268,7 @@ class StayCollector {
   const Board& board_;
   std::span<const MessageRow> messages_;
   BoardFilm& film_;
+  TotalReplay totals_{board_};
   FilmMoment now_{};
   std::vector<std::size_t> claims_;                        // the stays that show a claim
   std::vector<std::size_t> unfinished_;                    // the stays of claims that are not completed
@@ -267,7 +297,9 @@ Trouble first_trouble(const Recording& recording) {
   for (const GoalResult& goal : goals) {
     if (goal.met) continue;
     const Cause cause = tell_cause(recording.board(), recording.trace(), goal.goal.measure->told_by, goes_on);
-    if (goal.goal.measure->told_by == ToldBy::stale && cause.decided != kNoEntry)
+    const ToldBy by = goal.goal.measure->told_by;
+    if ((by == ToldBy::stale || by == ToldBy::wrong_total || by == ToldBy::below_minimum) &&
+        cause.decided != kNoEntry)
       return {recording.entry(cause.decided).job, cause.sentence};
     for (const EntryId id : cause.entries) {
       if (recording.entry(id).job != kNoJob) return {recording.entry(id).job, cause.sentence};
@@ -281,7 +313,9 @@ Trouble first_trouble(const Recording& recording) {
 JobId first_repeated(std::span<const Entry> trace) {
   for (const Entry& entry : trace) {
     const bool is_repeat = entry.what == What::sent && entry.delivery > 1;
-    if (is_repeat || entry.what == What::publish_lost) return entry.job;
+    if (is_repeat || entry.what == What::publish_lost || entry.what == What::selected ||
+        entry.what == What::giving_up)
+      return entry.job;
   }
   return JobId{0};
 }
@@ -317,9 +351,9 @@ void add_trips(BoardFilm& film, const Recording& recording, Time until) {
 }  // namespace
 
 std::string_view name_of(Stand stand) {
-  static constexpr std::array<std::string_view, 11> kNames{"queued",    "handed_out", "forgotten",  "gone",
-                                                           "set_aside", "waiting",    "working",    "noted",
-                                                           "known",     "done",       "told_failed"};
+  static constexpr std::array<std::string_view, 14> kNames{
+      "queued", "handed_out", "forgotten", "gone",        "set_aside", "waiting",  "working",
+      "noted",  "known",      "done",      "told_failed", "undone",    "declined", "selected"};
   return kNames[static_cast<std::size_t>(stand)];
 }
 

@@ -44,6 +44,9 @@ enum class Stand : std::uint8_t {
   known,        // its key was found there: nothing is done. Of no length
   done,         // it has an effect
   told_failed,  // its users believe that it failed
+  undone,       // an undo ran, and ended the `done` that it cancelled
+  declined,     // its total was not enough
+  selected,     // a scan has published it again
 };
 std::string_view name_of(Stand stand);  // queued, handed_out, ...
 
@@ -55,8 +58,9 @@ struct Stay {
   std::uint32_t delivery = 0;
   std::uint8_t which = 0;  // of a message: the queue of the board; of an effect: as in Part::effects
   bool is_pencil = false;  // in a transaction that is open, and may be undone
-  bool is_again = false;   // of an effect: a duplicate
+  bool is_again = false;   // of an effect or an undo: a duplicate
   FilmMoment from{}, to = kFilmEnd;
+  std::optional<std::int64_t> total{};  // the value that this write left
 };
 
 // Something of a job on its way over a link.
@@ -127,6 +131,8 @@ BoardFilm film_of(const Variant& variant, std::uint64_t seed, std::optional<Film
 
 // "never", "once", "twice", "3 times".
 std::string how_often(std::size_t times);
+// "refunded" for a charge, else "undone".
+std::string undone_word(const Effect& effect);
 // "payment" where cards are charged, else "job".
 std::string_view job_noun(const Board& board);
 // A sentence of a story that calls its jobs so: "payment 3" instead of "job 3".

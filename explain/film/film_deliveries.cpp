@@ -59,10 +59,22 @@ struct RankedEnd {
 RankedEnd end_words(const Chronicle& chronicle, const Entry& entry) {
   const Board& board = chronicle.board();
   const auto done = [&] { return capitalized(std::string(board.effects_of(entry.job)[entry.detail].done)); };
+  const auto undone = [&] {
+    const Effect& effect = board.effects_of(entry.job)[entry.detail];
+    return capitalized((effect.is_charge() ? "" : name_as_words(effect.name) + " ") + undone_word(effect));
+  };
   const std::string nothing = job_noun(board) == "payment" ? "not charged" : "nothing done";
   switch (entry.what) {
+    case What::undone_again:
+      return {7, DeliveryEnd::Kind::again, undone() + " too often"};
+    case What::undone:
+      return {5, DeliveryEnd::Kind::nothing, undone()};
+    case What::declined:
+      return {3, DeliveryEnd::Kind::nothing, "Declined"};
+    case What::step_skipped:
+      return {2, DeliveryEnd::Kind::nothing, "Step skipped"};
     case What::applied_again:
-      return {5, DeliveryEnd::Kind::again, done() + " again"};
+      return {6, DeliveryEnd::Kind::again, done() + " again"};
     case What::applied:
       return {4, DeliveryEnd::Kind::done, done()};
     case What::suppressed:

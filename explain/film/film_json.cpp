@@ -46,6 +46,7 @@ FilmJson stay_json(const Stay& stay) {
   if (!(stay.to == kFilmEnd)) json["to"] = milliseconds(stay.to.at);
   if (stay.is_pencil) json["pencil"] = true;
   if (stay.is_again) json["again"] = true;
+  if (stay.total) json["total"] = *stay.total;
   return json;
 }
 

@@ -11,6 +11,7 @@
 #include "explain/story/highlights.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/story.hpp"
+#include "explain/story/totals.hpp"
 #include "explain/story/webhook.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
@@ -20,7 +21,7 @@
 namespace ackboard {
 namespace {
 
-constexpr std::size_t kMostSteps = 8;
+constexpr std::size_t kMostSteps = 8, kMostStepsOfRecovery = 12;
 
 std::string kind_words(const Part& part) {
   if (part.role != Role::broker) return name_as_words(part.kind->name);
@@ -97,6 +98,14 @@ Caption fixed_caption(What what) {
       return {"{1} overwrites a newer version", "The write does not compare versions.", Weight::bad};
     case What::kept_newer:
       return {"The newer version stays", "The conditional write is skipped.", Weight::saved};
+    case What::giving_up:
+      return {"{2} starts to compensate", "Its handler has failed, and will not be retried."};
+    case What::selected:
+      return {"A scan selects {1}", "{2} publishes it again. It sees only committed work."};
+    case What::declined:
+      return {"{1} is declined", "The total is not enough."};
+    case What::waiting_for_row:
+      return {"{1} waits for a row lock", "Another transaction has locked the row."};
     case What::dropped:
       return {"{2} gives up on {1}", "The message is dropped.", Weight::bad};
     case What::lost_in_crash:
@@ -138,7 +147,14 @@ class FilmTeller {
   [[nodiscard]] Caption caption_of(const Moment& moment) const {
     const EntryId id = moment.entry;
     const Entry& entry = chronicle_[id];
-    if (Caption fixed = fixed_caption(entry.what); !fixed.title.empty()) return fixed;
+    if (Caption fixed = fixed_caption(entry.what); !fixed.title.empty()) {
+      // A scan or a compensation decides what becomes of the job, even without its message.
+      if (removes_message(entry.what) && is_recovered(id)) fixed.weight = Weight::usual;
+      if (entry.what == What::selected && track_.completed > id &&
+          chronicle_[track_.completed].message != track_.messages.front().id)
+        fixed.weight = Weight::saved;
+      return fixed;
+    }
     switch (entry.what) {
       case What::published:
         return of_publish(id);
@@ -153,6 +169,19 @@ class FilmTeller {
       case What::applied:
       case What::applied_again:
         return of_effect(id);
+      case What::undone:
+      case What::undone_again:
+        return of_undo(entry);
+      case What::step_skipped:
+        return {"A step is skipped", "{2} {3}.", track_.completed != kNoEntry ? Weight::saved : Weight::usual,
+                moment.words};
+      case What::total_read:
+        return {"{1} reads {3}", "This is the committed total.", Weight::usual, total_after(id)};
+      case What::update_lost:
+        return {"An update is lost", "{1} writes {3}, which erases a change that came after its read.",
+                Weight::bad, total_after(id)};
+      case What::overdrawn:
+        return {"The total falls to {3}", "That is below its minimum.", Weight::bad, total_after(id)};
       case What::suppressed:
         if (has_effect_at(id))
           return {"{2} finds the key of {1}", "It skips the duplicate, and sends the <ack>.", Weight::saved};
@@ -170,7 +199,7 @@ class FilmTeller {
         return {"{2} is slow", "It takes longer than usual."};
       case What::dead_lettered:
         return {"{2} gives up on {1}", "The message is kept, and can be redriven.",
-                track_.message(entry.message).gone == id ? Weight::bad : Weight::usual};
+                track_.message(entry.message).gone == id && !is_recovered(id) ? Weight::bad : Weight::usual};
       default:
         if (!is_highlight(entry.what) || is_covered_by_next(entry.what)) return {};
         const EventKind& kind = event_kind(entry.what);
@@ -180,8 +209,29 @@ class FilmTeller {
     }
   }
 
+  [[nodiscard]] std::string total_after(EntryId id) const {
+    TotalReplay totals(board_);
+    for (const Entry& entry : chronicle_.trace().first(index(id))) totals.read(entry);
+    return std::to_string(totals.value(track_.job, chronicle_[id].detail));
+  }
+
+  [[nodiscard]] Caption of_undo(const Entry& entry) const {
+    const Effect& effect = board_.effects_of(entry.job)[entry.detail];
+    const std::string name = name_as_words(effect.name);
+    if (entry.what == What::undone_again)
+      return {"{1}: {3} {4} too often", "Nothing was left to cancel, so this is a duplicate.", Weight::bad,
+              name, undone_word(effect)};
+    const bool is_partial =
+        effect.is_required && track_.standing.has_some() && !track_.standing.stands(entry.detail);
+    return {
+        "{1}: {3} {4}",
+        is_partial ? "Another effect stands at the end, so {1} is half done." : "This cancels the effect.",
+        is_partial ? Weight::bad : Weight::usual, name, undone_word(effect)};
+  }
+
   [[nodiscard]] Caption of_publish(EntryId id) const {
     const Role role = chronicle_.part_of(id).role;
+    if (role == Role::scheduler) return {};  // the caption of the scan covers it
     if (role == Role::called)
       return {"{2} sends an event about {1}", "It does not wait for the caller to commit."};
     if (chronicle_[id].delivery < 2)
@@ -231,6 +281,13 @@ class FilmTeller {
     });
   }
 
+  [[nodiscard]] bool is_recovered(EntryId loss) const {
+    const std::span<const EntryId> all = chronicle_.entries_of(track_.job);
+    return track_.standing.is_withdrawn() || std::any_of(all.begin(), all.end(), [&](EntryId id) {
+             return id > loss && chronicle_[id].what == What::selected;
+           });
+  }
+
   [[nodiscard]] bool is_rolled_back_by(EntryId crash) const {
     for (const MessageTrack& message : track_.messages) {
       for (const DeliveryTrack& delivery : message.deliveries) {
@@ -266,12 +323,13 @@ void tell_missing(BoardFilm& film, const Board& board, const JobTrack& track) {
     return;
   const std::vector<Effect>& effects = board.effects_of(track.job);
   std::size_t missing = 0;
-  while (times_applied(track, missing) > 0) ++missing;
-  if (missing >= effects.size()) return;
+  while (track.standing.stands(missing)) ++missing;
+  if (missing >= effects.size() || !effects[missing].is_required || track.standing.is_withdrawn()) return;
   film.story.push_back(
       {{film.end, film.story.back().at.entry},
        What::attempt_stopped,
-       capitalized(name_as_words(effects[missing].name)) + " is never done",
+       capitalized(name_as_words(effects[missing].name)) +
+           (times_applied(track, missing) > 0 ? " is undone" : " is never done"),
        film.lost.empty() ? "The run ends without it." : "No message is left that could be redelivered.",
        true,
        false});
@@ -297,7 +355,8 @@ std::vector<Moment> story_moments(const BoardFilm& film, const Chronicle& chroni
 void tell_steps(BoardFilm& film, const Chronicle& chronicle, const JobTrack& track) {
   const FilmTeller teller(film, chronicle, track);
   for (const Moment& moment : story_moments(film, chronicle)) {
-    if (moment.at > film.end || film.story.size() >= kMostSteps) break;
+    if (moment.at > film.end || film.story.size() >= (track.has_detour ? kMostStepsOfRecovery : kMostSteps))
+      break;
     FilmStep step = teller.step_of(moment);
     if (step.title.empty()) continue;
     const bool is_the_end = film.has_trouble && step.is_bad;
@@ -334,8 +393,17 @@ void tell_film(BoardFilm& film, const Chronicle& chronicle) {
   film.delivered = "Delivered " + how_often(film.deliveries.size());
   film.done = (effects.empty() ? "done" : std::string(effects[film.main_effect].done)) + " " +
               how_often(times_applied(track, film.main_effect));
+  const auto undos = std::count_if(film.stays.begin(), film.stays.end(), [&](const Stay& stay) {
+    return stay.stand == Stand::undone && stay.job == film.followed && stay.which == film.main_effect;
+  });
+  if (undos > 0)
+    film.done +=
+        ", " + undone_word(effects[film.main_effect]) + " " + how_often(static_cast<std::size_t>(undos));
+  if (track.standing.is_declined() && times_applied(track, film.main_effect) == 0) film.done = "declined";
   tell_steps(film, chronicle, track);
 }
+
+std::string undone_word(const Effect& effect) { return effect.is_charge() ? "refunded" : "undone"; }
 
 std::string how_often(std::size_t times) { return times == 0 ? "never" : times_text(times); }
 

@@ -5,10 +5,12 @@
 #include <set>
 
 #include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/html/board_rows.hpp"
 #include "report/html/html.hpp"
 #include "report/html/sprites.hpp"
+#include "sim/parts/scheduler.hpp"
 #include "sim/queues/queue_kind.hpp"
 
 namespace ackboard {
@@ -45,6 +47,10 @@ std::string clipped(std::string_view text, std::size_t most) {
 std::string plural(std::size_t count, std::string_view noun) {
   return rounded_text(Quantity::count, static_cast<std::int64_t>(count)) + " " + std::string(noun) +
          (count == 1 ? "" : "s");
+}
+
+bool is_committed_write(const Stay& stay) {
+  return (stay.stand == Stand::done || stay.stand == Stand::undone) && !stay.is_pencil;
 }
 
 using Used = std::map<RowKey, std::uint8_t>;
@@ -112,6 +118,7 @@ class PictureWriter {
 
   void add_stays() {
     std::map<std::pair<JobId, std::uint8_t>, std::uint8_t> slips;
+    std::map<EntryId, std::uint8_t> cancelled;  // the place of the slip that each undo replaces
     for (std::size_t at = 0; at < of_.stays.size(); ++at) {
       const Stay& stay = of_.stays[at];
       const RowKey key = BoardRows::key_of(board_, stay);
@@ -147,10 +154,18 @@ class PictureWriter {
           sprites_.add(kStill, "ring", sign("rg", stay.job),
                        {from, std::min(from + 2.2, clock_.length()), y, y});
           break;
+        case Stand::declined:
+        case Stand::selected:
+          add_token(stay, y, from, to, "token copy");
+          break;
+        case Stand::undone:
+          add_slip(stay, y, stay.is_again ? slips[{stay.job, stay.which}]++ : cancelled[stay.from.entry],
+                   from, to);
+          break;
         case Stand::done: {
           std::uint8_t& ink = slips[{stay.job, stay.which}];
           add_slip(stay, y, ink, from, to);
-          if (!stay.is_pencil) ++ink;
+          if (!stay.is_pencil) cancelled[stay.to.entry] = ink++;
           break;
         }
       }
@@ -188,7 +203,10 @@ class PictureWriter {
     const bool is_charge = board_.effects_of(stay.job)[stay.which].is_charge();
     const std::string x = short_number(x_of(stay.job));
     const std::string markup = "<use href=\"#sl\" x=\"" + x + "\"/><text x=\"" + x + "\" y=\"14.5\">" +
-                               (is_charge ? "$" : "✓") + "</text>";
+                               (stay.stand == Stand::undone ? "↺"
+                                : is_charge                 ? "$"
+                                                            : "✓") +
+                               "</text>";
     std::string classes = "slip" + star(stay.job);
     if (stay.is_pencil) classes += " pencil";
     if (stay.is_again) classes += " twice";
@@ -288,6 +306,8 @@ class PictureWriter {
       return PartId{each.first_replica} == band.part;
     });
     if (replicas > 1) title.size = std::to_string(replicas) + " × " + title.size;
+    if (part.role == Role::scheduler)
+      title.size += "every " + exact_text(board_.params<SchedulerParams>(band.part).every);
     if (part.role == Role::publisher) title.size = plural(part.jobs, job_noun(board_));
     if (part.role == Role::broker && part.queue_kind->is_sender) title.size = {};  // it is not our machine
     const std::string name = clipped(title.name, 22);
@@ -316,6 +336,10 @@ class PictureWriter {
         const std::string& name = board_.queues[key.which].name;
         return name.empty() ? "queue" : clipped(name, 8);
       }
+      case Shelf::declined:
+        return "declined";
+      case Shelf::selected:
+        return "selected";
       case Shelf::set_aside:
         return "DLQ";
       case Shelf::work: {
@@ -350,7 +374,9 @@ class PictureWriter {
   void add_counts() {
     for (const auto& [key, y] : rows_.rows()) {
       if (key.shelf != Shelf::effect) continue;
-      std::size_t effects = 0, jobs = 0;
+      std::size_t effects = 0, undos = 0;
+      std::set<JobId> jobs;
+      bool has_duplicate = false;
       double since = 0;
       std::string words = "none yet", classes = "small";
       const double below = y + 23.0 * used_.at(key) + 12;
@@ -359,13 +385,18 @@ class PictureWriter {
         since = until;
       };
       for (const Stay& stay : of_.stays) {
-        if (stay.stand != Stand::done || stay.is_pencil || !(BoardRows::key_of(board_, stay) == key))
-          continue;
+        if (!is_committed_write(stay) || !(BoardRows::key_of(board_, stay) == key)) continue;
         if (u(stay.from) > since) add(u(stay.from));
-        ++effects;
-        if (!stay.is_again) ++jobs;
-        words = std::to_string(effects) + " for " + plural(jobs, job_noun(board_));
-        classes = effects > jobs ? "count bad" : "count";
+        ++(stay.stand == Stand::undone ? undos : effects);
+        if (stay.stand == Stand::done && !stay.is_again) jobs.insert(stay.job);
+        has_duplicate = has_duplicate || stay.is_again;
+        words = std::to_string(effects) + " for " + plural(jobs.size(), job_noun(board_));
+        if (undos > 0)
+          words += ", " + std::to_string(undos) + " " + undone_word(board_.effects_of(stay.job)[stay.which]);
+        if (stay.total && of_.others == 0 && board_.total_rows == board_.most_effects)
+          words += "; total " + std::to_string(board_.users_of(stay.job).opening) + " → " +
+                   std::to_string(*stay.total);
+        classes = has_duplicate ? "count bad" : "count";
       }
       add(clock_.length());
     }
@@ -394,22 +425,35 @@ class PictureWriter {
     std::vector<State> states{{0, who + " not " + done + " yet", "", "0×"}};
     std::size_t times = 0;
     std::string at;
+    int standing = 0;
     for (const Stay& stay : of_.stays) {
-      if (stay.job != of_.followed || stay.stand != Stand::done || stay.is_pencil ||
-          stay.which != of_.main_effect)
+      if (stay.job != of_.followed) continue;
+      if (stay.stand == Stand::declined && standing == 0)
+        states.push_back({u(stay.from), who + " declined", "at " + moment_text(stay.from.at), "0×"});
+      if (!is_committed_write(stay) || stay.which != of_.main_effect) continue;
+      standing += stay.stand == Stand::undone ? -1 : 1;
+      if (stay.stand == Stand::undone) {
+        states.push_back({u(stay.from),
+                          who + " " + undone_word(effects[stay.which]) + (stay.is_again ? " too often" : ""),
+                          "at " + moment_text(stay.from.at), std::to_string(standing) + "×", stay.is_again});
         continue;
+      }
       at += (times == 0 ? "at " : " and again at ") + moment_text(stay.from.at);
       ++times;
       if (times > 2) at = "the last time at " + moment_text(stay.from.at);
       states.push_back({u(stay.from), who + " " + done + " " + how_often(times), at,
-                        std::to_string(times) + "×", times > 1});
+                        std::to_string(standing) + "×", stay.is_again});
     }
     for (const FilmStep& step : of_.story) {
-      if (!step.is_bad || step.what == What::applied_again) continue;
+      if (!step.is_bad || step.what == What::applied_again ||
+          (step.what == What::undone_again && states.back().is_bad))
+        continue;
       const std::string missing = missing_effects();
       const bool is_lost =
           !missing.empty() && step.what != What::dead_lettered && step.what != What::told_failed;
       State state{u(step.at), is_lost ? missing : step.title, "at " + moment_text(step.at.at), "", true};
+      if (step.what == What::undone)
+        state.title = capitalized(std::string(job_noun(board_))) + " " + number + " half done";
       if (step.what == What::overwrote) state.title = "Newer version lost";
       for (const State& each : states) {
         if (each.from <= state.from) state.sum = each.sum;
@@ -426,8 +470,10 @@ class PictureWriter {
     const std::string noun = job_noun(board_) == "payment" ? "Payment " : "Job ";
     const std::string who = noun + std::to_string(job_number(of_.followed));
     if (of_.lost.empty()) return {};
-    return of_.lost.size() == board_.effects_of(of_.followed).size() ? who + " is lost"
-                                                                     : who + ": no " + listed(of_.lost);
+    const std::vector<Effect>& all = board_.effects_of(of_.followed);
+    const auto required =
+        std::count_if(all.begin(), all.end(), [](const Effect& each) { return each.is_required; });
+    return std::ssize(of_.lost) == required ? who + " is lost" : who + ": no " + listed(of_.lost);
   }
 
   void add_panel() {
@@ -480,7 +526,7 @@ Used rows_used(const std::vector<BoardFilm>& films, const std::vector<const Vari
       const RowKey key = BoardRows::key_of(board, stay);
       std::uint8_t& most = used[key];
       most = std::max<std::uint8_t>(most, 1);
-      if (stay.stand != Stand::done || stay.is_pencil) continue;
+      if (!is_committed_write(stay) || (stay.stand == Stand::undone && !stay.is_again)) continue;
       const std::uint8_t here = ++slips[{key, stay.job}];
       most = std::max(most, std::min(here, kMostSlips));
     }

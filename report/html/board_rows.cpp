@@ -1,6 +1,7 @@
 #include "report/html/board_rows.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "explain/playback/ranks.hpp"
 #include "io/text/quoted_text.hpp"
@@ -16,14 +17,27 @@ double gap_above(const Link& link, bool is_wired) {
   return link.talk == Talk::consuming ? 52 : 32;
 }
 
-// From users to what handlers ask for.
+// Whether the part is a broker that only recoveries use, or a scheduler or consumer of such a broker.
+bool only_recovers(const Board& board, PartId id) {
+  const Part& part = board.parts[index(id)];
+  if (part.role == Role::scheduler || part.role == Role::consumer)
+    id = board.links[index(part.links.front())].server;
+  return board.parts[index(id)].role == Role::broker &&
+         std::all_of(board.queues.begin(), board.queues.end(),
+                     [id](const BrokerQueue& queue) { return queue.broker != id || queue.is_for_recovery; });
+}
+
+// The order is users, brokers, handlers and what they call. The parts of a recovery come last.
 std::vector<PartId> from_top_to_bottom(const Board& board) {
   std::vector<PartId> order;
   for (std::uint16_t at = 0; at < board.parts.size(); ++at) {
     if (board.parts[at].first_replica == at) order.push_back(PartId{at});
   }
   const std::vector<std::size_t> ranks = ranks_of(board);
-  const auto place = [&](PartId id) { return std::pair(ranks[index(id)], board.parts[index(id)].role); };
+  const auto place = [&](PartId id) {
+    const Role role = board.parts[index(id)].role;
+    return std::tuple(only_recovers(board, id), ranks[index(id)], role != Role::scheduler, role);
+  };
   std::stable_sort(order.begin(), order.end(),
                    [&](PartId one, PartId other) { return place(one) < place(other); });
   return order;
@@ -67,6 +81,11 @@ RowKey BoardRows::key_of(const Board& board, const Stay& stay) {
       return key(Shelf::record);
     case Stand::known:
       return key(part.role == Role::called ? Shelf::effect : Shelf::record);
+    case Stand::declined:
+      return key(Shelf::declined);
+    case Stand::selected:
+      return key(Shelf::selected);
+    case Stand::undone:
     case Stand::done:
       return key(Shelf::effect, stay.which);
     case Stand::told_failed:
@@ -86,7 +105,8 @@ BoardRows::BoardRows(const Board& board, const std::map<RowKey, std::uint8_t>& u
     if (notifier != board.parts.end()) {
       band.protocol = "↓ an event for each charge at " + name_as_words(notifier->drafted);
       band.gap = 32;
-    } else if (!bands_.empty() && !part.links.empty()) {
+    } else if (!bands_.empty() && !part.links.empty() && part.role != Role::scheduler &&
+               (part.role != Role::publisher || board.schedulers.empty())) {
       // What a part is asked over, or what it takes its messages from.
       const auto above = std::find_if(board.links.begin(), board.links.end(), [&](const Link& link) {
         return link.to == id || PartId{board.parts[index(link.to)].first_replica} == id;

@@ -17,7 +17,7 @@ namespace ackboard {
 std::string protocol_words(const Link& link);
 
 // What a row of a part shows.
-enum class Shelf : std::uint8_t { told_failed, queue, set_aside, work, record, effect };
+enum class Shelf : std::uint8_t { told_failed, queue, set_aside, work, record, effect, declined, selected };
 
 struct RowKey {
   std::string part;  // as the draft names it

@@ -47,12 +47,15 @@ struct Harm {
   std::string_view measure;
   std::string_view one, many, none;  // `@`: payment or job
 };
-constexpr std::array<Harm, 7> kHarms{{
+constexpr std::array<Harm, 9> kHarms{{
     {"jobs_charged_twice", "1 card was charged twice", "% cards were charged twice",
      "no card was charged twice"},
     {"duplicates", "1 @ was done twice", "work was repeated % times", "nothing was done twice"},
     {"half_done", "1 @ was left half done", "% @s were left half done", "no @ was left half done"},
     {"lost_writes", "1 @ was lost", "% @s were lost", "nothing was lost"},
+    {"wrong_totals", "1 total ended up wrong", "% totals ended up wrong", "every total is right"},
+    {"below_minimum", "1 total fell below its minimum", "% totals fell below their minimum",
+     "no total fell below its minimum"},
     {"stale", "1 entity ended with an old value", "% entities ended with an old value",
      "every entity ended with its newest value"},
     {"told_wrong", "1 @ was reported as failed, although it was done",
@@ -148,7 +151,7 @@ std::optional<std::string> miss_words(const VariantResult& result, const Board& 
     const std::string noun(job_noun(board)), value = measure_text(goal.goal, goal.value);
     const std::string wanted = " (goal: " + goal_phrase(goal.goal) + ")";
     if (measure.name == "settled") return "the run never finished";
-    if (measure.name == "applied")
+    if (&measure == find_measure_kind("applied"))
       return "only " + value + " of " + number_words(board.jobs) + " " + noun + "s " +
              (value == "1" ? "was" : "were") + " done";
     if (measure.name == "completion_time" && goal.value) return "all was done only after " + value + wanted;
@@ -176,8 +179,17 @@ std::optional<std::string> better_words(const VariantResult& result, const Varia
 
 std::string outcome_words(const VariantResult& result, const Board& board) {
   const std::string_view noun = job_noun(board);
-  if (const Harm* harm = harm_of(result)) return harm_words(*harm, result, noun);
+  const Harm* harm = harm_of(result);
+  if (harm != nullptr && harm->measure == "duplicates" && board.has_undos)
+    return "an effect or its undo ran too often";
+  if (harm != nullptr) return harm_words(*harm, result, noun);
   if (const auto miss = miss_words(result, board)) return *miss;
+  std::vector<std::string> ends;
+  for (const std::string end : {"applied", "undone", "declined"}) {
+    if (const std::int64_t count = value_of(result.report, end).value_or(0); count > 0)
+      ends.push_back(filled(count == 1 ? "1 @ was " : "% @s were ", count, noun) + end);
+  }
+  if (!ends.empty() && !ends.back().ends_with("applied")) return listed(ends);
   return filled(noun == "payment" ? "every card was charged once" : "every @ was done once", 0, noun);
 }
 

@@ -258,7 +258,7 @@ std::string outcome_html(const BoardFilm& film, const VariantResult& result, con
             "</span></div> <b>" + html_text(end.words) + "</b></li>";
   }
   html += "</ol><p class=\"tally\">";
-  const bool charges = job_noun(board) == "payment";
+  const bool charges = job_noun(board) == "payment" && !board.has_undos;
   const auto add = [&](const char* measure, const std::string& words) {
     const std::int64_t value = value_of(result.report, measure).value_or(0);
     html += "<span data-measure=\"" + std::string(measure) + "\"><b>" + rounded_text(Quantity::count, value) +
@@ -266,6 +266,9 @@ std::string outcome_html(const BoardFilm& film, const VariantResult& result, con
   };
   add("deliveries", "deliveries");
   add("applied", std::string(job_noun(board)) + "s applied");
+  if (board.has_undos) add("undone", "undone");
+  if (board.has_minimum) add("declined", "declined");
+  if (board.total_rows > 0) add("wrong_totals", "wrong totals");
   add(charges ? "jobs_charged_twice" : "duplicates", charges ? "charged twice" : "duplicates");
   return html + "</p><p class=\"why note\">" + html_text(film.delivery_count) + "</p></div>";
 }
@@ -341,12 +344,14 @@ std::string consumer_note(const Board& board) {
 }
 
 // Says what completion time measures, if the table has it. Readers expect it to cover a late duplicate.
-std::string completion_note(const Comparison& table, const std::string& noun) {
+std::string completion_note(const Comparison& table, const Board& board) {
   const bool is_shown = std::any_of(table.rows.begin(), table.rows.end(),
                                     [](const ComparisonRow& row) { return row.label == "Completion time"; });
   if (!is_shown) return {};
-  return "Completion time runs from the start until every " + noun +
-         " has been applied once or dead-lettered. A duplicate after that does not extend it, so the story "
+  return "Completion time runs from the start until every " + std::string(job_noun(board)) +
+         " has been applied once" + (board.has_undos ? ", undone" : "") +
+         (board.has_minimum ? ", declined" : "") +
+         " or dead-lettered. A duplicate after that does not extend it, so the story "
          "above can end later.";
 }
 
@@ -380,7 +385,7 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"style", std::string(page_file("style"))},
               {"script", std::string(page_file("script"))},
               {"table", table_html(table)},
-              {"completion", completion_note(table, std::string(job_noun(board)))},
+              {"completion", completion_note(table, board)},
               {"search", options.search},
               {"numbers", numbers_html(board)},
               {"noun", std::string(job_noun(board))},
