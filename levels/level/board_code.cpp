@@ -77,6 +77,11 @@ Json json_of(const HandlerStep& step) {
   if (step.timeout) stated["timeout"] = step.timeout->count();
   if (step.requests) stated["requests"] = *step.requests;
   if (step.sets) stated["does"] = "set";
+  if (step.adds_to_read) stated["does"] = "add_to_read";
+  if (step.locks) stated["lock"] = true;
+  if (!step.undoes.empty()) stated["undoes"] = step.undoes;
+  if (!step.if_true.empty()) stated["if"] = step.if_true;
+  if (!step.unless.empty()) stated["unless"] = step.unless;
   if (step.is_shared) stated["subscriber"] = false;
   add("key", step.key, key_names());
   add("on_409", step.on_409, after_answer_names());

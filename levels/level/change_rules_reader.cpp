@@ -25,7 +25,6 @@ constexpr std::string_view kOneOf = "one_of", kSteps = "steps", kLeastMember = "
 std::vector<std::string_view> members_for(ParamType type) {
   switch (type) {
     case ParamType::handler:
-    case ParamType::steps:
       return {kSteps, kOneOf};
     case ParamType::count:
     case ParamType::duration:
@@ -35,6 +34,7 @@ std::vector<std::string_view> members_for(ParamType type) {
       return {kOneOf, kLeastMember, kMostMember};
     case ParamType::boolean:
     case ParamType::choice:
+    case ParamType::steps:
       return {kOneOf};
     case ParamType::integer:
     case ParamType::durations:
@@ -203,6 +203,8 @@ void read_choices(const Node& document, const Spot& spot, ChangeRule& rule, std:
   }
   rule.one_of = one_of ? read_one_of(*one_of, *rule.spec, advice) : every_value(*rule.spec);
   if (steps && is_handler) rule.steps = read_steps(*steps);
+  if (rule.spec->type == ParamType::steps && !one_of)
+    spot.complain("Expected \"one_of\", with a list of steps for each choice.");
   if (is_handler && steps.has_value() == one_of.has_value())
     spot.complain("Expected \"steps\", of which a handler is built, or \"one_of\", a list of handlers.");
 }

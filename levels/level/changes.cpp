@@ -15,9 +15,9 @@ namespace ackboard {
 namespace {
 
 // As a file would have it: by the name of a preset where there is one.
-Value presentable(Value value) {
+Value presentable(const ParamSpec& spec, Value value) {
   auto* handler = std::get_if<Handler>(&value);
-  if (handler == nullptr) return value;
+  if (handler == nullptr || spec.type != ParamType::handler) return value;
   for (const HandlerPreset& preset : handler_presets()) {
     const std::optional<Handler> named = handler_preset(preset.name);
     if (named && named->steps == handler->steps) return *named;
@@ -26,7 +26,7 @@ Value presentable(Value value) {
 }
 
 std::string shown(const ParamSpec& spec, const Value& value) {
-  const std::string text = setting_text(spec, presentable(value));
+  const std::string text = setting_text(spec, presentable(spec, value));
   return text.empty() ? say("nothing") : text;
 }
 
@@ -122,7 +122,7 @@ Node document_with(const Level& level, const Changes& changes) {
       remove_path(document, rule);
     } else {
       // The path leads to a parameter of a part that is there, so nothing can be wrong with it.
-      (void)set_path(document, rule.path, value_node(*rule.spec, presentable(change.value)));
+      (void)set_path(document, rule.path, value_node(*rule.spec, presentable(*rule.spec, change.value)));
     }
   }
   return document;

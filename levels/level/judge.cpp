@@ -200,10 +200,17 @@ std::size_t Stars::count() const {
   return static_cast<std::size_t>(std::count(won.begin(), won.end(), true));
 }
 
+std::size_t handler_steps(const Part& part) {
+  const std::span<const BoardStep> steps = part.handler();
+  return static_cast<std::size_t>(std::count_if(
+      steps.begin(), steps.end(), [](const BoardStep& step) { return step.role != StepRole::tests; }));
+}
+
 std::size_t handler_steps(const Board& board) {
   std::size_t steps = 0;
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
-    if (board.parts[at].first_replica == at) steps += board.parts[at].steps.size();  // replicas share theirs
+    if (board.parts[at].first_replica == at)
+      steps += handler_steps(board.parts[at]);  // replicas share theirs
   }
   return steps;
 }

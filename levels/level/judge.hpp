@@ -74,5 +74,7 @@ bool is_at_par(const Level& level, const Board& board, const RunReport& report);
 // A goal of par, judged by a run.
 GoalResult judged(const Goal& goal, const RunReport& report);
 std::size_t handler_steps(const Board& board);
+// Conditions and the steps of `on_giving_up` do not count.
+std::size_t handler_steps(const Part& part);
 
 }  // namespace ackboard

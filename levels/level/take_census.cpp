@@ -62,7 +62,8 @@ bool changes_nothing(const HandlerStep& before, const HandlerStep& step) {
 bool has_effect_of(const Handler& handler, const HandlerStep& step) {
   return has_effect(step.kind->role) &&
          std::any_of(handler.steps.begin(), handler.steps.end(), [&](const HandlerStep& each) {
-           return each.kind == step.kind && each.name == step.name && each.to == step.to;
+           return each.kind == step.kind && each.name == step.name && each.to == step.to &&
+                  each.undoes == step.undoes;
          });
 }
 

@@ -46,7 +46,7 @@ std::string words_of(const ParamSpec& spec, const Value& value) {
   std::string text;
   const Node steps = value_node(spec, Handler{{}, handler->steps});
   for (const Node& step : steps.items) text += (text.empty() ? "" : ", ") + step_words(step);
-  return text;
+  return text.empty() ? "no steps" : text;
 }
 
 std::string goals_words(const std::vector<Goal>& goals) {
