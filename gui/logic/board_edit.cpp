@@ -64,8 +64,10 @@ struct Renaming {
     for (Member& part : members_at(section, "board")) {
       in_name(part.name, false);
       for (const PartKind* kind : part_kinds()) in_object(part.value, kind->params());
-      for (Node& step : items_at(part.value, "handler")) {
-        if (Node* to = step.find("to")) in_name(to->text, false);
+      for (const std::string_view list : {kHandlerList, kGivingUpList}) {
+        for (Node& step : items_at(part.value, list)) {
+          if (Node* to = step.find("to")) in_name(to->text, false);
+        }
       }
     }
   }
@@ -206,6 +208,15 @@ Node with_part_value(Node scenario, const std::string& part, std::string_view pa
   return scenario;
 }
 
+Node with_part_steps(Node scenario, const std::string& part, std::string_view list, Node steps) {
+  if (list == kGivingUpList) {
+    Node written = empty_node(Node::Kind::array);
+    written.items = handler_steps(steps);
+    steps = written.items.empty() ? Node{} : std::move(written);
+  }
+  return with_part_value(std::move(scenario), part, list, std::move(steps));
+}
+
 Node with_link(Node scenario, const std::string& from, const std::string& to) {
   Node link = empty_node(Node::Kind::object);
   set_member(link, "from", string_node(from));
@@ -217,6 +228,12 @@ Node with_link(Node scenario, const std::string& from, const std::string& to) {
   const bool publishes = kind_of_part(scenario, to)->role == Role::broker;
   if (kind_of_part(scenario, from)->role != Role::consumer || (!calls && !publishes)) return scenario;
   Node handler = handler_using(scenario, from, to, calls);
+  // A compensating call keeps its destination when the worker gets a second one.
+  const std::vector<std::string> others = called_by(scenario, from, to);
+  for (Node& step : items_at(object_at(object_at(scenario, "board"), from), kGivingUpList)) {
+    if (calls && others.size() == 1 && text_at(step, "step") == "call" && step.find("to") == nullptr)
+      set_member(step, "to", string_node(others.front()));
+  }
   return with_part_value(std::move(scenario), from, "handler", std::move(handler));
 }
 
@@ -231,18 +248,20 @@ Node without_link(Node scenario, std::size_t link) {
     });
   }
   const bool was_last_call = is_called(scenario, to) && called_by(scenario, from, to).empty();
-  Node handler = handler_in(scenario, from);
-  const std::vector<Node> steps = handler_steps(handler);
-  bool changes = false;
-  for (std::size_t at = steps.size(); at-- > 0;) {
-    const bool calls = is_step_of(steps[at], StepRole::calls);
-    if (text_at(steps[at], "to") != to && !(calls && was_last_call)) continue;
-    const bool needs_link = calls || is_step_of(steps[at], StepRole::publishes);
-    handler = needs_link ? without_step(handler, at) : with_step_member(handler, at, "to", "");
-    changes = true;
+  for (const std::string_view list : {kHandlerList, kGivingUpList}) {
+    Node handler = steps_in(scenario, from, list);
+    const std::vector<Node> steps = handler_steps(handler);
+    bool changes = false;
+    for (std::size_t at = steps.size(); at-- > 0;) {
+      const bool calls = is_step_of(steps[at], StepRole::calls);
+      if (text_at(steps[at], "to") != to && !(calls && was_last_call)) continue;
+      const bool needs_link = calls || is_step_of(steps[at], StepRole::publishes);
+      handler = needs_link ? without_step(handler, at) : with_step_member(handler, at, "to", "");
+      changes = true;
+    }
+    if (changes) scenario = with_part_steps(std::move(scenario), from, list, std::move(handler));
   }
-  if (!changes) return scenario;
-  return with_part_value(std::move(scenario), from, "handler", std::move(handler));
+  return scenario;
 }
 
 Node with_link_value(Node scenario, std::size_t link, std::string_view parameter, Node value) {

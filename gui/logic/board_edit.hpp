@@ -24,6 +24,8 @@ Node with_part(Node scenario, const PartKind& kind, const std::string& name);
 Node without_part(Node scenario, const std::string& name);
 // A null value restores the default. A link that had a broker's usual protocol follows its new product.
 Node with_part_value(Node scenario, const std::string& part, std::string_view parameter, Node value);
+// Sets `handler` or `on_giving_up`. The latter is always written as a list, and is removed when it is empty.
+Node with_part_steps(Node scenario, const std::string& part, std::string_view list, Node steps);
 
 // The link gets the usual protocol. A worker also gets the step that uses the link: a call or a publish.
 Node with_link(Node scenario, const std::string& from, const std::string& to);

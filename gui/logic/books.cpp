@@ -86,6 +86,17 @@ class Bookkeeper {
           job.is_booked = true;
         }
         return true;
+      case What::undone:
+      case What::undone_again:
+        ++books.undos;
+        if (entry.what == What::undone_again) ++books.duplicates;
+        if (entry.what == What::undone && job.charged_by == entry.part)
+          job.is_booked = true;  // a refunded charge needs no row
+        return true;
+      case What::selected:
+        ++books.selected;
+        return true;
+      case What::update_lost:
       case What::overwrote:
         ++books.overwritten;
         return true;
@@ -142,7 +153,8 @@ class Bookkeeper {
 }  // namespace
 
 Books::Books(const Playback& playback) : changes_(playback.board().parts.size()) {
-  if (playback.requests().empty()) return;  // all is written down in one place
+  if (playback.requests().empty() && playback.board().schedulers.empty())
+    return;  // all is written down in one place
   Bookkeeper keeper(playback.board(), unbooked_);
   std::size_t entries = 0;
   for (const Entry& entry : playback.trace()) {

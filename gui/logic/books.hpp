@@ -16,7 +16,9 @@ struct PartBooks {
   std::uint32_t records = 0;      // keys that are remembered
   std::uint32_t undone = 0;       // transactions that had written something and were rolled back
   std::uint32_t claims = 0;       // jobs that are claimed and not completed
-  std::uint32_t overwritten = 0;  // writes that replaced a newer version
+  std::uint32_t overwritten = 0;  // writes that replaced a newer version or total
+  std::uint32_t undos = 0;        // compensations, with the duplicates
+  std::uint32_t selected = 0;     // jobs that a scheduler has published again
 };
 
 // A job that a provider has charged, and no row or record of ours says so.

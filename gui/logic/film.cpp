@@ -47,6 +47,12 @@ Look look_of(What what) {
     case What::ignored:
     case What::member_gone:
       return {500ms, true};
+    case What::condition_met:
+      return {};
+    case What::update_lost:
+    case What::undone:
+    case What::undone_again:
+    case What::selected:
     case What::applied_again:
       return {1800ms, true};
     // The stage has no picture for these.
@@ -64,7 +70,9 @@ Look look_of(What what) {
 bool is_shown_as_done(What what) {
   return what == What::crashed || what == What::put_in_outbox || what == What::waiting_for_key ||
          what == What::dead_lettered || what == What::lease_ended || what == What::overwrote ||
-         what == What::kept_newer;
+         what == What::kept_newer || what == What::update_lost || what == What::waiting_for_row ||
+         what == What::selected || what == What::giving_up || what == What::undone ||
+         what == What::undone_again || what == What::declined;
 }
 
 // What crosses the way between queue and worker comes to its end here.

@@ -47,7 +47,8 @@ bool needs_its_name(const Node& step, std::string_view member) {
   const StepKind* kind = find_step_kind(step_name(step));
   const bool is_custom = kind != nullptr && kind->role == StepRole::custom;
   return (is_custom && member != "to") || member == "only_if" || member == "requires" ||
-         member == "if_missing";
+         member == "if_missing" || member == "if" || member == "unless" || member == "undoes" ||
+         member == "lock";
 }
 
 bool says_the_same(const Node& one, const Node& other) {

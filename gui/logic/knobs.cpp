@@ -57,6 +57,8 @@ const KnobWords* knob_words(std::string_view parameter) {
       {"unique_record", later("unique constraint"), later("no ID can be inserted twice")},
       {"timeout", later("function timeout"), later("a batch is killed after")},
       {"redrive_every", later("redrive interval"), later("resend failed deliveries every")},
+      {"older_than", later("grace period"), later("the sweeper waits this long")},
+      {"on_giving_up", later("compensation"), later("the step that runs after an error")},
       {"outlives_crash", later("persistence"), later("what survives a restart")},
   };
   for (const KnobWords& words : kWords) {
@@ -73,6 +75,8 @@ std::string Knob::name() const {
 }
 
 std::string Knob::value() const {
+  // A list of steps does not fit here. The worker shows the chosen one.
+  if (rule->spec->type == ParamType::steps) return say("{1} of {2}", {now + 1, values.size()});
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
   return with_words(setting_text(*rule->spec, values[now]));
 }

@@ -35,7 +35,7 @@ std::vector<Mark> marks_of(const Playback& playback, const std::vector<Story>& s
   for (const Entry& entry : playback.trace()) {
     ++id;
     if (is_fault(playback, entry)) marks.push_back({MarkKind::fault, entry.at, EntryId{id}, entry.job});
-    if (entry.what == What::overwrote)
+    if (entry.what == What::overwrote || entry.what == What::update_lost)
       marks.push_back({MarkKind::overwrite, entry.at, EntryId{id}, entry.job});
   }
   for (const Story& story : stories) marks.push_back({kind_of(story), story.at, story.entry, story.job});

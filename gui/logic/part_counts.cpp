@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/queues/queue_kind.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 namespace {
@@ -55,7 +56,9 @@ PartCounts count_effects(const Board& board, const State& state) {
   for (std::size_t job = 0; job < board.jobs; ++job) {
     bool again = false;
     for (std::size_t effect = 0; effect < board.most_effects; ++effect) {
-      again = again || state.effects[job * board.most_effects + effect].effects > 1;
+      const std::size_t place = job * board.most_effects + effect;
+      const UndoRow undo = board.has_undos ? state.undos[place] : UndoRow{};
+      again = again || state.effects[place].effects > 1 + undo.redone || undo.surplus > 0;
     }
     if (state.jobs[job].missing == 0) ++counts.applied;
     if (again) ++counts.charged_twice;
@@ -73,6 +76,14 @@ std::vector<PartCounts> part_counts(BoardRun& run, std::size_t position) {
   count_messages(state, counts);
   count_deliveries(board, state, counts);
   count_outbox(board, state, counts);
+  for (std::size_t at = 0; board.total_rows == board.most_effects && at < board.effects_of(JobId{0}).size();
+       ++at) {
+    const Effect& effect = board.effects_of(JobId{0})[at];
+    if (effect.has_total)
+      counts[index(effect.holder)].totals.emplace_back(
+          effect.name,
+          total_value(board.users_of(JobId{0}), state.totals[total_place(board, JobId{0}, at)].amounts));
+  }
   const PartCounts effects = count_effects(board, state);
   const auto consumers = std::count_if(board.parts.begin(), board.parts.end(),
                                        [](const Part& part) { return part.role == Role::consumer; });

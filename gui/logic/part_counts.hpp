@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/logic/board_run.hpp"
@@ -16,10 +18,11 @@ struct PartCounts {
   std::uint32_t ready = 0, unsettled = 0, dead_lettered = 0, dropped = 0;  // of a broker: messages
   std::uint32_t to_retry = 0;  // events that a webhook sender will send again; not in `unsettled`
   std::uint32_t handled = 0;   // of a consumer: deliveries
-  std::uint32_t applied = 0, charged_twice = 0;  // of the only consumer: jobs
-  bool is_one_of_several = false;                // consumers
-  PartBooks books{};                             // of who is asked
-  std::uint32_t unbooked = 0;                    // of who is called: jobs
+  std::uint32_t applied = 0, charged_twice = 0;              // of the only consumer: jobs
+  bool is_one_of_several = false;                            // consumers
+  PartBooks books{};                                         // of who is asked
+  std::uint32_t unbooked = 0;                                // of who is called: jobs
+  std::vector<std::pair<std::string, std::int64_t>> totals;  // by effect, if there is only one entity
 };
 
 // One for each part. Which jobs have their effects is counted at a consumer only where there is one.

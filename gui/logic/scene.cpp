@@ -4,17 +4,34 @@
 #include <utility>
 
 #include "sim/parts/broker.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 
 std::size_t Customer::times(std::uint8_t effect) const {
-  return static_cast<std::size_t>(std::count_if(taken.begin(), taken.end(), [effect](const Taken& each) {
-    return each.effect == effect && each.ink == Writing::ink;
-  }));
+  std::size_t count = 0;
+  for (const Taken& each : taken) {
+    if (each.effect != effect || each.ink != Writing::ink) continue;
+    if (!each.undoes) ++count;
+    if (each.undoes && !each.again) --count;
+  }
+  return count;
 }
 
-Scene::Scene(const Board& board) : customers(board.jobs), board_(&board) {
-  if (board.has_entities) versions.assign(board.users_of(JobId{0}).entities, kNoJob);
+Scene::Scene(const Board& board) : customers(board.jobs), board_(&board), totals_(board) {
+  if (board.has_versions) versions.assign(board.users_of(JobId{0}).entities, kNoJob);
+  for (std::uint32_t job = 0; job < board.jobs; ++job)
+    customers[job].standing = Standing(board.effects_of(JobId{job}));
+  auto rows = std::make_shared<std::vector<std::vector<BoardStep>>>();
+  for (const Part& part : board.parts)
+    std::erase_if(rows->emplace_back(part.steps),
+                  [](const BoardStep& step) { return step.role == StepRole::tests; });
+  rows_ = std::move(rows);
+}
+
+std::optional<std::int64_t> Scene::balance() const {
+  if (!has_total(*board_, JobId{0}, money_of(*board_))) return std::nullopt;
+  return totals_.value(JobId{0}, money_of(*board_));
 }
 
 const Held* Scene::attempt(AttemptKey key) const {
@@ -33,18 +50,16 @@ const Held* Scene::latest(PartId replica) const {
 bool Scene::has_ahead(const Held& attempt, bool charge) const {
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
   return std::any_of(steps.begin() + (attempt.done + 1), steps.end(), [&](const BoardStep& step) {
-    return has_effect(step.role) && (step.effect == money_of(*board_)) == charge;
+    return has_effect(step.role) && !step.undoes && (step.effect == money_of(*board_)) == charge;
   });
 }
 
-const std::vector<BoardStep>& Scene::steps_of(PartId worker) const {
-  return board_->parts[index(worker)].steps;
-}
+const std::vector<BoardStep>& Scene::steps_of(PartId worker) const { return (*rows_)[index(worker)]; }
 
 int Scene::standing(const Held& attempt) const {
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
   const auto next = static_cast<std::size_t>(attempt.done + 1);
-  if (next >= steps.size() || attempt.is_known || attempt.failed) return attempt.done;
+  if (next >= attempt.end || attempt.is_known || attempt.failed) return attempt.done;
   const bool is_long =
       has_effect(steps[next].role) || steps[next].role == StepRole::publishes || attempt.waits;
   return is_long || attempt.done < 0 ? attempt.done + 1 : attempt.done;
@@ -72,6 +87,7 @@ void Scene::find_known(Held& attempt) {
 }
 
 void Scene::take(const Entry& entry) {
+  ++entries_;
   switch (entry.what) {
     case What::crashed:
       forget_erased();
@@ -96,11 +112,31 @@ void Scene::take(const Entry& entry) {
       break;
   }
   if (entry.job == kNoJob) return;
+  totals_.read(entry);
+  customers[index(entry.job)].standing.read(EntryId{entries_}, entry);
+  if (entry.what == What::selected) selected.push_back(entry.job);
+  if (entry.what == What::update_lost) customers[index(entry.job)].overwrote = true;
+  if (entry.what == What::undone || entry.what == What::undone_again) return take_undo(entry);
   take_of_queue(entry);
   take_of_attempt(entry);
   take_effect(entry);
   take_version(entry);
   if (entry.what > What::end_of_built_in) take_claim(entry);
+}
+
+void Scene::take_undo(const Entry& entry) {
+  const AttemptKey key{entry.message, entry.delivery};
+  std::vector<Taken>& taken = customers[index(entry.job)].taken;
+  const auto pending = std::erase_if(taken, [&](const Taken& each) {
+    return each.by == key && each.effect == entry.detail && each.ink == Writing::pencil;
+  });
+  taken.push_back({entry.detail, Writing::ink, entry.what == What::undone_again, key, true});
+  Held* attempt = held_by(entry);
+  if (attempt == nullptr || pending > 0) return;
+  advance(*attempt,
+          board_->parts[index(entry.part)].role == Role::called ? StepRole::calls : StepRole::applies,
+          entry.detail);
+  attempt->asks = false;
 }
 
 void Scene::take_claim(const Entry& entry) {
@@ -187,7 +223,7 @@ std::size_t Scene::free_seat(PartId replica) const {
 // The next step of that role is done; steps that were skipped lie behind it.
 void Scene::advance(Held& attempt, StepRole role, std::uint8_t effect) {
   const std::vector<BoardStep>& steps = steps_of(attempt.part);
-  for (auto at = static_cast<std::size_t>(attempt.done + 1); at < steps.size(); ++at) {
+  for (auto at = static_cast<std::size_t>(attempt.done + 1); at < attempt.end; ++at) {
     const bool is_it = steps[at].role == role && (effect == 0xFF || steps[at].effect == effect);
     if (!is_it) continue;
     attempt.done = static_cast<int>(at);
@@ -201,7 +237,21 @@ void Scene::take_of_attempt(const Entry& entry) {
   Held* attempt = held_by(entry);
   if (attempt == nullptr) return;
   if (finds_key(entry.what)) return attempt->waits = false, find_known(*attempt);
+  const Part& worker = board_->parts[index(attempt->part)];
   switch (entry.what) {
+    case What::condition_met:
+      return;
+    case What::step_skipped:
+      attempt->done = row_of_step(worker, guarded_place(entry.detail));
+      return;
+    case What::giving_up:
+      attempt->done = static_cast<int>(std::exchange(attempt->end, steps_of(attempt->part).size())) - 1;
+      attempt->failed = false;
+      return;
+    case What::total_read:
+      attempt->waits = false;
+      attempt->read = totals_.value(entry.job, entry.detail);
+      return advance(*attempt, StepRole::reads);
     case What::lease_ended:
       attempt->is_late = true;
       return;
@@ -213,6 +263,7 @@ void Scene::take_of_attempt(const Entry& entry) {
       // The latest stands last.
       attempt->seat = free_seat(attempt->part);
       attempt->runs = true;
+      attempt->end = static_cast<std::size_t>(row_of_step(worker, worker.handler_steps));
       std::rotate(held.begin() + (attempt - held.data()), held.begin() + (attempt - held.data()) + 1,
                   held.end());
       return;
@@ -223,6 +274,7 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::key_not_found:
       return advance(*attempt, StepRole::looks_up);
     case What::waiting_for_key:
+    case What::waiting_for_row:
       attempt->waits = true;
       return;
     case What::key_recorded:
@@ -268,7 +320,7 @@ void Scene::take_of_attempt(const Entry& entry) {
     case What::rewritten:
       return;  // take_effect advances the attempt
     default:
-      const bool has_next = attempt->done + 1 < static_cast<int>(steps_of(attempt->part).size());
+      const bool has_next = attempt->done + 1 < static_cast<int>(attempt->end);
       if (event_kind(entry.what).ends_step && has_next) ++attempt->done;
       return;
   }
@@ -285,7 +337,7 @@ void Scene::take_effect(const Entry& entry) {
     const bool is_call = board_->parts[index(entry.part)].role == Role::called;
     if (attempt->opened >= 0 || is_call || entry.what != What::effect_done)
       advance(*attempt, is_call ? StepRole::calls : StepRole::applies, entry.detail);
-    attempt->asks = false;
+    attempt->asks = attempt->waits = false;
   }
   std::vector<Taken>& taken = customers[index(entry.job)].taken;
   const auto noted = std::find_if(taken.begin(), taken.end(), [&](const Taken& each) {
@@ -318,6 +370,12 @@ void Scene::forget_erased() {
   std::erase_if(notes, [](const Note& note) { return note.ink == Writing::erased; });
   for (Customer& customer : customers)
     std::erase_if(customer.taken, [](const Taken& each) { return each.ink == Writing::erased; });
+}
+
+int row_of_step(const Part& worker, std::size_t place) {
+  const auto before = std::span(worker.steps).first(place);
+  return static_cast<int>(std::count_if(before.begin(), before.end(),
+                                        [](const BoardStep& step) { return step.role != StepRole::tests; }));
 }
 
 std::uint8_t money_of(const Board& board) {

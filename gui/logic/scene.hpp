@@ -6,10 +6,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
+#include "explain/story/totals.hpp"
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 
@@ -30,6 +32,7 @@ struct Taken {
   Writing ink = Writing::ink;
   bool again = false;  // beyond the first
   AttemptKey by{};
+  bool undoes = false;  // a refund
 };
 
 struct Customer {
@@ -37,8 +40,9 @@ struct Customer {
   bool told_failed = false;  // although it may have been charged
   bool is_lost = false;      // nothing holds the payment any more, and it was not charged
   bool set_aside = false;
-  bool overwrote = false;   // its write replaced a newer version
+  bool overwrote = false;   // its write replaced a newer version or total
   bool kept_newer = false;  // its conditional write was skipped
+  Standing standing;
 
   // How often that effect stands there in ink.
   [[nodiscard]] std::size_t times(std::uint8_t effect) const;
@@ -67,7 +71,9 @@ struct Held {
   bool is_known = false;  // the number was there: it skips to the end
   bool asks = false;      // somebody else's system, and has no answer
   bool failed = false;
-  bool is_late = false;  // its lease has ended, so another worker may get the message
+  bool is_late = false;                // its lease has ended, so another worker may get the message
+  std::size_t end = 0;                 // one past the last step that it can reach; giving up extends this
+  std::optional<std::int64_t> read{};  // the total that it has read
 };
 
 struct Note {
@@ -102,6 +108,10 @@ class Scene {
   std::vector<JobId> outbox;    // committed rows that no relay has published
   std::vector<JobId> relayed;   // published by a relay, and not yet stored
   std::vector<JobId> versions;  // for each entity, the job whose value it has; kNoJob: none yet
+  std::vector<JobId> selected;  // by scans, in the order of time
+
+  // The balance of the first entity, if the money has a total.
+  [[nodiscard]] std::optional<std::int64_t> balance() const;
 
   [[nodiscard]] const Held* attempt(AttemptKey key) const;
   // The attempt that started last at this replica; by default, at any replica of the worker on the stage.
@@ -110,6 +120,7 @@ class Scene {
   [[nodiscard]] bool has_ahead(const Held& held, bool charge) const;
   // The step at which an attempt stands: the one that takes its time now, else the last that was done.
   [[nodiscard]] int standing(const Held& held) const;
+  // The steps that have a row on the stage: the handler and the compensation, without their conditions.
   [[nodiscard]] const std::vector<BoardStep>& steps_of(PartId worker) const;
 
  private:
@@ -117,6 +128,7 @@ class Scene {
   void take_of_attempt(const Entry& entry);
   void take_effect(const Entry& entry);
   void take_claim(const Entry& entry);
+  void take_undo(const Entry& entry);
   void take_version(const Entry& entry);
   void erase(AttemptKey key);
   void advance(Held& held, StepRole role, std::uint8_t effect = 0xFF);
@@ -127,9 +139,14 @@ class Scene {
   Held* held_by(const Entry& entry);
 
   const Board* board_;
+  std::shared_ptr<const std::vector<std::vector<BoardStep>>> rows_;  // by part; views copy scenes often
+  TotalReplay totals_;
+  std::uint32_t entries_ = 0;
   JobId replaced_ = kNoJob;  // the version that the latest write would replace
 };
 
+// The row on the stage for a place in Part::steps. A condition has the row of the step that it guards.
+int row_of_step(const Part& worker, std::size_t place);
 // Which of the jobs' effects is the money: the charge, or the first.
 std::uint8_t money_of(const Board& board);
 // The place of the first step of that role; -1: none.

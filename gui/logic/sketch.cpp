@@ -14,6 +14,8 @@
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/parts/scheduler.hpp"
 
 namespace ackboard {
 namespace {
@@ -22,6 +24,8 @@ std::string summary_of(const Node& scenario, const PartDraft& part) {
   const Node& written = node_at(node_at(scenario, "board"), part.name);
   if (part.kind->role == Role::publisher && written.find("jobs") != nullptr)
     return say_count(static_cast<std::uint64_t>(node_at(written, "jobs").integer), "{1} job", "{1} jobs");
+  if (part.kind->role == Role::scheduler)
+    return say("every {1}", {exact_text(std::any_cast<const SchedulerParams&>(part.params).every)});
   if (part.kind->role != Role::consumer || is_called(scenario, part.name))
     return with_words(text_at(written, "product"));
   std::string steps;
@@ -34,6 +38,7 @@ std::string summary_of(const Node& scenario, const PartDraft& part) {
 std::size_t least_rank(const Node& scenario, const SketchPart& part) {
   switch (part.kind->role) {
     case Role::publisher:
+    case Role::scheduler:
       return 0;
     case Role::broker:
       return 1;
@@ -110,11 +115,14 @@ void add_problem(Sketch& sketch, const Node& scenario, const Problem& problem) {
 }
 
 bool has_known_steps(const Member& part) {
-  const Node* handler = part.value.find("handler");
-  if (handler == nullptr || handler_preset(handler->text)) return true;
-  return handler->kind == Node::Kind::array &&
-         std::all_of(handler->items.begin(), handler->items.end(),
-                     [](const Node& step) { return find_step_kind(step_name(step)) != nullptr; });
+  const auto is_known = [](const Node* list) {
+    return list == nullptr || (list->kind == Node::Kind::array &&
+                               std::all_of(list->items.begin(), list->items.end(), [](const Node& step) {
+                                 return find_step_kind(step_name(step)) != nullptr;
+                               }));
+  };
+  return (handler_preset(text_at(part.value, kHandlerList)) || is_known(part.value.find(kHandlerList))) &&
+         is_known(part.value.find(kGivingUpList));
 }
 
 bool can_be_drawn(const Node& scenario) {
@@ -124,9 +132,9 @@ bool can_be_drawn(const Node& scenario) {
   const std::optional<BoardDraft> draft = read_board_draft(Spot{scenario, {}, problems});
   // A handler in the making has its steps in a wrong order, or none.
   const auto is_of_order = [](const Problem& problem) {
-    constexpr std::string_view kHandler = ".handler";
-    const std::size_t at = problem.path.find(kHandler);
-    return at != std::string::npos && problem.path.find('.', at + kHandler.size() + 1) == std::string::npos;
+    const std::size_t at = std::min(problem.path.find(".handler"), problem.path.find(".on_giving_up"));
+    return at != std::string::npos &&
+           std::count(problem.path.begin() + static_cast<std::ptrdiff_t>(at), problem.path.end(), '.') <= 2;
   };
   return draft && std::all_of(problems.begin(), problems.end(), is_of_order) &&
          std::all_of(draft->links.begin(), draft->links.end(), [&](const LinkDraft& link) {

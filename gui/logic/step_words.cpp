@@ -4,6 +4,7 @@
 
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "sim/part_kind.hpp"
 
@@ -29,6 +30,9 @@ std::string key_words(const std::string& key) {
 
 StepLine effect_line(const Node& step) {
   const std::string name = member_text(step, "name"), what = with_words(name);
+  if (member_text(step, "does") == "add_to_read")
+    return line_with(later("write back"), say("save $20 less than was read"));
+  if (name == "balance") return line_with(later("atomic update"), say("take $20 from the account"));
   if (name.empty() || name == "charge")
     return line_with(later("side effect"), say("take $20 from the account"));
   if (step.find("only_if") != nullptr)
@@ -48,6 +52,13 @@ StepLine call_line(const Node& step) {
   if (!timeout.empty()) does = say("{1}; wait {2}", {does, timeout});
   return line_with(has_key ? later("idempotency key") : later("no idempotency key"), does,
                    has_key ? "call + " + key_words(key) : "");
+}
+
+StepLine undo_line(const Node& step) {
+  const std::string what = member_text(step, "undoes"), key = step_key(step);
+  const std::string title = what == "charge" ? say("refund") : say("undo");
+  return line_with(later("compensation"), what == "charge" ? say("pay $20 back") : with_words(what),
+                   key.empty() || key == "none" ? title : title + " + " + key_words(key));
 }
 
 StepLine record_line(const Node& step, const StepKind& kind) {
@@ -78,7 +89,13 @@ StepLine ack_line(const QueueKind* queue) {
 }
 
 StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue) {
+  if (step.find("undoes") != nullptr) return undo_line(step);
   switch (kind.role) {
+    case StepRole::reads:
+      return node_at(step, "lock").boolean
+                 ? line_with("FOR UPDATE", say("read the balance, and lock it until the commit"),
+                             say("read + lock"))
+                 : line_with("SELECT", say("read the balance"));
     case StepRole::opens:
       return line_with(later("transaction"), say("what follows can be rolled back"));
     case StepRole::closes:
@@ -97,6 +114,8 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
                        say("write to outbox"));
     case StepRole::saves:
       return line_with(later("stored response"), say("keep the result beside the ID"));
+    case StepRole::stores_offset:
+    case StepRole::tests:
     case StepRole::custom:
       break;
   }
@@ -125,6 +144,14 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
   if (kind != nullptr) line.role = kind->role;
   if (const std::string required = member_text(step, "requires"); !required.empty())
     line.does = say("{1}; needs {2} first", {line.does, with_words(required)});
+  const auto condition = [&step](std::string_view member) {
+    const std::string name = member_text(step, member);
+    return names_effect(name) ? say("the {1} exists", {with_words(name)})
+           : name == kEnough  ? say("there is enough")
+                              : say("redelivered");
+  };
+  if (step.find("if") != nullptr) line.does = say("if {2}: {1}", {line.does, condition("if")});
+  if (step.find("unless") != nullptr) line.does = say("unless {2}: {1}", {line.does, condition("unless")});
   return line;
 }
 
@@ -138,6 +165,21 @@ Node handler_in(const Node& document, std::string_view part) {
 std::vector<StepLine> lines_in(const Node& document, std::string_view part, const QueueKind* queue) {
   std::vector<StepLine> lines;
   for (const Node& step : handler_steps(handler_in(document, part))) lines.push_back(step_line(step, queue));
+  return lines;
+}
+
+Node steps_in(const Node& document, std::string_view part, std::string_view list) {
+  return list == kHandlerList ? handler_in(document, part)
+                              : node_at(node_at(node_at(document, "board"), part), list);
+}
+
+std::vector<StepLine> stage_lines(const Node& document, std::string_view part, const QueueKind* queue) {
+  std::vector<StepLine> lines = lines_in(document, part, queue);
+  for (const Node& step : handler_steps(steps_in(document, part, kGivingUpList))) {
+    StepLine& line = lines.emplace_back(step_line(step, queue));
+    line.compensates = true;
+    line.term = say("after an error");
+  }
   return lines;
 }
 

@@ -16,6 +16,7 @@ struct StepLine {
   std::string term;   // as engineers say it: "idempotency key"
   std::string does;   // the plain gloss: "charge; the bank ignores a key that it knows"
   StepRole role{};
+  bool compensates = false;  // it is a step of `on_giving_up`
 };
 
 // "dead letter queue" for dead_letter_queue, in the player's language.
@@ -27,5 +28,11 @@ StepLine step_line(const Node& step, const QueueKind* queue = nullptr);
 // The handler of a part as a document has it, and its steps.
 Node handler_in(const Node& document, std::string_view part);
 std::vector<StepLine> lines_in(const Node& document, std::string_view part, const QueueKind* queue = nullptr);
+
+inline constexpr std::string_view kHandlerList = "handler", kGivingUpList = "on_giving_up";
+// One of those two lists of a part.
+Node steps_in(const Node& document, std::string_view part, std::string_view list);
+// The lines of the handler, followed by those of `on_giving_up`.
+std::vector<StepLine> stage_lines(const Node& document, std::string_view part, const QueueKind* queue);
 
 }  // namespace ackboard

@@ -6,6 +6,7 @@
 
 #include "explain/film/board_film.hpp"
 #include "explain/product_terms.hpp"
+#include "explain/story/chronicle.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/values/goal_text.hpp"
@@ -15,10 +16,12 @@
 namespace ackboard {
 namespace {
 
-// How often the engine counted the job's charge by the end of the run.
+// How often the engine counted the job's charge by the end of the run, less the refunded ones.
 std::size_t charges_of(const BoardRun& run, JobId job) {
   const Board& board = run.playback.board();
-  return run.playback.last_state().effects[index(job) * board.most_effects + money_of(board)].effects;
+  const State& state = run.playback.last_state();
+  const std::size_t place = index(job) * board.most_effects + money_of(board);
+  return state.effects[place].effects - (board.has_undos ? state.undos[place].cancelled : 0);
 }
 
 bool is_dead_lettered(const BoardRun& run, JobId job) {
@@ -63,6 +66,32 @@ bool misses_by_losses(const BoardRun& run) {
   return misses(run, {"lost_writes", "applied", "effects", "half_done"});
 }
 
+EntryId first_of(const BoardRun& run, What what) {
+  return first_of(run, what, [](const Entry&) { return true; });
+}
+
+// The first refund of a job that keeps another effect.
+EntryId wrong_refund(const BoardRun& run) {
+  if (!run.playback.board().has_undos) return kNoEntry;
+  const Chronicle chronicle(run.playback.board(), run.playback.trace());
+  return first_of(run, What::undone, [&](const Entry& entry) {
+    return charges_of(run, entry.job) == 0 && chronicle.standing_of(entry.job).has_some();
+  });
+}
+
+// The headline for a wrong balance or refund; empty if the run has neither.
+std::string wrong_money_words(const BoardRun& run) {
+  if (run.playback.report().met) return {};
+  if (misses(run, {"wrong_totals"}) && first_of(run, What::update_lost) != kNoEntry)
+    return say("A lost update left the balance wrong.");
+  if (misses(run, {"below_minimum"})) return say("The balance is overdrawn.");
+  const auto who = [&](EntryId id) { return customer_name(run.playback.entry(id).job); };
+  if (const EntryId id = wrong_refund(run); id != kNoEntry)
+    return say("{1} was refunded for a payment that succeeded.", {who(id)});
+  const EntryId surplus = first_of(run, What::undone_again);
+  return surplus == kNoEntry ? "" : say("{1} got one refund too many.", {who(surplus)});
+}
+
 bool is_same_delivery(const Entry& one, const Entry& other) {
   return one.message == other.message && one.delivery == other.delivery;
 }
@@ -93,6 +122,9 @@ struct Protection {
 
 // From what tells most to what tells least.
 constexpr Protection kProtections[] = {
+    {What::waiting_for_row,
+     later("Payment {1} waited for the row lock until the other transaction had ended.")},
+    {What::step_skipped, later("The worker failed at payment {1}, but the condition stopped the refund.")},
     {What::kept_newer, later("Event {1} came after a newer one, and the conditional write skipped it.")},
     {What::suppressed,
      later("When payment {1} came again, the step “{3}” found its ID and skipped the charge.")},
@@ -120,6 +152,11 @@ bool has_protected(const BoardRun& run, EntryId id, const Protection& protection
   const std::uint8_t money = money_of(run.playback.board());
   if (entry.what == What::dead_lettered) return is_dead_lettered(run, entry.job);
   if (charges_of(run, entry.job) != 1) return false;
+  if (entry.what == What::step_skipped) {
+    const Held* held = now.attempt({entry.message, entry.delivery});
+    return held != nullptr && now.steps_of(held->part)[static_cast<std::size_t>(held->done)].undoes &&
+           in_delivery(run, What::giving_up, entry) != kNoEntry;
+  }
   const EntryId charged = applied_at(run, entry.job, money);
   if (protection.counts == Protection::after_charge) return charged < id;
   if (protection.counts == Protection::before_charge)
@@ -212,7 +249,7 @@ class MissTeller {
 
   void add(const std::string& sentence, EntryId moment) {
     constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
-    const char* noun = run_.playback.board().has_entities ? "event" : "payment";
+    const char* noun = run_.playback.board().has_versions ? "event" : "payment";
     if (told_.size() < kMostCauses) told_.push_back({with_noun(sentence, noun), moment});
   }
 
@@ -248,6 +285,9 @@ std::string measure_words(const MeasureKind& measure, const Board& board) {
   if (measure.name == "deliveries" && board.queues.size() > 1) return say("deliveries of all queues");
   if (measure.name == "effects" && is_elsewhere(board)) return say("charges and bookings");
 
+  if (&measure == &applied_or_withdrawn(false)) return say("paid or declined");
+  if (&measure == &applied_or_withdrawn(true)) return say("completed or canceled");
+
   struct Named {
     std::string_view measure;
     const char* words;
@@ -271,6 +311,9 @@ std::string measure_words(const MeasureKind& measure, const Board& board) {
       Named{"latency_p50", later("median wait")},
       Named{"latency_p95", later("p95 wait")},
       Named{"stale", later("stale values")},
+      Named{"wrong_totals", later("wrong balances")},
+      Named{"below_minimum", later("overdrawn balances")},
+      Named{"undone", later("canceled and refunded")},
       Named{"effects", later("writes")},
   };
   const auto found = std::find_if(kNamed.begin(), kNamed.end(),
@@ -285,11 +328,12 @@ std::string goal_words(const GoalResult& goal, const Board& board) {
 
 std::size_t fixed_steps(const Level& level) {
   const Board& board = level.untouched.board;
-  return handler_steps(board) - board.parts[index(worker_of(board))].steps.size();
+  return handler_steps(board) - handler_steps(board.parts[index(worker_of(board))]);
 }
 
 bool is_incorrect(const BoardRun& run) {
-  return misses_by_losses(run) || misses(run, {"duplicates", "jobs_charged_twice", "stale"});
+  return misses_by_losses(run) ||
+         misses(run, {"duplicates", "jobs_charged_twice", "stale", "wrong_totals", "below_minimum"});
 }
 
 std::string par_words(const Level& level) {
@@ -305,6 +349,8 @@ std::string par_words(const Level& level) {
 
 Saying tell_outcome(const BoardRun& run) {
   const Board& board = run.playback.board();
+  if (std::string wrong = wrong_money_words(run); !wrong.empty()) return {std::move(wrong), {}};
+  const Chronicle chronicle(board, run.playback.trace());
   std::vector<JobId> twice, free;
   std::size_t paid = 0;
   for (std::uint32_t at = 0; at < board.jobs; ++at) {
@@ -312,7 +358,8 @@ Saying tell_outcome(const BoardRun& run) {
     const std::size_t charges = charges_of(run, job);
     if (charges > 0) ++paid;
     if (charges > 1) twice.push_back(job);
-    if (charges == 0 && !is_dead_lettered(run, job)) free.push_back(job);
+    if (charges == 0 && !is_dead_lettered(run, job) && !chronicle.standing_of(job).is_withdrawn())
+      free.push_back(job);
   }
   if (twice.size() == 1) {
     const std::size_t times = charges_of(run, twice.front());
@@ -354,6 +401,15 @@ std::string tell_lease(const BoardRun& run) {
       first_of(run, What::lease_ended, has_expired) == kNoEntry)
     return {};
   return say("A lease expires when the visibility timeout runs out.");
+}
+
+std::string tell_recovery_rule(const BoardRun& run) {
+  if (first_of(run, What::update_lost) != kNoEntry)
+    return say("A plain read locks nothing, even in a transaction.");
+  if (wrong_refund(run) != kNoEntry) return say("An error does not prove that the work failed.");
+  if (misses(run, {"duplicates"}) && first_of(run, What::selected) != kNoEntry)
+    return say("A sweeper sees only committed rows, so it also repeats work that is running or half done.");
+  return {};
 }
 
 std::string tell_reach(const Board& board) {

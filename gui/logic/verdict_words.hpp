@@ -46,5 +46,7 @@ std::string tell_lease(const BoardRun& run);
 
 // What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);
+// The rule about totals, refunds or scans that a failed run illustrates; empty if there is none.
+std::string tell_recovery_rule(const BoardRun& run);
 
 }  // namespace ackboard

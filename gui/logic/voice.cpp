@@ -24,6 +24,10 @@ std::string customer_name(JobId job) {
   return say("Customer {1}", {job_number(job)});
 }
 
+std::string dollars(std::int64_t amount) {
+  return (amount < 0 ? "−$" : "$") + std::to_string(amount < 0 ? -amount : amount);
+}
+
 Duration reading_time(const Saying& saying) {
   return 400ms + 60ms * static_cast<std::int64_t>(saying.headline.size());
 }
@@ -92,6 +96,18 @@ constexpr EventLine kEventLines[] = {
      later("A claim shows that a worker started, not that it finished.")},
     {"claim_expired", Weight::again, later("The key of {1} has expired."),
      later("Its TTL is over, so the next claim succeeds.")},
+    {"update_lost", Weight::money, later("An update is lost!"),
+     later("Payment {1} writes a balance from an outdated read, and erases another debit.")},
+    {"overdrawn", Weight::money, later("The balance is overdrawn.")},
+    {"waiting_for_row", Weight::again, later("Payment {1} waits for the row lock."),
+     later("Another transaction has locked the balance.")},
+    {"declined", Weight::lost, later("Payment {1} is declined."), later("The balance is not enough.")},
+    {"giving_up", Weight::lost, later("The worker gives up on payment {1}."),
+     later("It runs its compensation.")},
+    {"step_skipped", Weight::lost, later("The worker skips a step for payment {1}."),
+     later("The condition of that step is not met.")},
+    {"selected", Weight::crash, later("The sweeper publishes payment {1} again."),
+     later("Its scan sees no committed result, and cannot see running work.")},
     {"keys_erased", Weight::crash, later("The crash erases all keys."), later("They were only in memory.")},
 };
 
@@ -116,7 +132,8 @@ class Teller {
     }
     switch (entry.what) {
       case What::published:
-        if (entry.delivery < 2) return std::nullopt;
+        if (entry.delivery < 2 || board_.parts[index(entry.part)].role == Role::scheduler)
+          return std::nullopt;
         return Said{Weight::again,
                     {say("Payment {1} is published again.", {number}),
                      say("Now there may be two messages about one payment.")}};
@@ -144,7 +161,14 @@ class Teller {
         return tell_crash(entry, scene);
       case What::applied_again:
         return tell_second(entry, who, number);
-      // The commentary covers the cause or the result of these.
+      case What::undone:
+      case What::undone_again:
+        return Said{
+            Weight::money,
+            {entry.detail == money_of(board_) ? say("{1} gets $20 back.", {who})
+                                              : say("A write is undone for {1}.", {who}),
+             entry.what == What::undone ? "" : say("Nothing was left to undo, so this is a duplicate.")}};
+        // The commentary covers the cause or the result of these.
       case What::refused:
       case What::rolled_back:
       case What::returned:

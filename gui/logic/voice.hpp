@@ -15,6 +15,8 @@ struct Saying {
 
 // "Dan", or "Customer 14".
 std::string customer_name(JobId job);
+// "$80", "−$20".
+std::string dollars(std::int64_t amount);
 
 class Voice {
  public:

@@ -68,6 +68,7 @@ std::string facts_of(const Part& part) {
   switch (part.role) {
     case Role::publisher:
       append(text, say_count(part.jobs, "{1} job", "{1} jobs"));
+      named("amount");
       named("entities");
       append(text, arrivals_of(part));
       return text;
@@ -77,6 +78,9 @@ std::string facts_of(const Part& part) {
       if (is_sender(part)) append(text, say("waits {1}", {value_of(part, "response_timeout")}));
       named("redrive_every");
       if (value_of(part, "dead_letter_queue") == "true") append(text, say("dead letters"));
+      return text;
+    case Role::scheduler:
+      for (const char* name : {"every", "older_than", "if", "unless"}) named(name);
       return text;
     case Role::relay:
       named("every");
@@ -142,6 +146,8 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
         lines.push_back({say("to be sent {1}", {number(counts.in_outbox)}), theme.text});
       return lines;
     }
+    case Role::scheduler:
+      return {{say("published {1}", {number(counts.books.selected)}), theme.text}};
     case Role::relay:
       return {{say("published {1}", {number(counts.published)}), theme.text}};
     case Role::called: {
@@ -171,7 +177,12 @@ void draw_counts(const BoardDrawing& drawing, const Part& part, const PartCounts
   const Ui& ui = drawing.player.ui;
   ImFont* font = ui.fonts.regular_for(drawing.size(kCount));
   float x = at.x;
-  for (const Line& line : counts_of(part, counts, ui.theme)) {
+  std::vector<Line> lines = counts_of(part, counts, ui.theme);
+  if (counts.books.undos > 0)
+    lines.insert(lines.begin() + 1, {say("compensated {1}", {counts.books.undos}), ui.theme.warning});
+  for (const auto& [name, total] : counts.totals)
+    lines.insert(lines.begin(), {with_words(name) + " " + std::to_string(total), ui.theme.accent});
+  for (const Line& line : lines) {
     const float extent = text_size(font, drawing.size(kCount), line.words).x;
     if (x > at.x && x + extent > at.x + width) {
       x = at.x;

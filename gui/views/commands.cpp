@@ -60,16 +60,23 @@ void change_step(Player& player, int by) {
   if (!step) return player.tell("Put the focus on a step of the handler first: F6, then the arrows.");
   const std::string part = player.part_in_hand();
   if (!player.may_change(part, "handler")) return;
-  const Node handler = handler_in(player.session.seen(), part);
+  const std::string_view list = player.focuses_compensation ? kGivingUpList : kHandlerList;
+  const Node handler = steps_in(player.session.seen(), part, list);
   if (by == 0 && player.levels.level() == nullptr)
     return player.session.change_variant(
-        with_part_value(player.session.scenario(), part, "handler", without_step(handler, *step)),
+        with_part_steps(player.session.scenario(), part, list, without_step(handler, *step)),
         say("a step less"));
   if (by == 0)
     return player.session.set_value({"board", part, "handler"}, without_step(handler, *step),
                                     say("a step less"));
   const std::size_t to = by < 0 ? *step - 1 : *step + 1;
   if (to >= handler_steps(handler).size()) return;
+  if (player.focuses_compensation) {
+    player.ui.focus_wanted = "compensation step " + std::to_string(to + 1);
+    return player.session.change_variant(
+        with_part_steps(player.session.scenario(), part, list, with_step_moved(handler, *step, to)),
+        say("move a step"));
+  }
   player.session.set_value({"board", part, "handler"}, with_step_moved(handler, *step, to),
                            say("move a step"));
   player.ui.focus_wanted = "step " + std::to_string(to + 1);

@@ -29,8 +29,9 @@ void set_goal(Player& player, const MeasureKind& measure, const std::string& bou
 // A new goal forbids what counts as harm. For any other measure it keeps the current value as the limit.
 std::string first_bound(const Session& session, const MeasureKind& measure) {
   if (measure.unit == Unit::truth) return "true";
-  for (const ToldBy harm : {ToldBy::duplicate, ToldBy::lost_write, ToldBy::half_done, ToldBy::stale,
-                            ToldBy::dead_letter, ToldBy::told_wrong}) {
+  for (const ToldBy harm :
+       {ToldBy::duplicate, ToldBy::lost_write, ToldBy::half_done, ToldBy::stale, ToldBy::dead_letter,
+        ToldBy::told_wrong, ToldBy::wrong_total, ToldBy::below_minimum}) {
     if (measure.told_by == harm && measure.unit == Unit::count && measure.name != "effects" &&
         measure.name != "applied")
       return "none";

@@ -1,4 +1,5 @@
 // The handler as a list of step cards: add, remove, move, with the mouse and with the keyboard.
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -16,23 +17,34 @@
 namespace ackboard {
 namespace {
 
-void change(Player& player, const std::string& part, Node handler, std::string name) {
+// A part's `handler` or `on_giving_up`.
+struct EditedSteps {
+  std::string part;
+  bool compensates = false;
+
+  [[nodiscard]] std::string_view member() const { return compensates ? kGivingUpList : kHandlerList; }
+  [[nodiscard]] std::string widget(const std::string& name) const {
+    return compensates ? "compensation " + name : name;
+  }
+};
+
+void change(Player& player, const EditedSteps& list, Node handler, std::string name) {
   Session& session = player.session;
   if (player.levels.level() != nullptr)
-    return session.set_value({"board", part, "handler"}, std::move(handler), std::move(name));
-  session.change_variant(with_part_value(session.scenario(), part, "handler", std::move(handler)),
+    return session.set_value({"board", list.part, "handler"}, std::move(handler), std::move(name));
+  session.change_variant(with_part_steps(session.scenario(), list.part, list.member(), std::move(handler)),
                          std::move(name));
 }
 
 // Draws a field for everything that the step can state, such as its key, its destination and its conditions.
-void draw_options(Player& player, const std::string& part, const Node& handler, const Node& step,
+void draw_options(Player& player, const EditedSteps& list, const Node& handler, const Node& step,
                   std::size_t at) {
   const StepKind& kind = *find_step_kind(step_name(step));
   std::vector<std::string> linked;
   for (const Node& link : node_at(player.session.seen(), "links").items) {
-    if (text_at(link, "from") == part) linked.push_back(text_at(link, "to"));
+    if (text_at(link, "from") == list.part) linked.push_back(text_at(link, "to"));
   }
-  if (kind.runs_in_worker) linked.push_back(part);
+  if (kind.runs_in_worker) linked.push_back(list.part);
   const std::vector<ParamSpec> specs = step_params(kind);
   for (const ParamSpec& spec : specs) {
     if (spec.name == "key" && !step_key(step).empty())
@@ -44,7 +56,7 @@ void draw_options(Player& player, const std::string& part, const Node& handler, 
     const ParamField field{spec, std::string("option ").append(spec.name), node_at(step, spec.name),
                            spec.standard, linked};
     if (const std::optional<Node> value = draw_param(player, field))
-      change(player, part,
+      change(player, list,
              with_step_member(handler, at, spec.name,
                               value->kind == Node::Kind::null ? "" : document_text(*value)),
              (step_name(step) + ": ").append(with_words(spec.name)));
@@ -53,7 +65,7 @@ void draw_options(Player& player, const std::string& part, const Node& handler, 
 }
 
 // The key and the options of a step. A click on the step opens them, except in a level.
-void draw_keys(Player& player, const std::string& part, const Node& handler, const Node& step,
+void draw_keys(Player& player, const EditedSteps& list, const Node& handler, const Node& step,
                std::size_t at) {
   const ImVec2 screen = ImGui::GetIO().DisplaySize;
   const float width = std::min(player.ui.px(360), screen.x - player.ui.px(16));
@@ -65,34 +77,32 @@ void draw_keys(Player& player, const std::string& part, const Node& handler, con
   for (const std::string_view key : key_names().first(now.empty() ? 0 : key_names().size())) {
     if (key == "none" && !calls) continue;  // a record without one would remember nothing
     if (ImGui::Selectable(std::string(key).c_str(), key == now))
-      change(player, part, with_step_key(handler, at, key), say("{1} with key {2}", {step_name(step), key}));
+      change(player, list, with_step_key(handler, at, key), say("{1} with key {2}", {step_name(step), key}));
     player.ui.note("key " + std::string(key));
   }
-  draw_options(player, part, handler, step, at);
+  draw_options(player, list, handler, step, at);
   if (button(player.ui, "Done")) ImGui::CloseCurrentPopup();
   scroll_by_dragging();
   ImGui::EndPopup();
 }
 
-constexpr const char* kDragged = "step";
-
 // A step can be dragged onto another; that one makes room.
-void drag(Player& player, const std::string& part, const Node& handler, std::size_t at,
+void drag(Player& player, const EditedSteps& list, const Node& handler, std::size_t at,
           const std::string& name) {
   if (ImGui::BeginDragDropSource()) {
-    ImGui::SetDragDropPayload(kDragged, &at, sizeof(at));
+    ImGui::SetDragDropPayload(list.widget("step").c_str(), &at, sizeof(at));
     text(player.ui.theme.text, player.ui.fonts.body, name);
     ImGui::EndDragDropSource();
   }
   if (!ImGui::BeginDragDropTarget()) return;
-  if (const ImGuiPayload* payload = ImGui::AcceptDragDropPayload(kDragged)) {
+  if (const ImGuiPayload* payload = ImGui::AcceptDragDropPayload(list.widget("step").c_str())) {
     const auto from = *static_cast<const std::size_t*>(payload->Data);
-    change(player, part, with_step_moved(handler, from, at), say("move a step"));
+    change(player, list, with_step_moved(handler, from, at), say("move a step"));
   }
   ImGui::EndDragDropTarget();
 }
 
-void draw_step(Player& player, const std::string& part, const Node& handler, const std::vector<Node>& steps,
+void draw_step(Player& player, const EditedSteps& list, const Node& handler, const std::vector<Node>& steps,
                std::size_t at) {
   Ui& ui = player.ui;
   const std::string name = step_name(steps[at]);
@@ -108,42 +118,49 @@ void draw_step(Player& player, const std::string& part, const Node& handler, con
   const bool has_options = player.levels.level() == nullptr && kind != nullptr;
   if (!label.ends_with(step_words(steps[at]))) meaning = step_words(steps[at]) + "\n" + meaning;
   if (has_options) meaning += "\n" + say("Click it to set its options.");
-  const bool clicked =
-      button(ui, label.c_str(), ButtonLook::plain, meaning.c_str(), "step " + place + " " + name, {width, 0});
+  const bool clicked = button(ui, label.c_str(), ButtonLook::plain, meaning.c_str(),
+                              list.widget("step " + place + " " + name), {width, 0});
   ImGui::PopStyleVar();
-  if (ui.focus_wanted == "step " + place) {
+  const bool is_wanted = ui.focus_wanted == list.widget("step " + place);
+  if (is_wanted) {
     ui.focus_wanted.clear();
     focus_item();
-    player.focused_step = at;
   }
-  if (ImGui::IsItemFocused()) player.focused_step = at;  // also by a click, which shows no focus
-  drag(player, part, handler, at, name);
+  if (is_wanted || ImGui::IsItemFocused()) {  // also by a click, which shows no focus
+    player.focused_step = at;
+    player.focuses_compensation = list.compensates;
+  }
+  drag(player, list, handler, at, name);
   if (clicked && has_options) ImGui::OpenPopup("keys");
-  if (has_options) draw_keys(player, part, handler, steps[at], at);
+  if (has_options) draw_keys(player, list, handler, steps[at], at);
   const auto small = [&](const char* sign, const char* hint, const char* what) {
     ImGui::SameLine(0, ui.px(4));
-    return button(ui, sign, ButtonLook::quiet, hint, what + (" " + place), {side, 0});
+    return button(ui, sign, ButtonLook::quiet, hint, list.widget(what + (" " + place)), {side, 0});
   };
   if (small("↑", later("Earlier"), "earlier") && at > 0)
-    change(player, part, with_step_moved(handler, at, at - 1), say("{1} earlier", {name}));
+    change(player, list, with_step_moved(handler, at, at - 1), say("{1} earlier", {name}));
   if (small("↓", later("Later"), "later"))
-    change(player, part, with_step_moved(handler, at, at + 1), say("{1} later", {name}));
+    change(player, list, with_step_moved(handler, at, at + 1), say("{1} later", {name}));
   if (small("✗", later("Take it out"), "remove"))
-    change(player, part, without_step(handler, at), say("without {1}", {name}));
+    change(player, list, without_step(handler, at), say("without {1}", {name}));
   ImGui::PopID();
 }
 
-void draw_addition(Player& player, const std::string& part, const Node& handler, std::size_t end) {
+void draw_addition(Player& player, const EditedSteps& list, const Node& handler, std::size_t end) {
   Ui& ui = player.ui;
-  if (button(ui, "+ Add a step")) ImGui::OpenPopup("steps");
-  if (player.levels.level() == nullptr) ImGui::SameLine();
-  if (player.levels.level() == nullptr && button(ui, "Presets")) ImGui::OpenPopup("presets");
+  if (button(ui, "+ Add a step", ButtonLook::plain, nullptr, list.widget("+ Add a step")))
+    ImGui::OpenPopup("steps");
+  const bool has_presets = player.levels.level() == nullptr && !list.compensates;
+  if (has_presets) ImGui::SameLine();
+  if (has_presets && button(ui, "Presets")) ImGui::OpenPopup("presets");
   if (ImGui::BeginPopup("steps")) {
     for (const StepKind* kind : written_step_kinds()) {
-      if (!player.may_use_step(part, kind->name)) continue;
+      if (!player.may_use_step(list.part, kind->name) ||
+          (list.compensates && kind->role == StepRole::acknowledges))
+        continue;
       if (ImGui::Selectable(std::string(kind->name).c_str())) {
-        change(player, part, with_step(handler, end, string_node(kind->name)), say("with {1}", {kind->name}));
-        ui.focus_wanted = "step " + std::to_string(end + 1);
+        change(player, list, with_step(handler, end, string_node(kind->name)), say("with {1}", {kind->name}));
+        ui.focus_wanted = list.widget("step " + std::to_string(end + 1));
       }
       ui.note("add " + std::string(kind->name));
       if (ImGui::IsItemHovered()) tooltip(ui, kind->meaning);
@@ -153,12 +170,31 @@ void draw_addition(Player& player, const std::string& part, const Node& handler,
   if (!ImGui::BeginPopup("presets")) return;
   for (const HandlerPreset& preset : handler_presets()) {
     if (ImGui::Selectable(std::string(preset.name).c_str())) {
-      change(player, part, string_node(preset.name), say("handler {1}", {preset.name}));
+      change(player, list, string_node(preset.name), say("handler {1}", {preset.name}));
     }
     ui.note("preset " + std::string(preset.name));
     if (ImGui::IsItemHovered()) tooltip(ui, preset.meaning);
   }
   ImGui::EndPopup();
+}
+
+// A level changes the compensation on its stage, so it is only listed here.
+void draw_compensation(Player& player, const std::string& part) {
+  const EditedSteps list{part, true};
+  const Node written = steps_in(player.session.seen(), part, kGivingUpList);
+  const std::vector<Node> steps = handler_steps(written);
+  const bool is_free = player.levels.level() == nullptr;
+  if (!is_free && steps.empty()) return;
+  heading(player.ui, "On giving up");
+  ImGui::PushID("compensation");
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    is_free ? draw_step(player, list, written, steps, at)
+            : wrapped(player.ui.theme.faint, player.ui.fonts.body, step_words(steps[at]));
+  }
+  if (is_free) draw_addition(player, list, written, steps.size());
+  ImGui::PopID();
+  const std::string note = player.session.note_of("board." + part + ".on_giving_up");
+  if (!note.empty()) wrapped(player.ui.theme.warning, player.ui.fonts.small, say("This list {1}.", {note}));
 }
 
 }  // namespace
@@ -178,16 +214,20 @@ void draw_handler(Player& player) {
   player.focused_step.reset();
   for (std::size_t at = 0; at < steps.size(); ++at) {
     if (allowed) {
-      draw_step(player, part, handler, steps, at);
+      draw_step(player, {part}, handler, steps, at);
     } else {
       text(player.ui.theme.faint, player.ui.fonts.body,
            std::to_string(at + 1) + "   " + step_name(steps[at]));
     }
   }
-  if (allowed) draw_addition(player, part, handler, steps.size());
+  if (allowed) draw_addition(player, {part}, handler, steps.size());
   const std::string note = player.session.note_of("board." + part + ".handler");
   if (!note.empty())
     wrapped(player.ui.theme.warning, player.ui.fonts.small, say("This handler {1}.", {note}));
+  const std::span<const ParamSpec> specs = kind->params();
+  if (std::any_of(specs.begin(), specs.end(),
+                  [](const ParamSpec& spec) { return spec.name == kGivingUpList; }))
+    draw_compensation(player, part);
 }
 
 }  // namespace ackboard

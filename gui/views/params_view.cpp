@@ -34,7 +34,7 @@ void set(Player& player, const std::string& part, const ParamSpec& spec, Node va
 
 // These are the settings that most designs change: the product, the size, and what a retry does.
 bool is_common(const ParamSpec& spec, bool is_called) {
-  static constexpr std::array<std::string_view, 10> kCommon{"product",
+  static constexpr std::array<std::string_view, 13> kCommon{"product",
                                                             "handling_time",
                                                             "idempotency_keys",
                                                             "tries",
@@ -42,6 +42,9 @@ bool is_common(const ParamSpec& spec, bool is_called) {
                                                             "requeue_after",
                                                             "prefetch",
                                                             "every",
+                                                            "older_than",
+                                                            "if",
+                                                            "unless",
                                                             "vcpu",
                                                             "memory"};
   if (is_called) return is_one_of(std::span(kCommon).first(3), spec.name);
@@ -60,7 +63,8 @@ void draw_changeable(Player& player) {
   std::vector<std::string> parts;
   for (const ChangeRule& rule : player.levels.level()->lesson.may_change) {
     const bool is_new = parts.empty() || std::find(parts.begin(), parts.end(), rule.part) == parts.end();
-    if (rule.spec->type != ParamType::handler && is_new) parts.push_back(rule.part);
+    if (rule.spec->type != ParamType::handler && rule.spec->type != ParamType::steps && is_new)
+      parts.push_back(rule.part);
   }
   for (const std::string& part : parts) draw_part(player, part);
 }
@@ -83,7 +87,9 @@ void draw_param_table(Player& player, const std::string& part, ParamsShown shown
   ImGui::PushID(part.c_str());
   if (begin_params()) {
     for (const ParamSpec& spec : kind.params()) {
-      if (spec.type == ParamType::handler || !player.may_change(part, spec.name)) continue;
+      if (spec.type == ParamType::handler || spec.type == ParamType::steps ||
+          !player.may_change(part, spec.name))
+        continue;
       const bool is_first = is_common(spec, called) || written.find(spec.name) != nullptr;
       if (shown == ParamsShown::common && !is_first) continue;
       ParamField field{spec, (part + " ").append(spec.name), node_at(written, spec.name), spec.get(defaults)};

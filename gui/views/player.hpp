@@ -213,6 +213,7 @@ class Player {
   [[nodiscard]] std::string refusal_of(const std::string& part, const ParamSpec& spec,
                                        const Value& value) const;
   std::optional<std::size_t> focused_step;  // of the handler, by the keyboard or a click
+  bool focuses_compensation = false;        // that step is one of `on_giving_up`
 
   // Of the boards as they stand, kept while they stand there.
   const std::vector<PartCounts>& counts(std::size_t board);

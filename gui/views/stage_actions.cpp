@@ -151,12 +151,14 @@ void crash_on_stage(Player& player, int after_step) {
   if (attempt == nullptr) return;
   const Playback& playback = stage.run().playback;
   const MessageRow& message = playback.last_state().messages[index(attempt->key.message)];
-  const BoardStep& step =
-      playback.board().parts[index(attempt->part)].steps[static_cast<std::size_t>(after_step)];
+  const Part& worker = playback.board().parts[index(attempt->part)];
+  std::size_t place = worker.steps.size() - 1;
+  while (row_of_step(worker, place) > after_step) --place;
+  const BoardStep& step = worker.steps[place];
   const FaultPoint point{.question = Question::step_boundary,
                          .what = step.kind_index,
                          .after = true,
-                         .step = static_cast<std::uint8_t>(after_step),
+                         .step = static_cast<std::uint8_t>(place),
                          .place = static_cast<std::uint16_t>(attempt->part),
                          .request = 0,
                          .queue = static_cast<std::uint8_t>(message.queue),

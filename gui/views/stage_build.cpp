@@ -26,7 +26,7 @@ class BuildPainter {
         handler_(handler_in(session_.seen(), part_)),
         steps_(handler_steps(handler_)),
         queue_(level_.untouched.board.parts[index(broker_of(level_.untouched.board))].queue_kind),
-        lines_(lines_in(session_.seen(), part_, queue_)),
+        lines_(stage_lines(session_.seen(), part_, queue_)),
         rows_(rows_of(drawing, std::max<std::size_t>(lines_.size(), 4),
                       drawing.px(drawing.layout.is_stacked ? 4 : 24))) {}
 
@@ -34,7 +34,9 @@ class BuildPainter {
     can_build_ = rule_ != nullptr && !rule_->steps.empty() && d_.stage.act() == Act::build;
     draw_palette();
     draw_worker();
-    draw_downstream(d_, level_.untouched.board, nullptr);
+    // The row of a scheduler shows its current settings.
+    const Board& board = session_.board(0).playback.board();
+    draw_downstream(d_, board.schedulers.empty() ? level_.untouched.board : board, nullptr);
     draw_dragged();
     if (!d_.layout.is_stacked) draw_last_customers();
   }
@@ -171,7 +173,12 @@ class BuildPainter {
     draw_title(d_, box, worker_title(session_.board(0).playback.board()));
     signs_.panel(box.from, box.to, theme_.panel, theme_.border);
     draw_steps_frame(d_, rows_, lines_);
-    for (std::size_t at = 0; at < lines_.size(); ++at) draw_row(at);
+    for (std::size_t at = 0; at < steps_.size(); ++at) draw_row(at);
+    for (std::size_t at = steps_.size(); at < lines_.size(); ++at) {
+      const float y = rows_.y(static_cast<int>(at)), half = rows_.between / 2;
+      draw_step_words(d_, lines_[at], {{rows_.name, y - half}, {box.to.x - d_.px(8), y + half}}, theme_.text,
+                      theme_.faint);
+    }
     if (d_.player.dragged_step && is_over_worker()) draw_gap(place_under_pointer());
     if (lines_.empty()) signs_.centred(box.middle(), 15, theme_.faint, say("It does nothing yet."));
   }

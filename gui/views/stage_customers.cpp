@@ -20,10 +20,12 @@ struct Seen {
 
   [[nodiscard]] std::size_t times() const { return customer.times(money); }
   [[nodiscard]] bool is_wronged() const { return times() > 1 || is_free() || customer.overwrote; }
-  [[nodiscard]] bool is_free() const { return is_over && times() == 0 && !customer.set_aside; }
+  [[nodiscard]] bool is_free() const {
+    return is_over && times() == 0 && !customer.set_aside && !customer.standing.is_withdrawn();
+  }
   [[nodiscard]] Mood mood() const {
     if (times() > 1) return Mood::angry;
-    return is_over && times() == 1 ? Mood::happy : Mood::calm;
+    return is_over && times() == 1 && customer.standing.completed() != kNoEntry ? Mood::happy : Mood::calm;
   }
 };
 
@@ -55,7 +57,7 @@ float draw_coin(const StageDrawing& drawing, const Taken& taken, const std::stri
   Signs signs = drawing.signs;
   const float radius = drawing.px(6.5F);
   const ImVec2 middle(at.x - radius, at.y);
-  const ImU32 colour = taken.again ? theme.bad : theme.ink;
+  const ImU32 colour = taken.again ? theme.bad : taken.undoes ? theme.warning : theme.ink;
   if (taken.ink != Writing::ink) {
     signs.dashed_circle(middle, radius, theme.pencil);
   } else if (letter == "$") {
@@ -64,9 +66,9 @@ float draw_coin(const StageDrawing& drawing, const Taken& taken, const std::stri
     drawing.list.AddRectFilled({middle.x - radius + 1, middle.y - radius + 1},
                                {middle.x + radius - 1, middle.y + radius - 1}, colour, drawing.px(2));
   }
-  const ImU32 of_letter = taken.ink != Writing::ink ? theme.pencil
-                          : taken.again             ? theme.on_accent
-                                                    : theme.text;
+  const ImU32 of_letter = taken.ink != Writing::ink     ? theme.pencil
+                          : taken.again || taken.undoes ? theme.on_accent
+                                                        : theme.text;
   signs.centred(middle, 10, of_letter, taken.ink == Writing::erased ? "×" : letter, true);
   return middle.x - radius + drawing.px(4);
 }
@@ -77,6 +79,10 @@ float draw_chip(const StageDrawing& drawing, const Taken& taken, const Seen& see
   const bool is_money = taken.effect == seen.money;
   const std::vector<Effect>& effects = drawing.stage.run().playback.board().effects_of(seen.job);
   std::string words = is_money ? "−$20" : with_words(effects[taken.effect].name);
+  if (taken.undoes && is_small) return draw_coin(drawing, taken, "+", at);
+  if (taken.undoes)
+    return signs.chip(at, is_money ? "+$20" : "✗ " + words, taken.again ? theme.bad : theme.warning,
+                      theme.on_accent, false, 13);
   if (is_small) return draw_coin(drawing, taken, is_money ? "$" : capitalized(words).substr(0, 1), at);
   const float size = 13;
   if (taken.ink == Writing::pencil) return signs.chip(at, words, 0, theme.pencil, true, size);
@@ -108,6 +114,8 @@ float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bo
     x = draw_chip(drawing, *taken, seen, {x, right.y}, is_small) - drawing.px(5);
   if (is_small && seen.customer.set_aside && all.empty())
     signs.right(right, 11, drawing.theme.warning, say("DLQ"), true);
+  if (is_small && seen.customer.standing.is_declined() && all.empty())
+    signs.right(right, 12, drawing.theme.warning, "✗", true);
   if (seen.is_free() && seen.customer.taken.empty())
     x = is_small ? (signs.right(right, 12, drawing.theme.bad, "$0", true), x)
                  : signs.chip(right, "$0", drawing.theme.bad, drawing.theme.on_accent);
@@ -120,6 +128,8 @@ std::string side_note(const Seen& seen) {
     return each.ink == Writing::erased && each.effect == seen.money;
   });
   if (is_back) return say("gets it back");
+  if (seen.customer.standing.is_undone()) return say("refunded");
+  if (seen.customer.standing.is_declined()) return say("declined");
   if (seen.customer.set_aside) return say("dead letter");
   if (seen.customer.overwrote) return say("overwrote");
   if (seen.customer.kept_newer) return say("skipped");
@@ -232,7 +242,9 @@ std::string title_of(const StageDrawing& drawing, Customers when) {
 
 void draw_customers(const StageDrawing& drawing, const Box& box, const Scene& scene, Customers when,
                     JobId only) {
-  if (only == kNoJob) draw_title(drawing, box, title_of(drawing, when));
+  std::string title = title_of(drawing, when);
+  if (const auto balance = scene.balance()) title += " · " + say("Balance: {1}", {dollars(*balance)});
+  if (only == kNoJob) draw_title(drawing, box, title);
   const std::uint8_t money = money_of(drawing.stage.run().playback.board());
   std::vector<Seen> all;
   for (std::uint32_t job = 0; job < scene.customers.size(); ++job)

@@ -1,8 +1,11 @@
 // What lies behind the worker: its outbox, the relay, the second queue and the consumer of that queue.
+// On a board without a relay, a scheduler takes that row.
 #include <algorithm>
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/stage_drawing.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/parts/scheduler.hpp"
 
 namespace ackboard {
 namespace {
@@ -35,12 +38,30 @@ void draw_station(const StageDrawing& drawing, const Station& station, Box box, 
   signs.centred(at, 13, theme.pencil, std::to_string(job_number(station.uncommitted)), true);
 }
 
+void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* scene) {
+  const PartId id = board.schedulers.front();
+  const auto& params = board.params<SchedulerParams>(id);
+  Station station{say("Sweeper: scans every {1}", {exact_text(params.every)}),
+                  say("republishes unfinished payments after {1}", {exact_text(params.older_than)})};
+  if (scene != nullptr) station.jobs = scene->selected;
+  const bool is_down = scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
+                                                       [id](const Broken& each) { return each.part == id; });
+  const StageLayout& layout = drawing.layout;
+  draw_station(drawing, station, {layout.downstream.from, {layout.worker.to.x, layout.downstream.to.y}},
+               is_down);
+  Signs signs = drawing.signs;
+  const float x = layout.queue.middle().x;
+  if (scene != nullptr && !layout.is_stacked)
+    signs.arrow({x, layout.downstream.from.y}, {x, layout.queue.to.y - drawing.px(16)}, drawing.theme.faint);
+}
+
 }  // namespace
 
 void draw_downstream(const StageDrawing& drawing, const Board& board, const Scene* scene) {
   const Box& row = drawing.layout.downstream;
   if (row.width() <= 0) return;
   const PartId relay = relay_of(board);
+  if (relay == kNoPart && !board.schedulers.empty()) return draw_sweeper(drawing, board, scene);
   PartId broker = kNoPart, consumer = kNoPart;
   for (const Link& link : board.links) {
     if (link.client == relay && link.talk == Talk::publishing) broker = link.server;

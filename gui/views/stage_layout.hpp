@@ -36,7 +36,7 @@ bool is_stacked(ImVec2 room, float scale);
 // `palette`: how high the steps and settings are on a phone, in pixels.
 // `voice`: how high the text at the top is, in pixels; what stands below it makes room, but for a run, whose
 // text changes all the time.
-// `has_relay`: the board goes on behind the worker, which needs a row of its own.
+// `has_relay`: the board has a relay or a scheduler, which needs a row of its own.
 StageLayout lay_out_stage(const Ui& ui, ImVec2 room, Act act, float voice, float palette, bool has_relay);
 
 // How the cards of steps and settings are laid out.

@@ -57,7 +57,7 @@ float RunPainter::share_of(const StageDrawing& drawing) {
 }
 
 std::vector<StepLine> RunPainter::lines() const {
-  return lines_in(run_.playback.variant().document, board_.parts[index(worker_)].drafted, &queue_);
+  return stage_lines(run_.playback.variant().document, board_.parts[index(worker_)].drafted, &queue_);
 }
 
 // ---- the ways between queue and worker ----
@@ -195,6 +195,10 @@ Track RunPainter::money_way(JobId job) const {
                            : customers.from.y + d_.px(120);
   int at = step_with(steps_, is_elsewhere(board_) ? StepRole::calls : StepRole::applies);
   at = std::max(at, 0);
+  // A refund leaves from its own step.
+  for (const Standing& each : attempts_) {
+    if (each.held.job == job && steps_[static_cast<std::size_t>(each.step())].compensates) at = each.step();
+  }
   return {{worker.to.x + d_.px(4), rows_.y(at)}, {customers.from.x - d_.px(4), y}};
 }
 

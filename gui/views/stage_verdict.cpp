@@ -320,6 +320,7 @@ class VerdictPainter {
     y_ += d_.px(is_won ? 8 : 16);
     const float left = box_.from.x + d_.px(is_small ? 12 : 24);
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
+    if (is_incorrect(run_)) paragraph(left, 15, theme_.text, tell_recovery_rule(run_), true);
     for (std::size_t at = 0; at < why.size(); ++at) {
       paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why[at].sentence);
       if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);

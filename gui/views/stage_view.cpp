@@ -98,9 +98,15 @@ Rows rows_of(const StageDrawing& drawing, std::size_t steps, float reserved_belo
 
 void draw_steps_frame(const StageDrawing& drawing, const Rows& rows, const std::vector<StepLine>& steps) {
   Signs signs = drawing.signs;
-  for (std::size_t lane = 0; lane < rows.lanes && steps.size() > 1; ++lane)
-    signs.line({rows.x(lane), rows.y(0)}, {rows.x(lane), rows.y(static_cast<int>(steps.size()) - 1)},
-               drawing.theme.border, 2);
+  const auto own = static_cast<int>(
+      std::count_if(steps.begin(), steps.end(), [](const StepLine& step) { return !step.compensates; }));
+  if (own < std::ssize(steps)) {
+    const Box& box = drawing.layout.worker;
+    const float y = rows.y(own) - rows.between / 2;
+    signs.dashed({box.from.x, y}, {box.to.x, y}, drawing.theme.warning);
+  }
+  for (std::size_t lane = 0; lane < rows.lanes && own > 1; ++lane)
+    signs.line({rows.x(lane), rows.y(0)}, {rows.x(lane), rows.y(own - 1)}, drawing.theme.border, 2);
   int open = -1;
   const float x = rows.dot - drawing.px(34);
   for (std::size_t at = 0; at < steps.size(); ++at) {
@@ -289,9 +295,10 @@ void draw_stage(Player& player, ImVec2 room) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   StageLayout layout = lay_out_stage(ui, room, player.stage.act(), 0, 0, false);
   const StageDrawing drawing{player, ui, ui.theme, player.stage, layout, list, Signs(ui, list)};
+  const Board& board = player.levels.level()->untouched.board;
   layout = lay_out_stage(ui, room, player.stage.act(), draw_voice(drawing),
                          palette_height(player, layout.palette.width()),
-                         relay_of(player.levels.level()->untouched.board) != kNoPart);
+                         relay_of(board) != kNoPart || !board.schedulers.empty());
   switch (player.stage.act()) {
     case Act::arrival:
     case Act::run:

@@ -71,7 +71,14 @@ void RunPainter::draw_worker() {
   draw_attempts();
   if (dead != nullptr) draw_crash(*dead);
   if (has_notes()) draw_notes();
-  if (board_.has_entities) draw_versions(box.to.y - notes_height() + d_.px(14));
+  const float y = box.to.y - notes_height() + d_.px(14);
+  if (const std::optional<std::int64_t> balance = scene_.balance()) {
+    const bool is_harmed = entry_.what == What::update_lost || entry_.what == What::overdrawn;
+    signs_.beside({box.from.x + d_.px(18), y}, 16, is_harmed ? theme_.bad : theme_.text,
+                  say("Balance: {1}", {dollars(*balance)}), true);
+  } else if (board_.has_versions) {
+    draw_versions(y);
+  }
 }
 
 void RunPainter::draw_step(int step, const Broken* dead) {
@@ -169,6 +176,8 @@ void RunPainter::draw_attempt(const Standing& standing) {
   }
   if (held.is_late) d_.list.AddCircle({x, y}, disc() + d_.px(1), theme_.bad, 32, d_.px(3.5F));
   if (held.failed) signs_.cross({x, y}, d_.px(10), theme_.bad);
+  if (held.read && !held.waits && !held.is_late)
+    signs_.centred({x, y + disc() + d_.px(10)}, 13, theme_.text, dollars(*held.read), true);
   if (held.waits || (held.is_late && rows_.lane > d_.px(36)))
     signs_.centred({x, y + disc() + d_.px(12)}, 12, held.waits ? theme_.warning : theme_.bad,
                    held.waits ? say("waits") : say("late"), true);

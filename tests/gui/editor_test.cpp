@@ -410,4 +410,62 @@ TEST_CASE("one finger scrolls a list without pressing what it started on", "[pla
   CHECK(user.text() == before);
 }
 
+TEST_CASE("a scheduler, a compensation and a balance are built in the editor", "[player][editor][recovery]") {
+  User user(1280, 1000);
+  user.start("Empty board");
+  user.add_small_board();
+  const Session& session = user.player.session;
+  const auto board = [&]() -> const Board& { return session.board(0).playback.board(); };
+  user.press("add part scheduler");
+  user.link("broker", "scheduler");
+  user.select("scheduler", "settings");
+  user.type("scheduler unless", "effect");
+  user.type("scheduler older_than", "1 h");
+  user.photograph("scheduler");
+  REQUIRE(session.problems().empty());
+  CHECK(board().schedulers.size() == 1);
+
+  user.select("users", "settings");
+  user.type("users entities", "1");
+  user.type("users amount", "-19");
+  user.type("users opening", "10");
+  user.type("users minimum", "-100");
+  REQUIRE(session.problems().empty());
+  CHECK(board().users_of(JobId{0}).amount == -19);
+  CHECK(board().users_of(JobId{0}).minimum == -100);
+
+  user.select("worker", "handler");
+  user.press("+ Add a step");
+  user.press("add read");
+  user.press("earlier 3");
+  user.press("earlier 2");
+  user.press("Deduplicate in a transaction");
+  user.press("step 3 read");
+  user.press("option lock");
+  user.press("Done");
+  user.press("step 4 effect");
+  user.press("option does");
+  user.press("option does add_to_read");
+  user.type("option if", "enough");
+  user.press("Done");
+  user.press("compensation + Add a step");
+  user.press("add effect");
+  user.press("compensation step 1 effect");
+  user.type("option undoes", "effect");
+  user.press("Done");
+  user.photograph("compensation");
+  INFO(user.text());
+  REQUIRE(session.problems().empty());
+  CHECK(board().has_undos);
+  for (const char* option : {R"("lock": true)", R"("does": "add_to_read")", R"("if": "enough")"})
+    CHECK(user.text().find(option) != std::string::npos);
+  user.press("compensation remove 1");
+  CHECK(user.text().find("on_giving_up") == std::string::npos);
+
+  user.press("page goals");
+  user.press("+ Add a goal");
+  user.press("add goal wrong_totals");
+  CHECK(text_at(node_at(session.seen(), "goals"), "wrong_totals") == "none");
+}
+
 }  // namespace ackboard::editor_test

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <cstdlib>
 #include <map>
 #include <sstream>
 #include <string>
@@ -10,6 +11,7 @@
 #include "gui/logic/search_words.hpp"
 #include "gui/views/screen_text.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/files/whole_file.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/inbox_scenario.hpp"
@@ -80,7 +82,7 @@ std::vector<std::string> causes_of(const Node& explained, const Board& board) {
   std::vector<std::string> causes;
   for (const Node& story : node_at(explained, "stories").items) causes.push_back(text_at(story, "sentence"));
   for (const Node& missed : node_at(explained, "missed").items) causes.push_back(text_at(missed, "cause"));
-  for (std::string& cause : causes) cause = with_noun(cause, board.has_entities ? "event" : "payment");
+  for (std::string& cause : causes) cause = with_noun(cause, board.has_versions ? "event" : "payment");
   return causes;
 }
 
@@ -255,6 +257,22 @@ TEST_CASE("a search that passes does not hide that the board fails under its own
   driver.wait_for_search();
   CHECK(driver.player.session.board(0).playback.board().faults.size() == 1);
   CHECK(driver.sees("holds"));
+}
+
+TEST_CASE("the page of a level shows its balance, refund or scan", "[player][recovery]") {
+  const TemporaryFolder folder;
+  const auto page = [&](const std::string& level, const std::string& variant) {
+    const std::string file = (folder.path() / (level + variant + ".html")).string();
+    const std::string line = "'" + std::string(kCommandPath) + "' page '" +
+                             std::string(source_path("levels/data/" + level + ".json")) + "' --variant " +
+                             variant + " --single '" + file + "' >/dev/null 2>&1";
+    REQUIRE(std::system(line.c_str()) == 0);
+    return read_whole_file(file).value_or("");
+  };
+  CHECK(contains(page("the-lost-update", "untouched"), "3 for 3 jobs; total 100 → 60"));
+  CHECK(contains(page("the-wrong-refund", "deduplicated"), "6 for 6 payments, 2 refunded"));
+  CHECK(contains(page("the-wrong-refund", "solution"), "5 payments were applied and 1 payment was undone"));
+  CHECK(contains(page("the-eager-sweeper", "untouched"), "A scan selects payment 2"));
 }
 
 }  // namespace ackboard::same_as_command_test

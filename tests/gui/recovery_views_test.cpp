@@ -1,0 +1,134 @@
+// Balances, refunds and scans on the stage, on the workbench and in a film.
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+
+#include "explain/film/board_film.hpp"
+#include "gui/app/picture.hpp"
+#include "gui/logic/board_edit.hpp"
+#include "gui/logic/part_counts.hpp"
+#include "gui/views/screen_text.hpp"
+#include "gui/views/stage_actions.hpp"
+#include "tests/gui/driver.hpp"
+#include "tests/support/catch.hpp"
+
+namespace ackboard::recovery_views_test {
+namespace {
+
+bool shows(const std::string& words) {
+  std::string all;
+  for (const std::string& line : lines_on_screen()) all.append(line).append(" ");
+  return all.find(words) != std::string::npos;
+}
+
+// With ACKBOARD_PICTURES=FOLDER, the tests leave pictures there.
+void photograph(Driver& driver, const std::string& name) {
+  const char* folder = std::getenv("ACKBOARD_PICTURES");
+  if (folder == nullptr) return;
+  const ImVec2 size = ImGui::GetIO().DisplaySize;
+  const int width = static_cast<int>(size.x);
+  CHECK(write_picture(driver.player, width, static_cast<int>(size.y),
+                      folder + ("/" + std::to_string(width) + "-" + driver.player.levels.level()->name + "-" +
+                                name + ".png"))
+            .empty());
+  driver.player.fonts_are_old = true;
+  driver.frames(2);
+}
+
+// Pauses the finished run in the middle of its first event of that kind.
+void watch_first(Driver& driver, What what) {
+  Stage& stage = driver.player.stage;
+  const std::vector<Beat>& beats = stage.film().beats();
+  const auto beat = std::find_if(beats.begin(), beats.end(), [&](const Beat& each) {
+    return stage.run().playback.entry(each.entry).what == what;
+  });
+  REQUIRE(beat != beats.end());
+  stage.watch(beat->from + beat->lasts / 2);
+  driver.frames(2);
+  photograph(driver, "run");
+}
+
+void play_untouched(Driver& driver, const std::string& level) {
+  driver.open_to_build(level);
+  photograph(driver, "build");
+  driver.run_to_verdict();
+  photograph(driver, "verdict");
+}
+
+// How many stays of that kind the followed job has at the end.
+std::ptrdiff_t lasting(const BoardFilm& film, Stand stand) {
+  return std::count_if(film.stays.begin(), film.stays.end(), [&](const Stay& stay) {
+    return stay.job == film.followed && stay.stand == stand && stay.to == kFilmEnd;
+  });
+}
+
+}  // namespace
+
+TEST_CASE("the stage and the film show a balance and its lost update", "[player][recovery]") {
+  const bool is_phone = GENERATE(false, true);
+  Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
+  play_untouched(driver, "the-lost-update");
+  CHECK(shows("A lost update left the balance wrong."));
+  watch_first(driver, What::update_lost);
+  CHECK(shows("Balance: $60"));
+  CHECK(shows("$80"));
+  const Level& level = *driver.player.levels.level();
+  const BoardFilm film = film_of(level.untouched, 1);
+  CHECK(film.followed == JobId{2});
+  CHECK(film.story.back().text.starts_with("Job 3 writes 60"));
+  CHECK(film_of(level.solution, 1, FilmFocus{JobId{0}, JobId{5}}).done == "declined");
+  BoardRun run(level.solution, 1);
+  CHECK(tell_outcome(run).headline == "5 of 6 customers paid, each once.");
+  CHECK(part_counts(run, run.playback.size()).back().totals.at(0).second == 0);
+}
+
+TEST_CASE("a refunded job is shown as neither applied nor lost", "[player][recovery]") {
+  const bool is_phone = GENERATE(false, true);
+  Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
+  play_untouched(driver, "the-wrong-refund");
+  CHECK(shows("Ben was refunded for a payment that succeeded."));
+  CHECK(driver.player.stage.scene().customers[3].times(0) == 0);
+  watch_first(driver, What::undone);
+  CHECK(shows("Ben gets $20 back."));
+  const Level& level = *driver.player.levels.level();
+  const BoardFilm film = film_of(level.solution, 1, FilmFocus{JobId{0}, JobId{3}});
+  CHECK(film.done == "charged once, refunded once");
+  CHECK(film.deliveries.at(0).words == "Refunded");
+  CHECK(film.lost.empty());
+  CHECK(lasting(film, Stand::done) == 0);
+  CHECK(lasting(film, Stand::undone) == 1);
+  CHECK(film_of(level.answers.front(), 1).story.back().what == What::undone);
+}
+
+TEST_CASE("the stage and the film show a scan", "[player][recovery]") {
+  const bool is_phone = GENERATE(false, true);
+  Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
+  play_untouched(driver, "the-eager-sweeper");
+  CHECK(shows("A sweeper sees only committed rows"));
+  watch_first(driver, What::selected);
+  CHECK(shows("The sweeper publishes payment 2 again."));
+  CHECK(shows("Sweeper: scans every 10 s"));
+  CHECK(lasting(film_of(driver.player.levels.level()->untouched, 1), Stand::selected) == 1);
+}
+
+TEST_CASE("a crash by hand follows the chosen step, and not its condition", "[player][recovery]") {
+  Driver driver;
+  play_untouched(driver, "the-eager-sweeper");
+  driver.player.stage.watch({});
+  while (driver.player.stage.scene().latest() == nullptr)
+    driver.player.stage.go_to(driver.player.stage.now() + 10ms);
+  crash_on_stage(driver.player, 0);
+  driver.player.stage.end();
+  CHECK(driver.player.stage.scene().customers[0].times(0) == 2);
+}
+
+TEST_CASE("a compensating call follows the edits of its link", "[player][recovery]") {
+  const LevelPlay play;
+  const Node start = play.levels()[play.find("the-wrong-refund").value()].untouched.document;
+  Node two = with_link(with_part(start, *find_part_kind("service"), "mail"), "worker", "mail");
+  two = with_part_renamed(two, "bank", "cards");
+  CHECK(two.find("board")->find("worker")->find("on_giving_up")->items[0].find("to")->text == "cards");
+  CHECK(without_part(two, "cards").find("board")->find("worker")->find("on_giving_up") == nullptr);
+}
+
+}  // namespace ackboard::recovery_views_test
