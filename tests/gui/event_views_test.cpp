@@ -15,7 +15,7 @@ TEST_CASE("the log has words for every kind of event, and the timeline marks eac
     CHECK(!MomentWords(chronicle, JobId{0}).of(id).empty());
     // A publish that is lost at the broker follows from an earlier fault.
     const bool is_marked = (kind.category == EventCategory::loss && kind.what != What::publish_lost) ||
-                           kind.what == What::overwrote;
+                           kind.what == What::overwrote || kind.what == What::update_lost;
     CHECK(marks_of(playback, {}).size() == (is_marked ? 1U : 0U));
   }
 }
