@@ -7,6 +7,7 @@
 
 #include "cli/input.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"

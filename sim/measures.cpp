@@ -338,6 +338,8 @@ const MeasureKind& applied_or_withdrawn(bool with_undone) {
     both[0].label = "Applied or declined";
     both[1].of = [](const Tally& tally, const Board&) { return amount(tally.applied + tally.withdrawn); };
     both[1].label = "Applied or undone";
+    both[0].meaning = "Jobs that have all their effects, or were declined and have none.";
+    both[1].meaning = "Jobs that have all their effects, or were undone or declined and have none.";
     return both;
   }();
   return kinds.at(with_undone ? 1 : 0);

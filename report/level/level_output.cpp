@@ -12,6 +12,7 @@
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/level/retired.hpp"
+#include "report/json/problems_json.hpp"
 #include "report/text/problems_text.hpp"
 
 namespace ackboard {

@@ -79,9 +79,13 @@ std::string nothing_text(const Explanation& explanation) {
   if (tally.counters.held > 0) {
     left.push_back("the broker still holds " + counted(tally.counters.held, "message"));
   }
-  if (left.empty() && tally.applied < tally.jobs) {
-    const std::uint64_t never = tally.jobs - tally.applied;
+  if (left.empty() && tally.applied + tally.withdrawn < tally.jobs) {
+    const std::uint64_t never = tally.jobs - tally.applied - tally.withdrawn;
     left.push_back(counted(never, "job") + (never == 1 ? " has" : " have") + " no effect");
+  }
+  for (const auto& [jobs, how] :
+       {std::pair(tally.undone, " undone"), std::pair(tally.declined, " declined")}) {
+    if (jobs > 0) left.push_back(counted(jobs, "job") + (jobs == 1 ? " is" : " are") + how);
   }
   return left.empty() ? "" : "At the end, " + listed(left) + ".";
 }

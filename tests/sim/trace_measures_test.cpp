@@ -47,6 +47,10 @@ TEST_CASE("every measure of the two boards follows from their traces") {
 TEST_CASE("every measure of the mini board is what counting by hand gives") {
   const TraceMeasures expected{
       {"duplicates", 1},
+      {"undone", 0},
+      {"declined", 0},
+      {"wrong_totals", std::nullopt},
+      {"below_minimum", std::nullopt},
       {"jobs_charged_twice", 1},
       {"completion_time", 1658 * kMs},
       {"drain_time", 1'658'500'000},

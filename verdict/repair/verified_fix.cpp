@@ -9,6 +9,7 @@
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
 #include "verdict/repair/repair.hpp"
+#include "verdict/search/recovery.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {
@@ -46,10 +47,11 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOpt
   const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
   if (!found) return std::nullopt;
   const Screening& screening = found->repair.screening;
-  // A change that only moves a pair of faults to another moment passes the screen.
-  if (options.most_faults >= 2 && screening.violated.empty()) {
+  // A change that only moves a pair of faults to another moment passes the screen, which also forces no
+  // recovery.
+  if (options.most_faults >= (has_recovery(variant.board) ? 1 : 2) && screening.violated.empty()) {
     SearchOptions whole = options;
-    whole.most_faults = 2;
+    whole.most_faults = std::min(options.most_faults, 2U);
     whole.tries_all_jobs = whole.needs_every_goal = false;
     if (conclusion_of(judge_search(found->repair.design.searched, whole)) != Conclusion::pass)
       return std::nullopt;

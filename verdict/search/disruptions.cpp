@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/broker.hpp"
 #include "verdict/search/chosen_jobs.hpp"
