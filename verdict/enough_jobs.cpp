@@ -83,6 +83,9 @@ bool has_enough_jobs(const Board& board, std::uint64_t seed, std::uint32_t neede
 
 bool is_burst_of(const Part& part, std::uint32_t jobs) {
   const auto* users = std::any_cast<UsersParams>(&part.params);
+  if (part.minimum && part.amount < 0 &&
+      (part.opening - *part.minimum) / -part.amount != std::int64_t{jobs} - 1)
+    return false;
   return users == nullptr ||
          (part.jobs == jobs && part.entities <= 1 && users->arrivals.shape == Arrivals::Shape::at_once);
 }

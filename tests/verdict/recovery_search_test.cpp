@@ -83,6 +83,17 @@ TEST_CASE("the search races debits that the file's traffic keeps apart") {
       "below_minimum", What::overdrawn);
 }
 
+TEST_CASE("neither a large nor a small opening hides a wallet's bug") {
+  const auto wallet = [](const std::string& opening, const std::string& steps) {
+    return design("total-lost-update",
+                  R"({"variants": {"fix": null}, "board": {"users": {"jobs": 1, "minimum": 0, "opening": )" +
+                      opening + R"(}, "worker": {"requeue_after": "5 s", "handler": ["begin", )" + steps +
+                      R"(, {"step": "effect", "if": "enough"}, "commit", "ack"]}}})");
+  };
+  check_found(wallet("1000", R"("record", "read")"), "below_minimum", What::overdrawn);
+  check_found(wallet("20", R"({"step": "read", "lock": true})"), "duplicates", What::applied_again);
+}
+
 TEST_CASE("a recovery also meets client retries, other jobs and its own replicas", "[large]") {
   check_found(design("retry-after-a-refund"), "half_done", What::undone, "", 2);
   check_found(design("lost-update-behind-a-minimum"), "wrong_totals", What::update_lost, "");

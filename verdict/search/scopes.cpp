@@ -44,14 +44,18 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
   }
 }
 
-// If the file's debits can exhaust a total, a burst has enough for all its jobs but one. Otherwise it has
-// enough for all.
-std::int64_t opening_of_burst(const Part& users, std::int64_t jobs) {
-  const std::int64_t minimum = users.minimum.value_or(0),
-                     affordable = (users.opening - minimum) / -users.amount;
-  const bool runs_out = affordable < (users.jobs + users.entities - 1) / users.entities;
-  return runs_out ? minimum - users.amount * std::min(affordable, jobs - 1)
-                  : std::max(users.opening, minimum - users.amount * jobs);
+// A burst has enough for all its jobs but one, unless neither a handler nor the file's debits come near the
+// minimum.
+std::int64_t opening_of_burst(const Board& board, const Part& users, std::int64_t jobs) {
+  const std::int64_t minimum = users.minimum.value_or(0);
+  bool is_scarce =
+      (users.opening - minimum) / -users.amount < (users.jobs + users.entities - 1) / users.entities;
+  for (const Part& part : board.parts) {
+    for (const BoardStep& step : part.steps)
+      is_scarce = is_scarce || step.condition.on == Condition::On::enough;
+  }
+  return is_scarce ? minimum - users.amount * (jobs - 1)
+                   : std::max(users.opening, minimum - users.amount * jobs);
 }
 
 }  // namespace
@@ -71,7 +75,8 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
     set_member(users, "arrivals", string_node("at once"));
     if (part.entities > 0) set_member(users, "entities", value_from_text("1"));
     if (part.minimum && part.amount < 0)
-      set_member(users, "opening", value_from_text(std::to_string(opening_of_burst(part, scope.jobs))));
+      set_member(users, "opening",
+                 value_from_text(std::to_string(opening_of_burst(variant.board, part, scope.jobs))));
   }
   if (Node* goals = derived.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   if (is_burst) set_member(derived.document, "until", {});

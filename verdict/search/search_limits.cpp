@@ -104,8 +104,7 @@ std::string skipped_variants(const std::vector<std::string>& names, const std::s
 }  // namespace
 
 std::string what_jobs_never_do(const Board& board) {
-  if (board.has_minimum)
-    return "may never race for the last amount of a total, which a burst with another opening does";
+  if (board.has_minimum) return "may never race for one total (a burst can have another opening)";
   return std::string("never ") + (board.has_entities ? "race for one entity, " : "") +
          "fill a batch, or reuse a delivery tag or a partition";
 }
