@@ -97,6 +97,7 @@ void TotalReplay::read(const Entry& entry) {
 }
 
 std::int64_t TotalReplay::value(JobId job, std::size_t effect) const {
+  if (!has_total(*board_, job, effect)) return 0;
   return total_value(board_->users_of(job), amounts_[total_place(*board_, job, effect)]);
 }
 

@@ -14,7 +14,7 @@ class TotalReplay {
   explicit TotalReplay(const Board& board) : board_(&board), amounts_(board.total_rows) {}
 
   void read(const Entry& entry);
-  // The present value for the job's entity. Precondition: the effect has a total.
+  // The present value for the job's entity. It is 0 if the effect has no total.
   [[nodiscard]] std::int64_t value(JobId job, std::size_t effect) const;
 
  private:
