@@ -94,7 +94,8 @@ class Names {
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
     for (const ProtocolKind* kind : protocol_kinds()) add_words(words_, kind->name);
     add_words(words_, "set true only_if newer handling_time");  // of a step, as a file has them
-    add_words(words_, "event_key_jmespath");                    // an option of Powertools
+    add_words(words_, "if unless undoes enough add_to_read");
+    add_words(words_, "event_key_jmespath");  // an option of Powertools
     for (const StepKind* kind : step_kinds()) {
       add_words(words_, kind->name);
       for (const ParamSpec& option : kind->options()) {

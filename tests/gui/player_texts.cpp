@@ -163,7 +163,9 @@ void add_declarations(Texts& texts) {
   }
   add_params(texts, link_params().subspan(2));  // the editor has no field for the two ends
   for (const HandlerPreset& preset : handler_presets()) add(texts, preset.meaning);
-  for (const MeasureKind* kind : measure_kinds()) {
+  std::vector<const MeasureKind*> measures{&applied_or_withdrawn(false), &applied_or_withdrawn(true)};
+  measures.insert(measures.end(), measure_kinds().begin(), measure_kinds().end());
+  for (const MeasureKind* kind : measures) {
     add(texts, kind->label);
     add(texts, kind->meaning);
   }
