@@ -6,6 +6,12 @@
 # inlining the code is smaller, runs faster and links faster.
 add_compile_options(-finline-functions)
 
+# Link-time optimization makes the player's download 6% smaller, which keeps it under 1 MB.
+if(NOT ACKBOARD_FOR_NODE)
+  add_compile_options(-flto)
+  add_link_options(-flto)
+endif()
+
 set(web_headers "${PROJECT_BINARY_DIR}/include")
 file(MAKE_DIRECTORY "${web_headers}")
 foreach(header xxhash.h Random123 nlohmann CLI boost)
