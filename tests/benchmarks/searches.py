@@ -3,7 +3,8 @@
 
 usage: searches.py OLD NEW
 
-OLD only gets the small files. Each time is the least of three runs, which alternate between the builds.
+OLD only gets the small files that it can read.
+Each time is the least of three runs, which alternate between the builds.
 """
 import os
 import pathlib
@@ -40,7 +41,8 @@ def main():
         sys.exit(__doc__)
     both, new = sys.argv[1:], sys.argv[2:]
     for path in [ROOT / "cli/starter.json", *sorted(ROOT.glob("scenarios/designs/*.json"))]:
-        show(path.stem, both, [path])
+        is_readable = subprocess.run([sys.argv[1], "check", path], capture_output=True).returncode == 0
+        show(path.stem, both if is_readable else new, [path])
     for jobs in (20, 2000, 20000):
         show(f"{jobs} random arrivals", both if jobs == 20 else new,
              [*RANDOM_TRAFFIC, "--set", f"board.shop.jobs={jobs}"])
