@@ -21,7 +21,7 @@ constexpr std::string_view kEraseLine = "\r\x1b[K";
 }  // namespace
 
 ProgressLine::ProgressLine(const Console& console, Text text)
-    : stream_(console.error), text_(std::move(text)) {
+    : stream_(console.error), text_(std::move(text)), shown_(console.progress) {
   if (console.progress == ProgressShown::never) return;
   try {
     writer_ = std::thread([this, shown = console.progress, columns = console.error_style.columns] {
@@ -44,6 +44,12 @@ ProgressLine::~ProgressLine() {
   }
   changed_.notify_one();
   writer_.join();
+}
+
+void ProgressLine::announce(const std::string& line) {
+  const std::lock_guard lock(mutex_);
+  if (shown_ != ProgressShown::never)
+    stream_ << (shown_ == ProgressShown::in_place ? kEraseLine : "") << line << std::endl;
 }
 
 std::chrono::milliseconds ProgressLine::passed() const {

@@ -33,6 +33,9 @@ class ProgressLine {
   ProgressLine(const ProgressLine&) = delete;
   ProgressLine& operator=(const ProgressLine&) = delete;
 
+  // Prints a line that stays, unless progress is not shown.
+  void announce(const std::string& line);
+
  private:
   using Clock = std::chrono::steady_clock;
 
@@ -42,6 +45,7 @@ class ProgressLine {
 
   std::ostream& stream_;
   Text text_;
+  ProgressShown shown_;
   Clock::time_point start_ = Clock::now();
   bool stopped_ = false;  // guarded by mutex_
   std::mutex mutex_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "try/core/account.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -18,6 +19,11 @@ const SourceKind& source_of(const TrialOptions& options) {
 std::string payload_of(const TrialOptions& options, JobId id) {
   const std::string given = options.setting("payload");
   return fill_template(given.empty() ? source_of(options).payload : std::string_view(given), id);
+}
+
+std::string payload_of(const TrialOptions& options, const Job& job) {
+  return job.is_older ? fill_template(options.setting("older"), job.id)
+                      : with_account(payload_of(options, job.id), job);
 }
 
 Party party_at(MomentKind point) {

@@ -52,7 +52,10 @@ inline constexpr std::array kCommonOptions{
                "provider, smtp, smtps or the name of a proxy.",
                OptionSpec::Scope::local, OptionSpec::Form::pairs},
     OptionSpec{"skip", "FAULTS", "Leave out faults whose names start with one of these, separated by commas",
-               "The beginnings of fault names to leave out, separated by commas."}};
+               "The beginnings of fault names to leave out, separated by commas."},
+    OptionSpec{"fresh", "", "Start a new process for every fault",
+               "Whether to start a new process for every fault.", OptionSpec::Scope::portable,
+               OptionSpec::Form::flag}};
 
 // The options of all sources and services, followed by `common`.
 inline std::vector<OptionSpec> text_options(std::span<const OptionSpec> common = kCommonOptions) {

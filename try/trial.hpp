@@ -1,7 +1,7 @@
 // `ackboard try`: the user's own consumer, unchanged, under every single fault.
 //
 // A run without faults shows the moments of each job. Then each fault at each of them gets a run of its own,
-// with new ids and a new process, and at the end the effects are counted. Nothing is decided by sleeping: a
+// with new ids, and at the end the effects are counted. Nothing is decided by sleeping: a
 // moment that was seen is, and whether the guest is at rest.
 #pragma once
 
@@ -34,6 +34,9 @@ struct TrialOptions {
   std::string fault;               // try this one alone, by its name; empty: all
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
+  bool fails_fast = false;
+  // Receives the first failure of each cause as soon as it is confirmed.
+  std::function<void(const std::string&)> on_failure = [](const std::string&) {};
   bool watches_sqlite = true, adds_second_job = true;
   // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
   // error is watched. 0: neither is tried.
@@ -70,6 +73,8 @@ struct TrialOptions {
 const SourceKind& source_of(const TrialOptions& options);
 // The body of the event or message for a job.
 std::string payload_of(const TrialOptions& options, JobId id);
+struct Job;
+std::string payload_of(const TrialOptions& options, const Job& job);
 
 enum class Outcome : std::uint8_t {
   holds,
@@ -99,6 +104,7 @@ enum class Doubt : std::uint8_t {
   put_off,      // the guest still wants to be asked later: a long lease, or it is lost
   still_waits,  // for its retry
   other_call,   // the provider did something that it does not do without faults
+  ignored,      // a customer's second payment changed nothing, which can be right
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -129,6 +135,7 @@ struct TrialRow {
   std::set<Harm> harms{};            // what `found` describes; read this instead of parsing the text
   bool lacks_only_messages = false;  // its other effects are right, but a message or a mail is not
   bool was_refused = false;          // the provider met a key that had been used for another request
+  bool was_redelivered = false;      // a payment that went wrong was delivered more often than usual
   bool was_overtaken = false;        // of many jobs at once, the one that was hit
   bool exhausts_pool = false;        // the run of kPoolFault
   std::string request{};             // the proxied request that the last fault hit: "SET to redis"
@@ -177,6 +184,9 @@ struct TrialAnswer : Ending {
   bool compares_states = false;                      // a final status is among them
   std::uint32_t jobs = 1;                            // in each run
   bool sees_commits = false;
+  bool splits_transactions = false, is_watch_refused = false, uses_celery = false;
+  enum class Store : std::uint8_t { sql, redis, mongodb, dynamodb } store = Store::sql;
+  std::map<std::string, std::string> doubts;  // reasons why the trial cannot pass, each with its advice
   bool shares_transactions = false;           // two handlers were in one; what that breaks was left to chance
   std::vector<std::string> unseen_effects;    // changed without an observed write: "--effects", "credit"
   std::vector<std::string> unchanged_states;  // those of them that did not change at all

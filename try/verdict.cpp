@@ -87,10 +87,13 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", a payment is still waiting for its retry";
       case Doubt::other_call:
         return "after " + share + ", your consumer sent the provider a request that Ackboard cannot judge";
+      case Doubt::ignored:
+        return "your consumer ignored the second payment of a customer";
       case Doubt::not_hit:
         return share + " could not be injected";
     }
   }
+  if (!answer.doubts.empty()) return answer.doubts.begin()->first;
   if (answer.shares_transactions) return "no fault caused a failure, but two handlers shared one transaction";
   if (!answer.unseen_effects.empty() && why_incomplete(answer).empty())
     return "no fault caused a failure, but " + why_unseen(answer);
@@ -120,7 +123,8 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::not_hit}) {
+  for (const Doubt doubt :
+       {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }
@@ -132,13 +136,18 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer))
     return "FAIL: " + failure_summary(answer, *row) + ".";
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
-  const std::string pass =
-      answer.repeats_mails
-          ? "PASS: each mail was sent at least once, and any other effect happened exactly once, under "
-          : "PASS: each payment was processed exactly once under ";
-  if (answer.is_one_fault) return pass + (answer.pairs.empty() ? "this fault." : "this pair of faults.");
-  const std::string pairs = answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair");
-  return pass + "all " + counted(answer.rows.size(), "single fault") + pairs + ".";
+  std::vector<std::string> counted_effects;
+  if (answer.counts_charges)
+    counted_effects.emplace_back(has_several_operations(answer) ? "operation at the provider" : "charge");
+  if (answer.counts_rows) counted_effects.emplace_back("counted effect");
+  std::string harms =
+      counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);
+  if (std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails)
+    harms += harms.empty() ? "no lost mail" : ", and no lost mail";
+  std::string tried = counted(answer.rows.size(), "single fault") +
+                      (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
+  if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
+  return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) + ".";
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
@@ -154,7 +163,8 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
     return fault_sentence(row.faults, *answer.source) +
            (row.request.empty() ? "" : " (" + row.request + ")") + ".";
   if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
-  if (!answer.source->has_queue) return "Your consumer received each event several times at once.";
+  if (!answer.source->has_queue)
+    return "Your consumer received several events at once, some of them more than once.";
   if (row.faults.empty()) return "Your consumer received many payments at once.";
   const bool is_kill = row.faults.front().action == FaultAction::kill;
   return std::string(is_kill ? "Your consumer was killed" : "Your consumer lost a connection") +

@@ -36,6 +36,16 @@ std::string why_incomplete(const TrialAnswer& answer);
 // "the output of --effects changed without a write that Ackboard could observe". Empty if none did.
 std::string why_unseen(const TrialAnswer& answer);
 
+// Why runs failed, and what to change.
+struct Cause {
+  std::string text;
+  std::vector<std::string> fixes;
+  std::vector<const TrialRow*> runs;  // the one that is easiest to understand comes first
+};
+Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row);
+// All failures by cause, starting with that of first_failure().
+std::vector<Cause> causes_of(const TrialAnswer& answer);
+
 // One short paragraph for each distinct cause of a failure or of an inconclusive result. Empty for a pass.
 std::vector<std::string> advice_for(const TrialAnswer& answer);
 

@@ -248,8 +248,9 @@ trial::TrialAnswer run_with_progress(trial::TrialOptions options, const Console&
     all = faults;
     done = tried;
   };
-  const ProgressLine line(
-      console, [&](std::chrono::milliseconds passed) { return trial_progress_text(done, all, passed); });
+  ProgressLine line(console,
+                    [&](std::chrono::milliseconds passed) { return trial_progress_text(done, all, passed); });
+  options.on_failure = [&](const std::string& failure) { line.announce("Found: " + printable(failure)); };
   return trial::run_trial(options);
 }
 
@@ -375,6 +376,7 @@ CommandAction declare_try(CLI::App& app) {
       ->allow_extra_args(false);
   add("--faults", arguments->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
+  app.add_flag("--fail-fast", options->fails_fast, "Stop at the first confirmed failure");
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");
   add_repeatable(

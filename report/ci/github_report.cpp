@@ -88,6 +88,14 @@ std::string github_report(const Findings& report) {
   if (!all_fit)
     text += "::error title=ackboard::" + std::to_string(annotations.size() - shown) +
             " more failures are not shown.\n";
+  if (report.command == kTryCommand) {
+    for (const Check& check : report.files.at(0).subjects.at(0).checks) {
+      if (!check.limits.empty())
+        text +=
+            "::notice title=ackboard%3A limits of this trial::" + escaped_for_workflow(check.limits, false) +
+            "\n";
+    }
+  }
   return text + margin_notices(report);
 }
 

@@ -8,8 +8,10 @@
 #include "io/text/shell_words.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_text.hpp"
+#include "try/core/secrets.hpp"
 #include "try/core/url.hpp"
 #include "try/kinds.hpp"
+#include "try/model/section.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -40,6 +42,23 @@ std::string summary_of(const trial::TrialAnswer& answer) {
   return trial::verdict_line(answer) + (row == nullptr ? "" : " " + run_explanation(answer, *row));
 }
 
+std::string reference_to(const std::string& variable) {
+  return trial::is_pair_name(variable) ? "\"$" + variable + '"' : "'***'";
+}
+
+// One word of a shell command, with a reference to its variable in the place of each secret.
+std::string word_without_secrets(const std::string& text, const trial::TrialOptions& options) {
+  for (const auto& [name, value] : trial::secrets_of(options)) {
+    const std::size_t at = text.find(value);
+    if (at == text.npos) continue;
+    const auto piece = [&](const std::string& part) {
+      return part.empty() ? "" : word_without_secrets(part, options);
+    };
+    return piece(text.substr(0, at)) + reference_to(name) + piece(text.substr(at + value.size()));
+  }
+  return shell_word(trial::without_passwords(text));
+}
+
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   const trial::TrialOptions& options = report.options;
@@ -52,15 +71,19 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
     if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
     for (const auto& [name, value] : options.pairs(option.name)) given.emplace_back(flag, name + "=" + value);
   }
-  for (const auto& [name, value] : options.environment) given.emplace_back("--env", name + "=" + value);
+  for (const auto& [name, value] : options.environment) {
+    const bool is_placeholder = value.starts_with('{') && value.ends_with('}') &&
+                                trial::is_pair_name(value.substr(1, value.size() - 2));
+    words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
+  }
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + shell_word(trial::without_passwords(value));
+    if (!value.empty()) words += " " + name + " " + word_without_secrets(value, options);
   }
   words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + shell_word(trial::without_passwords(word));
+  for (const std::string& word : options.command) words += " " + word_without_secrets(word, options);
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
@@ -74,6 +97,11 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
   if (row.outcome == trial::Outcome::holds) return check;
   check.conclusion = row.outcome == trial::Outcome::inconclusive ? Conclusion::incomplete : Conclusion::fail;
   check.cause = trial::cause_of(report.answer, row);
+  if (trial::is_break(row.outcome)) {
+    const trial::Cause cause = trial::cause_of_failure(report.answer, row);
+    check.cause += " " + cause.text;
+    for (const std::string& fix : cause.fixes) check.fix += (check.fix.empty() ? "" : " ") + fix;
+  }
   if (check.name == row.name) check.replay = replay_of(report, row);
   return check;
 }
@@ -86,6 +114,7 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
   };
   if (answer.shares_transactions)
     add("a transaction for each payment", "two handlers shared one transaction");
+  for (const auto& doubt : answer.doubts) add("every result is certain", doubt.first);
   if (!answer.unseen_effects.empty()) add("every write is observed", trial::why_unseen(answer));
   if (!answer.trouble.empty()) {
     add("can be tried", answer.trouble);
@@ -93,6 +122,13 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
     add("every fault is tested", why);
   }
   return checks;
+}
+
+std::string limits_of(const trial::TrialAnswer& answer) {
+  std::string text;
+  for (const std::string& note : answer.notes) text += printable(note) + "\n";
+  for (const std::string& gap : untested(answer)) text += "Not tested: " + printable(gap) + ".\n";
+  return text;
 }
 
 // A code block that the text cannot close.
@@ -127,7 +163,8 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
   ExitStatus status =
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
   if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
-  if (answer.shares_transactions || !answer.unseen_effects.empty() || trial::decisive_run(answer) != nullptr)
+  if (answer.shares_transactions || !answer.doubts.empty() || !answer.unseen_effects.empty() ||
+      trial::decisive_run(answer) != nullptr)
     status = worse(status, ExitStatus::inconclusive);
   return status;
 }
@@ -137,6 +174,7 @@ Findings findings_of(const TrialReport& report) {
   for (const trial::TrialRow* const row : trial::runs_of(report.answer))
     consumer.checks.push_back(check_of(report, *row));
   for (Check& check : unjudged_checks(report.answer)) consumer.checks.push_back(std::move(check));
+  if (!consumer.checks.empty()) consumer.checks.front().limits = limits_of(report.answer);
   const std::string path = printable(report.file);
   Findings findings{kTryCommand};
   findings.add({.file = path,
@@ -159,6 +197,12 @@ std::string json_of_trial(const TrialReport& report) {
   for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
   json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
   json["advice"] = trial::advice_for(answer);
+  json["causes"] = Json::array();
+  for (const trial::Cause& cause : trial::causes_of(answer)) {
+    Json faults = Json::array();
+    for (const trial::TrialRow* const row : cause.runs) faults.push_back(trial::run_name(answer, *row));
+    json["causes"].push_back({{"cause", cause.text}, {"fixes", cause.fixes}, {"faults", faults}});
+  }
   json["not_seen"] = answer.notes;
   for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
   json["handler"] = report.board.design ? report.board.design->steps : Json();
@@ -174,10 +218,16 @@ std::string markdown_of_trial(const TrialReport& report) {
                      (has_run ? trial::verdict_line(answer) : "could not test your consumer") + "\n";
   if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
   if (answer.rows.empty()) return text;
-  if (const trial::TrialRow* const row = trial::decisive_run(answer))
+  const auto run_line = [&](const trial::TrialRow& row) {
+    return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
+  };
+  for (const trial::Cause& cause : trial::causes_of(answer))
     text +=
-        "\n`" + trial::run_name(answer, *row) + "`: " + plain_markdown(run_explanation(answer, *row)) + "\n";
-  text += markdown_list("Fix", trial::advice_for(answer));
+        run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" + markdown_list("Fix", cause.fixes);
+  if (trial::first_failure(answer) == nullptr) {
+    if (const trial::TrialRow* const row = trial::decisive_run(answer)) text += run_line(*row);
+    text += markdown_list("Fix", trial::advice_for(answer));
+  }
   if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
   if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
   return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));

@@ -27,7 +27,8 @@ constexpr std::array kOutcomeTerms{Term{"holds", "processed exactly once"},
                                    Term{"not hit", "the fault could not be injected"}};
 constexpr std::array kDoubtTerms{
     kOutcomeTerms.back(), Term{"refused", "your consumer still rejects the payment"},
-    Term{"waits", "the retry is still pending"}, Term{"other call", "an unexpected provider request"}};
+    Term{"waits", "the retry is still pending"}, Term{"other call", "an unexpected provider request"},
+    Term{"ignored", "the second payment changed nothing"}};
 constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
     kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
 
@@ -90,7 +91,8 @@ std::vector<TableLine> notable_lines(const TrialAnswer& answer) {
   std::vector<TableLine> lines;
   if (answer.rows.size() < 2) return lines;
   for (const TrialRow& row : answer.rows) {
-    const std::string name = row.name.substr(0, row.name.rfind(" of job "));
+    const std::string name = row.name.substr(0, row.name.rfind(" of job ")) +
+                             (row.request.empty() ? "" : " (" + printable(row.request) + ")");
     auto line =
         std::find_if(lines.begin(), lines.end(), [&](const TableLine& each) { return each.name == name; });
     if (line == lines.end()) line = lines.insert(line, {name, {}});
@@ -249,14 +251,22 @@ std::string run_text(const TrialAnswer& answer, const TrialRow& row, const std::
 }
 
 std::string causes_text(const TrialAnswer& answer, const Style& style) {
-  const TrialRow* const row = trial::decisive_run(answer);
-  if (row == nullptr) return "";
-  const char* const label = answer.is_one_fault ? "Fault"
-                            : is_broken(*row)   ? "First failure"
-                                                : "First inconclusive run";
-  std::string text = run_text(answer, *row, label, style);
-  if (answer.crowd && row != &*answer.crowd) text += run_text(answer, *answer.crowd, "Also failed", style);
-  return text;
+  std::vector<std::string> blocks;
+  for (const trial::Cause& cause : trial::causes_of(answer)) {
+    const char* const label = answer.is_one_fault ? "Fault"
+                              : blocks.empty()    ? "First failure"
+                                                  : "Another failure";
+    const std::string count =
+        cause.runs.size() > 1 ? " This explains " + counted(cause.runs.size(), "failure") + "." : "";
+    blocks.push_back(run_text(answer, *cause.runs.front(), label, style) +
+                     paragraphs("Cause: ", {cause.text + count}, style) +
+                     paragraphs("Fix: ", cause.fixes, style));
+  }
+  if (!blocks.empty()) return joined_blocks(blocks);
+  if (const TrialRow* const row = trial::decisive_run(answer))
+    blocks.push_back(run_text(answer, *row, answer.is_one_fault ? "Fault" : "First inconclusive run", style));
+  blocks.push_back(paragraphs("Fix: ", trial::advice_for(answer), style));
+  return joined_blocks(blocks);
 }
 
 std::string seconds_text(std::chrono::microseconds time) {
@@ -288,14 +298,13 @@ std::vector<std::string> untested(const TrialAnswer& answer) {
 std::string trial_text(const TrialAnswer& answer, const Style& style) {
   const std::string trace = answer.is_one_fault ? "Trace:\n" + trial_story(told_row(answer), style) : "";
   return joined_blocks({paragraph("", trial::verdict_line(answer), style.columns), causes_text(answer, style),
-                        paragraphs("Fix: ", trial::advice_for(answer), style), trace,
-                        trial_details(answer, style), paragraphs("Note: ", answer.notes, style),
+                        trace, trial_details(answer, style), paragraphs("Note: ", answer.notes, style),
                         "Not tested:\n" + paragraphs("  - ", untested(answer), style)});
 }
 
 std::string fault_legend(std::size_t columns) {
   std::vector<Term> terms;
-  for (int action = 0; action <= static_cast<int>(trial::FaultAction::outage); ++action)
+  for (int action = 0; action <= static_cast<int>(trial::FaultAction::next_day); ++action)
     terms.push_back(term_of(static_cast<trial::FaultAction>(action)));
   terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
   return legend_text(terms, columns);

@@ -1,7 +1,9 @@
 #include "try/core/checker.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/account.hpp"
 #include "try/core/effects.hpp"
 #include "try/core/kind.hpp"
 
@@ -58,6 +60,7 @@ bool repeats_finished_job(const History& history, const Run& run) {
   if (!run.is_serial() || run.faults.size() != 1) return false;
   const auto [action, moment] = run.faults.front();
   return action == FaultAction::second_event || action == FaultAction::republish ||
+         action == FaultAction::batch ||
          (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
 }
 
@@ -97,6 +100,7 @@ std::vector<Finding> findings_in(const History& history, const Run& run) {
   const Baseline& baseline = history.baseline;
   std::vector<Finding> findings;
   for (const Job& job : run.jobs) {
+    if (!run.has_sent(job)) continue;
     const auto add = [&](Harm harm, const std::string& verb, std::uint32_t count,
                          const std::string& values = "") {
       auto same = std::ranges::find_if(findings, [&](const Finding& each) {
@@ -106,7 +110,7 @@ std::vector<Finding> findings_in(const History& history, const Run& run) {
       same->jobs.push_back(job.number);
     };
     for (const std::string& operation : baseline.operations) {
-      const std::uint32_t count = job.missed.contains(operation) ? 0 : count_of(job.charges, operation);
+      const std::uint32_t count = job.missed.contains(operation) ? 0 : judged_charges(operation, run, job);
       if (count == 0 || (count > 1 && !is_preparation(operation, baseline.operations)))
         add(count > 1 ? Harm::duplicate_charge : Harm::missing_charge, charge_verb(baseline, operation),
             count);
@@ -115,15 +119,23 @@ std::vector<Finding> findings_in(const History& history, const Run& run) {
       if (reverses_charge(operation)) add(Harm::reversed_charge, "taken back at " + operation, 0);
     }
     for (const std::string& destination : baseline.destinations) {  // a repeated message is only a note
-      if (job.missed.contains(destination) || count_of(job.messages, destination) == 0)
+      if (!run.account && (job.missed.contains(destination) || count_of(job.messages, destination) == 0))
         add(Harm::missing_message, "published to " + destination, 0);
     }
     for (const Effect& effect : baseline.effects) {
       const std::uint32_t count =
-          job.missed.contains(effect.key()) ? 0 : times_of(effect, baseline, run, job);
+          job.missed.contains(effect.key()) ? 0 : judged_times(history, effect, run, job);
       if (count == 1 ||
           (count > 1 && effect.kind == Effect::Kind::mail && !repeats_finished_job(history, run)))
         continue;
+      if (run.account && effect.kind == Effect::Kind::state && run.account->states.contains(effect.name)) {
+        findings.push_back({Harm::wrong_state,
+                            "the customer's " + effect.name + " is wrong",
+                            count,
+                            {},
+                            state_text(effect.name, *run.account) + ", unlike without the race"});
+        continue;
+      }
       const Finding finding = finding_for(effect, count, run, job);
       if (effect.kind == Effect::Kind::total) findings.push_back(finding);
       if (effect.kind != Effect::Kind::total) add(finding.harm, finding.verb, count, finding.values);
@@ -245,14 +257,34 @@ TrialRow judge(const History& history, const Run& run, const SourceKind& source)
   if (!findings.empty()) describe(findings, run.is_serial(), row);
   if (run.is_stuck && run.is_serial()) judge_stuck_run(run, source, row);
   judge_retries(run, history.traits, row);
+  row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return job.attempts > history.fault_free().jobs.back().attempts &&
+           (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
+  });
   for (const Job& job : run.jobs) {
     const std::vector<std::string> unexpected = unexpected_operations(history.baseline, job);
-    if (!unexpected.empty() && row.outcome == Outcome::holds)
+    if (!unexpected.empty() && row.outcome == Outcome::holds &&
+        !(run.account && std::ranges::all_of(unexpected, is_account_operation)))
       mark_inconclusive(row, Doubt::other_call, job.name() + " also sent to " + unexpected.front());
   }
+  if (run.starts_with(FaultAction::related) && row.outcome == Outcome::holds &&
+      ignores_second_payment(history, run))
+    mark_inconclusive(row, Doubt::ignored, "payment 2 changed nothing for its customer");
   if (!run.has_hit())
     mark_inconclusive(row, Doubt::not_hit, "your consumer did not reach this injection point again");
   return row;
+}
+
+TrialAnswer::Store store_of(const TrialOptions& options, const History& history) {
+  using Store = TrialAnswer::Store;
+  const std::string proxies = options.setting("proxy");
+  if (history.traits.sees_commits || !history.traits.sqlite_files.empty() || boost::icontains(proxies, "sql"))
+    return Store::sql;
+  if (boost::icontains(proxies, "mongo")) return Store::mongodb;
+  if (std::ranges::any_of(history.baseline.sights,
+                          [](const Sight& each) { return boost::icontains(each.operation, "dynamo"); }))
+    return Store::dynamodb;
+  return history.traits.uses_redis && options.pairs("proxy").size() == 1 ? Store::redis : Store::sql;
 }
 
 bool changes_key(const Run& run) {
@@ -322,8 +354,8 @@ std::vector<std::reference_wrapper<const Run>> finished_runs(const History& hist
   return runs;
 }
 
-bool ends_with_concurrent_run(const History& history) {
-  return !history.finished.empty() && !history.runs[history.finished.back()].is_serial();
+bool has_concurrent_run(const History& history) {
+  return std::ranges::any_of(finished_runs(history), [](const Run& run) { return !run.is_serial(); });
 }
 
 bool works_after_ack(const History& history) {
@@ -335,20 +367,21 @@ bool works_after_ack(const History& history) {
 
 bool has_late_rows(const History& history, const Run& run) {
   return history.baseline.counts_rows &&
-         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error);
+         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows);
 }
 
 std::set<std::string> missing_effects(const History& history, const Job& job) {
   std::set<std::string> missing;
+  if (!history.runs[job.run].has_sent(job)) return missing;
   for (const std::string& operation : history.baseline.operations) {
-    if (!job.charges.contains(operation)) missing.insert(operation);
+    if (judged_charges(operation, history.runs[job.run], job) == 0) missing.insert(operation);
   }
   for (const std::string& destination : history.baseline.destinations) {
-    if (!job.messages.contains(destination)) missing.insert(destination);
+    if (job.account == 0 && !job.messages.contains(destination)) missing.insert(destination);
   }
   for (const Effect& effect : history.baseline.effects) {
     const bool is_known = effect.kind == Effect::Kind::mail || has_late_rows(history, history.runs[job.run]);
-    if (is_known && times_of(effect, history.baseline, history.runs[job.run], job) == 0)
+    if (is_known && judged_times(history, effect, history.runs[job.run], job) == 0)
       missing.insert(effect.key());
   }
   return missing;
@@ -366,7 +399,48 @@ bool has_wrong_effects(const History& history, const Run& run) {
 
 bool has_failure(const History& history) {
   return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
-    return run.has_hit() && has_wrong_effects(history, run);
+    return run.has_hit() && !run.account && run.gap.empty() && has_wrong_effects(history, run);
+  });
+}
+
+std::string gap_of(const TrialOptions& options, const History& history, const Run& run) {
+  if (run.starts_with(FaultAction::related)) {
+    // A checkout also names a user of yours, and two users may be unable to share a customer.
+    const bool may_be_invalid =
+        run.is_stuck && !run.reused_key &&
+        boost::contains(options.setting("event") + options.setting("payload"), "checkout");
+    if (may_be_invalid || !accepts_account(history, run))
+      return "two payments of one customer (your consumer rejected them, or no counted effect showed them)";
+  }
+  // Servers keep the real time, so work that the consumer schedules there waits for a day.
+  if (run.is_next_day && !run.reused_key) {
+    const Outcome outcome = judge(history, run, source_of(options)).outcome;
+    if (outcome == Outcome::twice) return "";
+    if (outcome != Outcome::holds)
+      return "a redelivery on the next day (with the shifted clock, your consumer did not finish the "
+             "payment)";
+  }
+  return run.gap;
+}
+
+std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {
+  TrialRow row = judge(history, run, source_of(options));
+  const std::string gap = gap_of(options, history, run);
+  if (!options.fault.empty()) {
+    if (!gap.empty()) mark_inconclusive(row, Doubt::not_hit, "not tested: " + gap);
+    const bool is_preparation = run.starts_with(FaultAction::related) && row.name != options.fault;
+    return is_preparation ? std::nullopt : std::optional(row);
+  }
+  // A consumer that looks stuck in a concurrent run may only be slow.
+  const bool is_lost = row.outcome == Outcome::lost && !run.is_stuck && history.traits.charges_name_jobs;
+  if (!gap.empty() || (!run.is_serial() && row.outcome != Outcome::twice && !is_lost)) return std::nullopt;
+  return row;
+}
+
+bool has_counted_failure(const TrialOptions& options, const History& history) {
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    const std::optional<TrialRow> row = row_of(options, history, run);
+    return row && is_break(row->outcome);
   });
 }
 
@@ -388,21 +462,26 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
   answer.auto_ack = history.traits.auto_ack;
+  answer.splits_transactions = history.traits.splits_transactions;
+  answer.is_watch_refused = history.traits.is_watch_refused;
+  answer.doubts = history.traits.doubts;
+  answer.store = store_of(options, history);
+  answer.uses_celery = std::ranges::any_of(
+      options.command, [](const std::string& word) { return boost::icontains(word, "celery"); });
   if (!history.is_counted) return answer;
   for (const Run& run : finished_runs(history)) {
-    TrialRow row = judge(history, run, *answer.source);
+    std::optional<TrialRow> judged = row_of(options, history, run);
+    if (!judged) continue;
+    TrialRow& row = *judged;
     if (run.is_serial() || answer.is_one_fault) {
       answer.changes_keys = answer.changes_keys || changes_key(run);
       answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
       (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
       continue;
     }
-    // A burst of events may end before all were sent, and a consumer that looks stuck may only be slow.
-    const bool is_complete = (answer.source->has_queue || run.pace != Pace::concurrent) && !run.is_stuck;
     if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
       continue;  // no news
-    if (!answer.crowd && (row.outcome == Outcome::twice || (row.outcome == Outcome::lost && is_complete)))
-      answer.crowd = std::move(row);
+    if (!answer.crowd) answer.crowd = std::move(row);
   }
   add_notes(options, history, answer);
   return answer;

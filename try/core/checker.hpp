@@ -22,13 +22,20 @@ Baseline baseline_of(const TrialOptions& options, const Run& fault_free);
 std::string baseline_error(const History& history);
 
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
-bool ends_with_concurrent_run(const History& history);
+bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
 bool has_late_rows(const History& history, const Run& run);
 // These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
 std::set<std::string> missing_effects(const History& history, const Job& job);
 bool has_wrong_effects(const History& history, const Run& run);
 bool has_failure(const History& history);
+
+// These need the rows of the finished runs to be counted.
+// Returns nothing for a run that could not test its fault, or a concurrent run that did not fail.
+std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run);
+// The entry for "Not tested", or an empty string if the run tested its fault.
+std::string gap_of(const TrialOptions& options, const History& history, const Run& run);
+bool has_counted_failure(const TrialOptions& options, const History& history);
 
 // Fills in everything except `faults` and how the trial ended, which the runner knows.
 TrialAnswer check_history(const TrialOptions& options, const History& history);

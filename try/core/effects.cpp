@@ -29,12 +29,8 @@ std::uint32_t sum_of(const std::map<std::string, std::uint32_t>& counts) {
   return sum;
 }
 
-bool was_sent(const Run& run, const Job& job) {
-  return run.is_serial() || job.is_settled || job.attempts > 0;
-}
-
 std::uint32_t times_of_state(const Effect& effect, const Run& run, const Job& job) {
-  if (!was_sent(run, job)) return 1;
+  if (!run.has_sent(job)) return 1;
   const auto found = job.states.find(effect.name);
   if (found == job.states.end()) return 0;
   if (found->second == effect.value) return 1;
@@ -48,7 +44,7 @@ std::uint32_t times_of_total(const Effect& effect, const Run& run) {
   const double change = found == run.totals.end() ? 0 : found->second;
   const double surplus = (change - expected_total(effect, run)) / effect.step;
   // A concurrent run that ended early may have processed one more job than it settled.
-  const double slack = was_sent(run, run.jobs.back()) ? 0 : 1;
+  const double slack = run.has_sent(run.jobs.back()) ? 0 : 1;
   return surplus > slack + kRounding ? 2 : surplus < -kRounding ? 0 : 1;
 }
 
@@ -170,7 +166,7 @@ std::uint32_t times_of(const Effect& effect, const Baseline& baseline, const Run
 }
 
 double expected_total(const Effect& effect, const Run& run) {
-  const auto sent = std::ranges::count_if(run.jobs, [&](const Job& job) { return was_sent(run, job); });
+  const auto sent = std::ranges::count_if(run.jobs, [&](const Job& job) { return run.has_sent(job); });
   return effect.step * static_cast<double>(sent);
 }
 

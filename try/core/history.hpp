@@ -22,6 +22,9 @@ struct Job {
   std::size_t run = 0;  // index into History::runs
   std::uint32_t number = 1, attempts = 0;
   JobId id = 0;
+  JobId account = 0;                        // the ID of the customer that it shares with another job, if any
+  bool is_older = false;                    // its next message is the one of --older
+  bool is_sent_early = false;               // it was sent to overtake another job
   bool is_out = false, is_settled = false;  // out: delivered, and neither acknowledged nor rejected yet
   bool is_retry = false;                    // it has returned from a retry queue
   bool is_answered = false, is_wanted_later = false;  // later: a status such as 409 asked for a redelivery
@@ -53,13 +56,25 @@ struct FaultSchedule {
   std::vector<TrialFault> faults;
   std::uint32_t job_count = 1;
   Pace pace = Pace::serial;
+  bool awaits_rows = false;        // missing rows get time to appear, although no relay is known
+  bool has_two_processes = false;  // of a race
+
+  [[nodiscard]] bool starts_with(FaultAction action) const {
+    return !faults.empty() && faults[0].action == action;
+  }
+  [[nodiscard]] bool has_race() const { return !faults.empty() && is_race(faults[0].action); }
 };
 
-// One execution of a fault schedule, with new job IDs and a new consumer process.
+// One execution of a fault schedule, with new job IDs.
 struct Run : FaultSchedule {
   std::size_t index = 0;
   Elapsed start{0};
   std::vector<Job> jobs;
+  std::optional<Job> account;  // collects the lines that name the jobs' shared customer
+  std::string gap;             // the entry for "Not tested", if the run could not test its fault
+  bool is_reused = false;      // it began with the process of the run before
+  bool is_next_day = false;    // new processes get the shifted clock
+  bool is_ungated = false;     // jobs do not wait for their turn
   std::vector<Moment> moments;
   std::vector<StoryLine> story;
   std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run
@@ -79,9 +94,7 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool hits_at(const Moment& at) const {
     return hits < faults.size() && faults[hits].moment == at && !is_extra(faults[hits].action);
   }
-  [[nodiscard]] bool needs_replica() const {
-    return !faults.empty() && faults[0].action == FaultAction::replica;
-  }
+  [[nodiscard]] bool needs_replica() const { return has_two_processes || starts_with(FaultAction::replica); }
   // Grows with each event, also in a concurrent run, which has no trace.
   [[nodiscard]] std::size_t progress() const {
     std::size_t events = story.size();
@@ -89,6 +102,10 @@ struct Run : FaultSchedule {
       for (const auto& [point, count] : job.seen) events += count;
     }
     return events;
+  }
+  // A concurrent run can end before all its jobs are sent.
+  [[nodiscard]] bool has_sent(const Job& job) const {
+    return is_serial() || job.is_settled || job.attempts > 0;
   }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
@@ -133,8 +150,13 @@ struct Traits {
   bool replica_fails = false;              // a second process cannot run beside the first
   bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
-  bool looks_up_work = false;     // a query that named no job returned one, as the poll of a relay does
-  bool has_dead_letters = false;  // its queue keeps rejected messages
+  bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
+  bool has_dead_letters = false;     // its queue keeps rejected messages
+  bool splits_transactions = false;  // a BEGIN or COMMIT went to another connection than the writes
+  bool uses_redis = false, is_watch_refused = false;
+  std::map<std::string, Millis> expiring_keys;  // in Redis, after a job of the fault-free run
+  std::set<std::string> gaps, notes;            // for the list "Not tested" and the notes
+  std::map<std::string, std::string> doubts;    // reasons why the trial cannot pass, each with its advice
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Elapsed last_query_at{0};

@@ -15,7 +15,8 @@ void Injector::trace(Run& run, const Moment& moment, std::string_view detail, bo
   text.insert(text.size() - 1, detail);
   crossing.what += detail;
   if (run.is_duplicating) text.insert(0, "Second copy: ");
-  if (run.is_duplicating && (kind_.has_queue || run.needs_replica()))
+  if ((run.is_duplicating && (kind_.has_queue || run.needs_replica())) ||
+      (run.has_two_processes && moment.job == 2))
     (crossing.from == Party::consumer ? crossing.from : crossing.to) = Party::second;
   recorder.trace(run, text, StoryLine::Kind::crossing, crossing);
   run.story.back().arrives = arrives;
@@ -47,7 +48,8 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   const bool hits =
       &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
   trace(run, moment, detail,
-        !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action));
+        !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action) ||
+            run.has_race() || run.starts_with(FaultAction::sigterm));
   loop.notify();
   if (run.is_baseline()) co_await probe_.at(point, *job);
   if (!hits && is_in_outage(point, *job)) {
@@ -119,18 +121,21 @@ Task<> Injector::kill_when_one_is_settled(Job& job, ConnectionPointer connection
 }
 
 Task<> Injector::send_extra_before(Run& run) {
+  if (!run.faults.empty() && shapes_run(run.faults.front().action)) run.hits = 1;
+  run.is_ungated = run.starts_with(FaultAction::batch);
   if (run.faults.empty() || run.faults.front().action != FaultAction::replay) co_return;
   co_await source_->send_extra(run.jobs[run.faults.front().moment.job - 1], Extra::older_event);
   run.last_delivered = 0;
 }
 
 Task<> Injector::send_extra_after(Run& run) {
-  if (run.faults.empty() || !is_extra(run.faults.front().action) || run.is_stuck) co_return;
+  if (run.hits == run.faults.size() || !is_extra(run.faults.front().action) || run.is_stuck) co_return;
   const auto [action, moment] = run.faults.front();
   const Extra extra = action == FaultAction::second_event ? Extra::second_event
                       : action == FaultAction::republish  ? Extra::republished
                                                           : Extra::older_event;
   recorder.trace(run, fault_sentence(run.faults, kind_) + ".", StoryLine::Kind::fault);
+  run.jobs[moment.job - 1].is_older = extra == Extra::older_event;
   const bool is_sent = co_await source_->send_extra(run.jobs[moment.job - 1], extra);
   if (is_sent) ++run.hits;
   if (works_after_ack(history)) co_await loop.sleep(std::min(Timeouts::kHold, 2 * traits.work_after_ack));
@@ -148,6 +153,22 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
       announce("Ackboard kills your consumer and restarts it.");
       supervisor_.kill(*connection->consumer);
       co_return false;
+    case FaultAction::next_day:
+      announce("Ackboard kills your consumer and restarts it with a clock that is one day ahead.");
+      run.is_next_day = true;
+      supervisor_.kill(*connection->consumer);
+      co_return false;
+    case FaultAction::sigterm:
+      announce("Ackboard sends SIGTERM to your consumer.");
+      co_await terminate(connection->consumer);
+      break;
+    case FaultAction::race:
+    case FaultAction::cross_race:
+    case FaultAction::related_race:
+      announce(std::string("Ackboard pauses this payment here and delivers the next one") +
+               (run.has_two_processes ? " to a second process." : "."));
+      co_await race(job, connection->consumer);
+      break;
     case FaultAction::kill_child:
       announce("Ackboard kills the child process that is doing this work. The other processes keep running.");
       if (const pid_t child = connection->process(); child > 0) ::kill(child, SIGKILL);
@@ -189,6 +210,37 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
 bool Injector::is_in_outage(MomentKind point, const Job& job) const {
   return outage_.job == &job && outage_.point == point && outage_.delivery == job.attempts &&
          loop.now() < outage_.end;
+}
+
+// The event goes on when the consumer's signal handler has run.
+Task<> Injector::terminate(ConsumerPointer consumer) {
+  supervisor_.terminate(*consumer);
+  const Condition has_exited = [&] { return consumer->is_reaped; };
+  co_await waiter_.until_idle(consumer, Timeouts::kSignal, Timeouts::kGrace, has_exited);
+  loop.spawn(waiter_.end_grace_period(consumer));
+}
+
+// The pause ends when the other job is done, or when it waits for the paused one: idle, or in a retry loop.
+Task<> Injector::race(Job& job, ConsumerPointer paused) {
+  Run& run = recorder.run_of(job);
+  Job& other = run.jobs.back();
+  run.is_stalled = run.is_ungated = true;
+  paused->is_paused = run.has_two_processes;
+  loop.notify();
+  const ConsumerPointer receiver = co_await source_->overtake(other, paused);
+  const Condition is_over = [&] {
+    return (other.is_settled && !works_after_ack(history)) ||
+           other.sights.size() > 3 * history.baseline.sights.size();
+  };
+  const Millis window =
+      std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
+  if (receiver) co_await waiter_.until_idle(receiver, window, Timeouts::kIdleLimit, is_over);
+  if (run.has_two_processes && (!receiver || other.seen.empty() || paused->last_job == &other))
+    traits.gaps.insert("some races between two processes (the second process did not receive the payment)");
+  recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
+  run.is_stalled = paused->is_paused = false;
+  run.last_delivered = job.number;
+  loop.notify();
 }
 
 Task<> Injector::stall(Run& run, ConnectionPointer connection) {

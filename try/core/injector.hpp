@@ -33,6 +33,8 @@ class Injector : private TrialContext {
   Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);
   Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
   [[nodiscard]] bool is_in_outage(MomentKind point, const Job& job) const;
+  Task<> race(Job& job, ConsumerPointer paused);
+  Task<> terminate(ConsumerPointer consumer);
   Task<> stall(Run& run, ConnectionPointer connection);
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
 

@@ -58,6 +58,8 @@ struct SourceKind {
   std::string_view payload;  // the default of --payload
   std::unique_ptr<Source> (*make)(const SourceContext&);
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
+  std::string_view retry_window =
+      "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
 };
 
 struct ServiceKind : Participant {

@@ -65,8 +65,20 @@ ActionWords action_words(FaultAction action) {
                   " again after the newer one"},
       ActionWords{"republish", "publisher's duplicate", " received the message for ",
                   " again, because the publisher sent it twice"},
-      ActionWords{"outage", "errors for all retries", " received an error ",
-                  ", and for each of its retries"}};
+      ActionWords{"outage", "errors for all retries", " received an error ", ", and for each of its retries"},
+      ActionWords{"batch", "duplicate among new messages", " received a duplicate of ",
+                  " together with two new payments"},
+      ActionWords{"related", "another payment of the same customer", " received ",
+                  ", and then another payment of the same customer with the same amount"},
+      ActionWords{"race", "another payment overtakes", " was paused ",
+                  ", and it received the next payment meanwhile"},
+      ActionWords{"cross race", "race between two processes", " was paused ",
+                  ", and a second process received the next payment meanwhile"},
+      ActionWords{"related race", "race between one customer's payments", " was paused ",
+                  ", and another payment of the same customer arrived meanwhile"},
+      ActionWords{"sigterm", "graceful shutdown and restart", " received SIGTERM ", ""},
+      ActionWords{"next day", "kill, and redeliver a day later", " was killed ",
+                  ", and the payment was redelivered on the next day"}};
   return kWords.at(static_cast<std::size_t>(action));
 }
 
@@ -127,14 +139,14 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const 
   return faults;
 }
 
-std::vector<TrialFault> extra_faults(FurtherFaults further) {
+std::vector<TrialFault> extra_faults(const SourceKind& source, FurtherFaults further) {
   std::vector<TrialFault> faults;
   const auto add = [&faults](bool is_possible, FaultAction action) {
     if (is_possible) faults.push_back({action, {MomentKind::settled, 1, 1}});
   };
   add(further.sends_second_event, FaultAction::second_event);
   add(further.sends_older_event, FaultAction::late_event);
-  add(further.sends_older_event, FaultAction::replay);
+  add(further.sends_older_event && !source.has_queue, FaultAction::replay);
   add(further.republishes, FaultAction::republish);
   return faults;
 }

@@ -34,6 +34,7 @@ enum class MomentKind : std::uint8_t {
   mailed,          // the mail server has accepted it, and the consumer has not heard of that
   aws_requested,   // the consumer calls another AWS service than SQS, which may respond with an error
   http_requested,  // the consumer sends an HTTP request to a proxied service, which may respond with an error
+  batch_entry,     // a batch of messages is on its way to a broker that may reject single entries
 };
 
 // A delivery that a source can send in addition to a job's usual one.
@@ -69,16 +70,36 @@ enum class FaultAction : std::uint8_t {
   late_event,  // an older event that was never delivered before
   replay,      // an older event that was also delivered first, in the right order
   republish,
-  outage,  // like `fail`, but for every retry until the consumer gives up the delivery
+  outage,   // like `fail`, but for every retry until the consumer gives up the delivery
+  batch,    // a duplicate arrives between two new messages
+  related,  // two payments share an account: see account.hpp
+  // The payment is paused while the next one runs: in the same process, in another, or for the same account.
+  race,
+  cross_race,
+  related_race,
+  sigterm,   // the consumer is asked to stop, and killed after a grace period
+  next_day,  // like `kill`, but the new process has a clock that is one day ahead
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
 inline constexpr std::string_view kPoolFault = "kill while the pool is exhausted";
 
-inline bool is_extra(FaultAction action) {
-  return action >= FaultAction::second_event && action <= FaultAction::republish;
+// Whether the fault changes the deliveries of a whole run.
+inline bool shapes_run(FaultAction action) {
+  return action == FaultAction::batch || action == FaultAction::related;
 }
-
+// Whether the fault needs no injection point.
+inline bool is_extra(FaultAction action) {
+  return (action >= FaultAction::second_event && action <= FaultAction::republish) || shapes_run(action);
+}
+inline bool is_race(FaultAction action) {
+  return action >= FaultAction::race && action <= FaultAction::related_race;
+}
+// Whether the fault is never part of a pair, and no board has it.
+inline bool stands_alone(FaultAction action) {
+  return is_extra(action) || is_race(action) || action == FaultAction::sigterm ||
+         action == FaultAction::next_day;
+}
 inline bool is_error(FaultAction action) {
   return action == FaultAction::fail || action == FaultAction::busy || action == FaultAction::outage;
 }
@@ -131,6 +152,8 @@ struct FurtherFaults {
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
   bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver
+  bool overtakes = false, batches = false;  // the source implements overtake(), and follows delivery_groups()
+  bool relates = false, shifts_clock = false;
 };
 
 // The faults that make sense at those moments, job by job, the earliest first.
@@ -138,6 +161,6 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const 
                                       FurtherFaults further = {});
 
 // The faults that send an Extra. They concern the payment rather than the process, so one job is enough.
-std::vector<TrialFault> extra_faults(FurtherFaults further);
+std::vector<TrialFault> extra_faults(const SourceKind& source, FurtherFaults further);
 
 }  // namespace ackboard::trial

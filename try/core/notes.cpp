@@ -5,11 +5,32 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/checker.hpp"
 #include "try/core/kind.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 std::string whole_seconds(Millis time) { return std::to_string(time / std::chrono::seconds(1)) + " s"; }
+
+std::string lifetime_text(Millis time) {
+  for (const auto& [seconds, unit] :
+       {std::pair(86'400, "day"), {3'600, "hour"}, {60, "minute"}, {1, "second"}}) {
+    const std::chrono::seconds one(seconds);
+    if (time % one == Millis(0)) return counted(static_cast<std::size_t>(time / one), unit);
+  }
+  return std::to_string(time.count()) + " ms";
+}
+
+void add_margins(const History& history, TrialAnswer& answer) {
+  for (const auto& [key, lifetime] : history.traits.expiring_keys) {
+    const std::string form = with_ids_named(key, history.fault_free().jobs.back().id);
+    if (form != key)
+      answer.notes.push_back(
+          "The Redis key " + form + " expires after " + lifetime_text(lifetime) +
+          ". If it deduplicates payments, that is your margin: a later redelivery is processed again. " +
+          std::string(answer.source->retry_window));
+  }
+}
 
 bool repeats_message(const History& history, const Run& run) {
   const Job& usual = history.fault_free().jobs.back();
@@ -99,15 +120,12 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_break, &TrialRow::outcome);
   add_observations(history, answer.notes);
+  add_margins(history, answer);
+  answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });
   if (traits.sees_commits && !commits)
     answer.notes.emplace_back("Your consumer committed nothing to the database for a payment.");
-  if (ends_with_concurrent_run(history) && traits.charges_name_jobs && !answer.crowd && passes)
-    answer.notes.emplace_back(
-        "Runs with many payments at once found no failure. They hit races only by chance, so a race may "
-        "remain.");
-
   const auto gap = [&](bool applies, std::string_view text) {
     if (applies) answer.not_tested.emplace_back(text);
   };
@@ -135,13 +153,29 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
             : answer.pairs.empty()    ? "two faults in one run (add --faults 2)"
                                       : "most pairs of faults (add --faults 2)");
   gap(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
-  gap(true, "date-based keys, expiring records, retry limits and long outages");
+  gap(true,
+      "records that expire after more than a day or by a server's own timer, retry limits and long outages");
   gap(!answer.source->not_tested.empty(), answer.source->not_tested);
-  const bool has_extras = std::ranges::any_of(
-      answer.rows, [](const TrialRow& row) { return is_extra(row.faults.front().action); });
-  gap(!has_extras && !answer.is_one_fault && !extra_faults(traits.further).empty() && !passes,
-      answer.source->has_queue ? "a publisher's duplicate (fix the failures first)"
-                               : "second and older events for one payment (fix the failures first)");
+  std::set<std::string> gaps = traits.gaps;
+  for (const Run& run : finished_runs(history)) gaps.insert(gap_of(options, history, run));
+  for (const std::string& each : gaps) gap(!each.empty(), each);
+  const auto has_tried = [&](FaultAction action) {
+    return std::ranges::any_of(finished_runs(history),
+                               [&](const Run& run) { return run.starts_with(action); });
+  };
+  const bool is_whole = !answer.is_one_fault && first_failure(answer) == nullptr;
+  gap(!is_whole && !answer.is_one_fault && !has_tried(FaultAction::next_day),
+      "further kinds of fault, which follow when these failures are fixed");
+  gap(is_whole && traits.further.shifts_clock && !has_tried(FaultAction::next_day),
+      "a redelivery on the next day");
+  gap(is_whole, has_tried(FaultAction::race)
+                    ? "races that need three payments, or a pause where Ackboard sees no request"
+                    : "races between payments, except by chance");
+  gap(is_whole && !traits.further.relates,
+      "two payments of one customer (that needs a payload with {id} both in a payment's field and in a "
+      "customer's)");
+  gap(answer.source->has_queue && !traits.further.sends_older_event,
+      "messages that arrive out of order (add --older)");
   gap(!answer.source->has_queue && !traits.further.sends_second_event,
       "a second event for one payment (the payload has no event ID to change)");
   gap(!answer.source->has_queue && !traits.further.sends_older_event,

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "io/text/nearest.hpp"
+#include "try/core/account.hpp"
 #include "try/core/checker.hpp"
 #include "try/core/kind.hpp"
 
@@ -46,6 +47,22 @@ bool can_have_outage(const Moment& moment) {
          moment.kind == MomentKind::http_requested;
 }
 
+// A pause elsewhere shows nothing new, or blocks the connection that the other payment needs.
+bool can_have_race(const InjectionPoint& point) {
+  return point.faults >= PointFaults::duplicate || point.kind == MomentKind::queried ||
+         point.kind == MomentKind::looked_up;
+}
+
+// After a SQLite commit, the signal would make the paused system call fail.
+bool can_have_sigterm(const InjectionPoint& point) {
+  return can_have_race(point) || (point.faults >= PointFaults::kill && point.kind != MomentKind::written);
+}
+
+bool can_have_next_day(const InjectionPoint& point) {
+  return point.kind == MomentKind::charged ||
+         (point.kind == MomentKind::acknowledged && point.faults >= PointFaults::kill);
+}
+
 struct Planner {
   const TrialOptions& options;
   const History& history;
@@ -60,8 +77,59 @@ struct Planner {
       planned.push_back({std::move(faults), options.jobs_per_run()});
   }
 
+  // Adds a fault that stands alone, with as many jobs as it needs.
+  void add_alone(const TrialFault& fault, std::uint32_t jobs, bool has_two_processes = false) {
+    if (!is_skipped(options, fault_name({fault}, source)))
+      planned.push_back({{fault}, jobs, Pace::serial, false, has_two_processes});
+  }
+
+  [[nodiscard]] std::vector<Moment> moments_of_first_job(bool (*fits)(const InjectionPoint&)) const {
+    std::vector<Moment> moments = history.fault_free().moments;
+    std::erase_if(moments,
+                  [&](const Moment& each) { return each.job != 1 || !fits(point_of(each.kind, source)); });
+    return moments;
+  }
+
   void add_extras() {
-    for (const TrialFault& fault : extra_faults(history.traits.further)) add({fault});
+    const FurtherFaults& can = history.traits.further;
+    for (const TrialFault& fault : extra_faults(source, can)) add({fault});
+    if (can.batches && can.republishes && history.traits.charges_name_jobs &&
+        !is_skipped(options, "republish"))
+      add_alone({FaultAction::batch, {MomentKind::settled}}, 3);
+    if (can.relates) add_alone({FaultAction::related, {MomentKind::settled}}, 2);
+  }
+
+  void add_races() {
+    const Traits& traits = history.traits;
+    if (!traits.further.overtakes || !traits.charges_name_jobs) return;
+    const bool has_two =
+        (source.has_queue ? options.replicas != 1 : traits.further.has_replica) && !traits.replica_fails;
+    const bool shares_number = std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+      return run.starts_with(FaultAction::related) && gap_of(options, history, run).empty() &&
+             has_shared_number(history, run);
+    });
+    for (const Moment& moment : moments_of_first_job(can_have_race)) {
+      add_alone({FaultAction::race, moment}, 2);
+      if (has_two) add_alone({FaultAction::cross_race, moment}, 2, true);
+      if (shares_number || (traits.further.relates && !options.fault.empty()))
+        add_alone({FaultAction::related_race, moment}, 2, has_two);
+    }
+  }
+
+  void add_deployments() {
+    // SIGTERM kills a process that does not handle it, so --skip kill covers it.
+    for (const Moment& moment : moments_of_first_job(can_have_sigterm)) {
+      if (!is_skipped(options, fault_name({{FaultAction::kill, moment}}, source)))
+        add_alone({FaultAction::sigterm, moment}, 2);
+    }
+  }
+
+  void add_next_day() {
+    if (!history.traits.further.shifts_clock || !history.traits.further.redelivers) return;
+    for (const Moment& moment : moments_of_first_job(can_have_next_day)) {
+      if (!is_skipped(options, fault_name({{FaultAction::kill, moment}}, source)))
+        add_alone({FaultAction::next_day, moment}, 1);
+    }
   }
 
   void add_saturated() {
@@ -132,7 +200,7 @@ struct Planner {
     for (const Run& run : finished_runs(history)) {
       if (!run.has_hit() || (has_wrong_effects(history, run) && options.fault.empty())) continue;
       const TrialFault& fault = run.faults.front();
-      if (is_extra(fault.action)) continue;
+      if (stands_alone(fault.action)) continue;
       auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
       if (makes_copy(fault.action)) --later;  // the first copy is still paused there
       for (const TrialFault& second : single_faults({later, run.moments.end()}, source, second_faults)) {
@@ -176,6 +244,9 @@ struct Planner {
     for (const FaultSchedule& schedule : planned) {
       const std::string& name = names.emplace_back(
           schedule.pace == Pace::saturated ? std::string(kPoolFault) : fault_name(schedule.faults, source));
+      // A race of related payments is compared with the same payments in sequence.
+      if (name == wanted && schedule.starts_with(FaultAction::related_race))
+        plan.schedules.push_back({{{FaultAction::related, {MomentKind::settled}}}, 2});
       if (wanted.empty() || name == wanted) plan.schedules.push_back(schedule);
       if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
         known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
@@ -204,16 +275,24 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
   Planner planner{options, history};
   const std::string first = options.fault.substr(0, options.fault.find(", then "));
   // A single fault is the easiest to understand, so the trial looks further only while none has failed.
-  const bool looks_further = options.fault.empty() && !has_failure(history);
+  // The many runs of --faults 2 may still produce a missing row, so rows do not count there.
+  const bool has_failed =
+      options.most_faults > 1 ? has_failure(history) : has_counted_failure(options, history);
+  const bool looks_further = options.fault.empty() && !has_failed;
   const bool can_attribute = history.traits.charges_name_jobs;
   switch (stage) {
     case Stage::singles:
       for (const TrialFault& fault :
            single_faults(history.fault_free().moments, planner.source, planner.further()))
         planner.add({fault});
-      if (!options.fault.empty()) planner.add_extras();
-      if (!options.fault.empty()) planner.add_all_outages();
-      if (!options.fault.empty() && can_attribute) planner.add_saturated();
+      if (!options.fault.empty()) {
+        planner.add_extras();
+        planner.add_all_outages();
+        planner.add_races();
+        planner.add_deployments();
+        planner.add_next_day();
+        if (can_attribute) planner.add_saturated();
+      }
       return planner.select(first);
     case Stage::late_errors:
       if (looks_further) planner.add_late_errors();
@@ -221,6 +300,15 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
       break;
     case Stage::extras:
       if (looks_further) planner.add_extras();
+      break;
+    case Stage::races:
+      if (looks_further) planner.add_races();
+      break;
+    case Stage::deployments:
+      if (looks_further) planner.add_deployments();
+      break;
+    case Stage::next_day:
+      if (looks_further) planner.add_next_day();
       break;
     case Stage::pairs:
       if (first != options.fault || options.most_faults > 1) {
@@ -235,7 +323,7 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
         planner.add_concurrent({});
       break;
     case Stage::concurrent_faults:
-      if (!options.fault.empty() || !can_attribute || !ends_with_concurrent_run(history)) break;
+      if (!looks_further || !can_attribute || !has_concurrent_run(history)) break;
       planner.add_concurrent_faults();
       std::erase_if(planner.planned, [&](const FaultSchedule& each) {
         return is_skipped(options, fault_name(each.faults, planner.source));

@@ -8,9 +8,21 @@
 namespace ackboard::trial {
 
 // Each stage is planned from the results of the stages before it.
-enum class Stage : std::uint8_t { singles, late_errors, extras, pairs, concurrent, concurrent_faults };
-inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::extras,
-                                    Stage::pairs,   Stage::concurrent,  Stage::concurrent_faults};
+enum class Stage : std::uint8_t {
+  singles,
+  late_errors,
+  extras,
+  races,
+  deployments,
+  pairs,
+  concurrent,
+  concurrent_faults,
+  next_day
+};
+// The next day comes last, because its runs leave timestamps of the future in the consumer's stores.
+inline constexpr std::array kStages{Stage::singles,    Stage::late_errors,       Stage::extras,
+                                    Stage::races,      Stage::deployments,       Stage::pairs,
+                                    Stage::concurrent, Stage::concurrent_faults, Stage::next_day};
 
 struct Plan {
   std::vector<FaultSchedule> schedules;

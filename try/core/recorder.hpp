@@ -22,15 +22,18 @@ class Recorder {
       job.id = ids_.take();
       jobs_[job.id] = &job;
     }
+    if (run.starts_with(FaultAction::related) || run.starts_with(FaultAction::related_race)) {
+      run.account.emplace(Job{}).id = ids_.take();
+      accounts_[run.account->id] = &*run.account;
+      for (Job& job : run.jobs) job.account = run.account->id;
+    }
     return run;
   }
 
   Run& run_of(const Job& job) { return history.runs[job.run]; }
 
-  Job* job_named_in(std::string_view text) {
-    const auto id = find_id(text, [this](JobId each) { return jobs_.contains(each); });
-    return id ? jobs_.at(*id) : nullptr;
-  }
+  Job* job_named_in(std::string_view text) { return named_in(text, jobs_); }
+  Job* account_named_in(std::string_view text) { return named_in(text, accounts_); }
 
   void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
              Crossing crossing = {}) const {
@@ -41,9 +44,14 @@ class Recorder {
   History history;
 
  private:
+  static Job* named_in(std::string_view text, const std::map<JobId, Job*>& all) {
+    const auto id = find_id(text, [&](JobId each) { return all.contains(each); });
+    return id ? all.at(*id) : nullptr;
+  }
+
   const Loop& loop_;
   JobIds ids_;
-  std::map<JobId, Job*> jobs_;
+  std::map<JobId, Job*> jobs_, accounts_;
 };
 
 // What every live part of a trial shares.

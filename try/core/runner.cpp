@@ -1,8 +1,11 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include "try/core/account.hpp"
 #include "try/core/checker.hpp"
-#include "try/core/late_work.hpp"
-#include "try/core/planner.hpp"
+#include "try/core/secrets.hpp"
+#include "try/core/stages.hpp"
 #include "try/kinds.hpp"
+#include "try/process/shifted_clock.hpp"
+#include "try/services/provider/events.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -13,6 +16,13 @@ class Runner {
       : options_(options), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = privileged_program;
     injector_.set_source(*source_);
+    const Events events = events_of(options);
+    const bool has_queue = source_of(options).has_queue;
+    if (!events.error.empty()) loop_.refuse(events.error);
+    FurtherFaults& further = history_.traits.further;
+    further.relates = has_queue ? can_relate(options.setting("payload"), false)
+                                : can_relate(events.usual, !events.second.empty());
+    if (has_queue) further.sends_older_event = !options.setting("older").empty();
     for (const ServiceKind* const kind : Services::all()) {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
     }
@@ -31,7 +41,8 @@ class Runner {
     }
     TrialAnswer answer = check_history(options_, history_);
     static_cast<Ending&>(answer) = loop_.ending();
-    answer.faults = planned_;
+    answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    hide_secrets(options_, answer);
     if (record != nullptr) *record = history_;
     return answer;
   }
@@ -42,6 +53,7 @@ class Runner {
   void attach(const ConsumerPointer& consumer) {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);
+    if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
     ports_.check_names();
   }
 
@@ -64,7 +76,7 @@ class Runner {
   Task<> run_all() {
     co_await source_->start();
     if (loop_.is_ok()) co_await run_baseline();
-    if (loop_.is_ok()) co_await run_stages();
+    if (loop_.is_ok()) co_await stages_.run_all();
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -78,6 +90,9 @@ class Runner {
     for (const auto& service : services_) hints += service->hint();
     if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
     const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
+    if (!has_job && supervisor_.has_exited_cleanly)
+      return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
+             "Lambda handler, use --lambda.";
     return (response.empty()
                 ? ""
                 : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
@@ -92,7 +107,7 @@ class Runner {
 
   Task<> run_baseline() {
     const FaultSchedule no_faults{{}, options_.jobs_per_run()};
-    co_await run_schedule(no_faults);
+    co_await run_schedule(no_faults, false);
     const Run& run = history_.fault_free();
     Millis& after_ack = history_.traits.work_after_ack;
     for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
@@ -111,69 +126,77 @@ class Runner {
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
   }
 
-  Task<> run_stages() {
-    for (const Stage stage : kStages) {
-      const Plan plan = plan_stage(stage, options_, history_);
-      if (!plan.error.empty()) co_return loop_.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
-      const bool is_serial = stage < Stage::concurrent;
-      if (is_serial) planned_ += plan.schedules.size();
-      for (const FaultSchedule& schedule : plan.schedules) {
-        if (loop_.is_ok()) options_.progress(is_serial ? history_.finished.size() : planned_, planned_);
-        if (is_serial && options_.interrupted()) loop_.fail(TrialEnd::interrupted);
-        if (is_serial && waiter_.is_over_budget()) loop_.fail(TrialEnd::budget_ended);
-        if (loop_.is_ok()) co_await run_schedule(schedule);
-        if (loop_.is_ok()) history_.finished.push_back(history_.runs.back().index);
-      }
-      if (is_serial) co_await repeat_impatient_runs();
-    }
-    history_.is_counted = co_await supervisor_.count_effects();
-  }
-
-  // A relay that was discovered late may have needed more time, or a restart. A long wait shows which.
-  Task<> repeat_impatient_runs() {
-    late_work_.look_for_relay();
-    std::vector<std::size_t>& finished = history_.finished;
-    for (std::size_t& run : finished) {
-      if (!history_.traits.has_relay || !history_.runs[run].gave_up_early) continue;
-      if (loop_.is_ok()) co_await run_schedule(history_.runs[run]);
-      run = loop_.is_ok() ? history_.runs.back().index : 0;
-    }
-    std::erase(finished, 0U);
-  }
-
+  // A process from the run before may hold a lock. A failure then only makes the run repeat.
   Task<> set_up(Run& run) {
     const std::string script = options_.setting("setup");
-    for (const Job& job : run.jobs) {
-      if (!script.empty() && loop_.is_ok())
-        co_await supervisor_.run_command("setup", fill_template(script, job.id));
+    std::vector<JobId> ids;
+    if (run.account) ids.push_back(run.account->id);
+    for (const Job& job : run.jobs) ids.push_back(job.id);
+    for (const JobId id : ids) {
+      if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
+      const std::optional<std::string> output =
+          co_await supervisor_.run_command("setup", fill_template(script, id), run.is_reused);
+      run.is_stuck = !output;
     }
-    if (loop_.is_ok()) co_await supervisor_.start_totals(run);
+    if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
   }
 
-  Task<> run_schedule(const FaultSchedule& schedule) {
+  // Only an endpoint that does all its work within a request can serve another run. A worker's connection to
+  // its queue has state, such as delivery tags, and a relay would mix the work of two runs.
+  [[nodiscard]] bool may_keep_process(const Run& run) const {
+    const Traits& traits = history_.traits;
+    const bool is_plain = !source_of(options_).has_queue && traits.charges_name_jobs && !traits.has_relay &&
+                          !traits.looks_up_work && !works_after_ack(history_);
+    return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
+           run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
+  }
+
+  void check_clock(Run& run, const Consumer& consumer) {
+    if (run.is_baseline()) {
+      const std::string why = why_clock_stays(consumer.group);
+      history_.traits.further.shifts_clock = why.empty();
+      if (!why.empty()) history_.traits.gaps.insert("date-based keys and expiring records (" + why + ")");
+    } else if (run.is_next_day && !consumer.is_dead && !has_shifted_clock(consumer.group)) {
+      run.gap = "date-based keys and expiring records (your consumer did not load libfaketime)";
+    }
+  }
+
+  Task<> run_schedule(const FaultSchedule& schedule, bool may_reuse) {
+    const bool needs_two = schedule.has_two_processes || schedule.starts_with(FaultAction::replica);
+    const ConsumerPointer kept = supervisor_.current();
+    const bool reuses = may_reuse && kept && !kept->is_dead;
+    const std::vector<ConsumerPointer> earlier = supervisor_.all();
+    for (const ConsumerPointer& consumer : earlier) {
+      if (!reuses || consumer->is_dead || (consumer != kept && !needs_two)) co_await waiter_.retire(consumer);
+    }
     Run& run = recorder_.start_run(schedule);
+    run.is_reused = reuses;
+    if (!reuses) supervisor_.set_current(nullptr);
+    for (const ConsumerPointer& consumer : supervisor_.all()) {
+      consumer->run = &run;
+      consumer->last_job = nullptr;
+    }
     supervisor_.skip_output();
     co_await set_up(run);
-    if (!loop_.is_ok()) co_return;
+    if (!loop_.is_ok() || run.is_stuck) co_return;
     co_await injector_.send_extra_before(run);
     const bool is_delivered = co_await source_->deliver(run);
     bool is_complete = true;
     if (is_delivered) is_complete = co_await late_work_.wait(run);
     if (is_delivered && loop_.is_ok()) co_await injector_.send_extra_after(run);
     supervisor_.trace_output(run);
-    const bool has_consumer = supervisor_.current() != nullptr;
-    if (has_consumer) supervisor_.skip_shim(*supervisor_.current());
-    supervisor_.set_current(nullptr);
-    if (!has_consumer) co_return;
-    if (run.is_stuck) co_await source_->stop_deliveries();
-    // Processes of two runs must never overlap: they share files and databases, and would take each other's
-    // work. A consumer's last step may still meet a duplicate, which starts one more process.
-    while (!supervisor_.all().empty() || run.is_duplicating) {
-      const std::vector<ConsumerPointer> consumers = supervisor_.all();
-      if (consumers.empty()) co_await loop_.sleep(Timeouts::kRetirePoll);
-      for (const ConsumerPointer& consumer : consumers) co_await waiter_.retire(consumer);
+    const ConsumerPointer last = supervisor_.current();
+    if (!last) co_return;
+    if (!run.is_next_day) supervisor_.skip_shim(*last);
+    check_clock(run, *last);
+    if (is_delivered && is_complete && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
+      co_await waiter_.until_run_has_ended(run);
+      const bool is_counted = co_await supervisor_.end_totals(true);
+      if (is_counted) co_return;
     }
     supervisor_.set_current(nullptr);
+    if (run.is_stuck) co_await source_->stop_deliveries();
+    co_await waiter_.retire_all();
     if (!is_complete) co_await late_work_.record_missed(run);
     co_await supervisor_.end_totals();
     source_->reset();
@@ -194,7 +217,9 @@ class Runner {
   LateWork late_work_{context_};
   std::unique_ptr<Source> source_;
   std::vector<std::unique_ptr<Service>> services_;
-  std::size_t planned_ = 0;  // serial runs with faults
+  Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
+                   return run_schedule(schedule, may_reuse);
+                 }};
 };
 
 }  // namespace

@@ -11,6 +11,7 @@ Url::Url(std::string_view text) : rest(text) {
   scheme = text.substr(0, separator);
   text.remove_prefix(separator + 3);
   host = text.substr(0, text.find('/'));
+  host.resize(std::min(host.size(), host.find('?', host.rfind('@') + 1)));
   rest = text.substr(host.size());
   credentials = host.substr(0, host.rfind('@') + 1);
   host.erase(0, credentials.size());

@@ -15,6 +15,7 @@ Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
   // Idle servers still run their timers, so 0.2 ms and 0.5 % of the window do not count as work.
   const auto noise = static_cast<std::uint64_t>(200'000 + Elapsed(window).count() / 200);
   Activity before = activity_of(consumer->group);
+  if (!before.is_alive && consumer->is_stopping) co_return;
   if (!before.is_known) co_return co_await loop.sleep(blind);
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
        step = Timeouts::kCpuSample) {
@@ -42,12 +43,13 @@ Millis Waiter::blocked_window() const {
 
 // The events of a duplicate count only after the first process has ended.
 bool Waiter::has_usual_events(const Job& job) const {
-  const Job& usual = history.fault_free().jobs[job.number - 1];
+  const Job& usual = history.fault_free().jobs[std::min(job.number, history.fault_free().job_count) - 1];
   // A consumer that works after its acknowledgment may do so again for each copy.
   if ((job.attempts > usual.attempts || !job.seen_of_copy.empty()) && works_after_ack(history)) return false;
   const auto is_complete = [&](const std::map<MomentKind, std::uint32_t>& seen) {
-    return std::ranges::all_of(usual.seen,
-                               [&](const auto& each) { return count_of(seen, each.first) >= each.second; });
+    return std::ranges::all_of(usual.seen, [&](const auto& each) {
+      return count_of(seen, each.first) >= each.second || each.first == MomentKind::connecting;
+    });
   };
   return is_complete(job.seen) || (is_complete(job.seen_of_copy) && !supervisor_.runs_two());
 }
@@ -122,17 +124,21 @@ Task<> Waiter::until_turn_of(const Job& job, ConsumerPointer consumer) {
   const auto is_ahead = [&](const Job& each) { return &each != &job && each.is_out && !each.is_settled; };
   for (;;) {
     while (run.is_duplicating && run.current() != &job) co_await loop.changed(Timeouts::kSlowPoll);
+    if (run.is_ungated) co_return;
     const auto ahead = std::ranges::find_if(run.jobs, is_ahead);
     if (ahead == run.jobs.end()) break;
     const std::size_t before = run.moments.size();
-    const Condition is_done = [&] { return !is_ahead(*ahead); };
-    co_await until_idle(consumer, blocked_window(), Timeouts::kLongIdleLimit, is_done);
+    const Condition is_done = [&] { return !is_ahead(*ahead) || run.is_ungated; };
+    const ConsumerPointer busy =
+        run.has_two_processes && supervisor_.current() ? supervisor_.current() : consumer;
+    co_await until_idle(busy, blocked_window(), Timeouts::kLongIdleLimit, is_done);
     if (consumer->is_dead || (!is_done() && run.moments.size() == before)) co_return;
   }
   if (run.current() != nullptr && run.current() != &job) co_await between_jobs(*run.current(), job);
 }
 
 Task<> Waiter::retire(ConsumerPointer consumer) {
+  co_await supervisor_.until_stopped(consumer);
   const Run& run = *consumer->run;
   Millis window = run.is_serial() ? Timeouts::kBetweenJobs : Timeouts::kAfterConcurrentRun;
   // One copy of a job may be polling for the other, unless it is the last worker and acknowledges at the end.
@@ -144,6 +150,49 @@ Task<> Waiter::retire(ConsumerPointer consumer) {
   co_await supervisor_.until_gone(consumer);
 }
 
+// Processes of two runs must never overlap: they share files and databases, and would take each other's work.
+// A consumer's last step may still meet a duplicate, which starts one more process.
+Task<> Waiter::retire_all() {
+  while (!supervisor_.all().empty() || history.runs.back().is_duplicating) {
+    const std::vector<ConsumerPointer> consumers = supervisor_.all();
+    if (consumers.empty()) co_await loop.sleep(Timeouts::kRetirePoll);
+    for (const ConsumerPointer& consumer : consumers) co_await retire(consumer);
+  }
+  supervisor_.set_current(nullptr);
+}
+
+Task<> Waiter::until_run_has_ended(const Run& run) {
+  const bool has_waiting_copy = std::ranges::any_of(run.jobs, [](const Job& job) {
+    return !job.seen_of_copy.empty() && !job.seen_of_copy.contains(MomentKind::acknowledged);
+  });
+  // Only an effect that a command counts can be written unobserved.
+  const Millis window = has_waiting_copy               ? blocked_window()
+                        : history.baseline.counts_rows ? Timeouts::kBetweenJobs
+                                                       : Millis(0);
+  const std::vector<ConsumerPointer> consumers = supervisor_.all();
+  for (const ConsumerPointer& consumer : consumers)
+    co_await until_idle(consumer, window, Timeouts::kIdleLimit);
+}
+
+// The grace period ends early for a consumer that is idle and has no payment in progress.
+Task<> Waiter::end_grace_period(ConsumerPointer consumer) {
+  const Run& run = *consumer->run;
+  const Condition has_exited = [&] { return consumer->is_reaped; };
+  const Condition has_drained = [&] {
+    return has_exited() || (source_of(options).selector.name != "enqueue" &&
+                            std::ranges::none_of(run.jobs, &Job::is_in_progress));
+  };
+  const Millis grace = std::max({Timeouts::kGrace, options.wait, blocked_window()});
+  co_await until_idle(consumer, grace, 2 * grace, has_drained);
+  co_await until_idle(consumer, std::max(blocked_window(), 2 * traits.work_after_ack), grace, has_exited);
+  co_await loop.sleep(Timeouts::kSignal);  // the proxies read what it sent last
+  if (!consumer->is_dead)
+    recorder.trace(*consumer->run,
+                   has_exited() ? "Your consumer exits, and Ackboard restarts it."
+                                : "The grace period ends. Ackboard kills your consumer and restarts it.");
+  supervisor_.kill(*consumer);
+}
+
 Task<bool> Waiter::tick(Run& run) {
   if (is_over_budget()) loop.fail(TrialEnd::budget_ended);
   const ConsumerPointer consumer = co_await supervisor_.running(run);
@@ -152,6 +201,11 @@ Task<bool> Waiter::tick(Run& run) {
 }
 
 bool Waiter::may_wait_for_lease(const Job& job) const {
+  // These runs have other reasons for a rejection, so they wait only for a lease that is known.
+  const Run& run = history.runs[job.run];
+  if ((run.is_reused || run.is_next_day || run.starts_with(FaultAction::related)) &&
+      traits.longest_lease <= Timeouts::kShortestLease)
+    return false;
   return job.first_rejected_at && loop.since(*job.first_rejected_at) < lease_patience_ && !is_over_budget() &&
          !options.interrupted() && job.run > 0;
 }
@@ -164,7 +218,7 @@ bool Waiter::holds_for_lease(Elapsed paused_at, bool is_rejected) const {
 }
 
 void Waiter::learn_lease(const Job& job) {
-  if (!job.first_rejected_at || job.run == 0) return;
+  if (!job.first_rejected_at || job.run == 0 || history.runs[job.run].has_race()) return;
   const Millis waited = loop.since(*job.first_rejected_at);
   if (job.is_settled) {
     // A single rejection at the fault, or one while the first copy was paused, is no sign of a lease.

@@ -26,6 +26,11 @@ class Waiter : private TrialContext {
   Task<> until_turn_of(const Job& job, ConsumerPointer consumer);
   // Lets the consumer finish what it is doing, then kills it.
   Task<> retire(ConsumerPointer consumer);
+  Task<> retire_all();
+  // Lets the processes finish what they are doing, so that the next run can take them over.
+  Task<> until_run_has_ended(const Run& run);
+  // Kills a consumer that has received SIGTERM, once it has exited or its grace period is over.
+  Task<> end_grace_period(ConsumerPointer consumer);
   // One step of a long wait, with a running consumer. Returns false if the wait must end.
   Task<bool> tick(Run& run);
 

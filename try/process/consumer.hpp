@@ -21,6 +21,8 @@ struct Consumer {
   bool is_dead = false, is_reaped = false;  // nothing more is read from a dead consumer
   bool is_subscribed = false;               // it has asked its queue for jobs
   bool is_retired = false;                  // it may keep working, but is not restarted or served by a queue
+  bool is_stopping = false;                 // it has received SIGTERM
+  bool is_paused = false;                   // new jobs must go to another process
   std::map<std::string, std::string> variables;
   std::map<std::string, std::string> placeholders{{"{queue_port}", "0"}};  // for --env
   std::function<void()> before_exec;                                       // see Launch

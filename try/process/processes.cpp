@@ -327,6 +327,35 @@ bool has_open(pid_t process, const std::string& name) {
 
 }  // namespace
 
+std::string process_name(pid_t process) {
+  std::string name;
+  std::ifstream("/proc/" + std::to_string(process) + "/comm") >> name;
+  return name;
+}
+
+std::vector<pid_t> main_processes(pid_t group) {
+  const auto is_wrapper = [](pid_t process) {
+    constexpr std::array kWrappers{"sh",   "dash", "bash", "zsh",  "busybox", "npm", "npx",
+                                   "yarn", "pnpm", "uv",   "make", "go",      "time"};
+    std::error_code gone;
+    const std::string program =
+        std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", gone).filename();
+    return std::ranges::count(kWrappers, program) + std::ranges::count(kWrappers, process_name(process)) > 0;
+  };
+  std::vector<pid_t> found, open{group};
+  while (!open.empty()) {
+    const pid_t process = open.back();
+    open.pop_back();
+    std::vector<pid_t> children = is_wrapper(process) ? members_of(group) : std::vector<pid_t>();
+    std::erase_if(children, [&](pid_t each) {
+      return process_line("/proc/" + std::to_string(each)).parent != process;
+    });
+    if (children.empty()) found.push_back(process);
+    open.insert(open.end(), children.begin(), children.end());
+  }
+  return found;
+}
+
 pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
   std::vector<pid_t> holders = members_of(group);
   if (holders.size() == 1) return holders.front();

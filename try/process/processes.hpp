@@ -71,6 +71,11 @@ std::vector<std::string> program_folders();  // of PATH
 // where the command is no shim, or the system does not tell.
 std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t process);
 
+// The processes that a deployment would signal: the group's leader or, behind a shell or a package manager,
+// the programs that it started.
+std::vector<pid_t> main_processes(pid_t group);
+std::string process_name(pid_t process);
+
 // SIGKILL to all of the group.
 void kill_group(pid_t group);
 

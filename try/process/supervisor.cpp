@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "try/process/own_broker.hpp"
+#include "try/process/shifted_clock.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -76,6 +77,7 @@ ConsumerPointer Supervisor::start(Run& run) {
 }
 
 Task<ConsumerPointer> Supervisor::running(Run& run) {
+  if (current_) co_await until_stopped(current_);
   if (current_ && !current_->is_dead) co_return current_;
   if (current_) co_await until_gone(current_);
   if (!loop.is_ok() || run.exits > kMostExits) co_return nullptr;
@@ -94,11 +96,21 @@ void Supervisor::kill(Consumer& consumer) {
   loop.notify();
 }
 
+void Supervisor::terminate(Consumer& consumer) {
+  consumer.is_stopping = true;
+  for (const pid_t process : main_processes(consumer.group)) ::kill(process, SIGTERM);
+}
+
+Task<> Supervisor::until_stopped(ConsumerPointer consumer) {
+  while (consumer->is_stopping && !consumer->is_dead) co_await loop.changed();
+}
+
 Task<> Supervisor::until_gone(ConsumerPointer consumer) {
   const Elapsed end = loop.now() + Timeouts::kExit;
   while (loop.now() < end && (!consumer->is_reaped || activity_of(consumer->group).is_alive))
     co_await loop.changed(Timeouts::kExitPoll);
   if (consumer->is_reaped) guard_.forget(consumer->group);
+  if (consumer->run->is_next_day) remove_clock_files(consumer->group);
   std::erase(all_, consumer);
 }
 
@@ -106,9 +118,12 @@ Task<> Supervisor::watch_exits() {
   for (;;) {
     co_await exits_.async_wait(kAwait);
     for (const ConsumerPointer& consumer : all_) {
-      if (consumer->is_reaped || waitpid(consumer->group, nullptr, WNOHANG) != consumer->group) continue;
+      int status = 0;
+      if (consumer->is_reaped || waitpid(consumer->group, &status, WNOHANG) != consumer->group) continue;
       consumer->is_reaped = true;
+      if (consumer->is_stopping) continue;
       if (!consumer->is_dead && !consumer->is_retired) {
+        has_exited_cleanly = status == 0;
         if (++consumer->run->exits == 1 && consumer->run->is_baseline()) first_exit_at_ = size_of(output_);
         consumer->run->trouble = "the process exited";
         recorder.trace(*consumer->run, "Your consumer exits, and Ackboard restarts it.");
@@ -186,25 +201,32 @@ bool Supervisor::has_totals() const {
 
 Task<> Supervisor::start_totals(Run& run) {
   totals_.clear();
+  totals_run_ = nullptr;
   if (!has_totals()) co_return;
   co_await count_effects(run.is_baseline());  // the consumer may have to create its tables first
   totals_at_start_ = totals_;
   totals_run_ = &run;
 }
 
-Task<> Supervisor::end_totals() {
-  if (totals_run_ != nullptr) co_await count_effects();
-  totals_run_ = nullptr;
+Task<bool> Supervisor::end_totals(bool may_fail) {
+  bool is_counted = true;
+  if (totals_run_ != nullptr) is_counted = co_await count_effects(may_fail);
+  if (is_counted || !may_fail) totals_run_ = nullptr;
+  co_return is_counted;
 }
 
 bool Supervisor::record_output(const EffectCommand& command, const std::string& output) {
   for (Run& run : history.runs) {
     for (Job& job : run.jobs) forget_lines(command, job);
+    if (run.account) forget_lines(command, *run.account);
   }
   bool names_job = false;
   std::istringstream lines(output);
   for (std::string line; std::getline(lines, line);) {
-    Job* const job = recorder.job_named_in(line);
+    Job* job = recorder.job_named_in(line);
+    if (job != nullptr && job->account != 0)
+      boost::replace_all(line, std::to_string(job->account), std::to_string(job->id));
+    if (job == nullptr) job = recorder.account_named_in(line);
     names_job = names_job || job != nullptr;
     if (job == nullptr || record_line(command, line, *job)) continue;
     loop.fail(TrialEnd::guest_failed,

@@ -21,6 +21,9 @@ class Supervisor : private TrialContext {
   ConsumerPointer start(Run& run);
   Task<ConsumerPointer> running(Run& run);
   void kill(Consumer& consumer);
+  // Sends SIGTERM. The caller must kill the consumer later, which ends until_stopped().
+  void terminate(Consumer& consumer);
+  Task<> until_stopped(ConsumerPointer consumer);
   Task<> until_gone(ConsumerPointer consumer);
   Task<> watch_exits();
 
@@ -45,10 +48,11 @@ class Supervisor : private TrialContext {
   Task<bool> count_effects(bool may_fail = false, Millis limit = Timeouts::kEffectsCommand);
   // A total such as a balance names no job, so it is read before and after each run.
   Task<> start_totals(Run& run);
-  Task<> end_totals();
+  Task<bool> end_totals(bool may_fail = false);
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
-  bool is_probing = false;  // the consumer is paused while its effects are counted, so it is not idle
+  bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
+  bool is_probing = false;          // the consumer is paused while its effects are counted, so it is not idle
 
  private:
   [[nodiscard]] bool has_totals() const;

@@ -27,6 +27,9 @@ class Source {
   // Sends one more event or message for the job, and returns when the consumer has processed it. Returns
   // false if it could not be sent. The constructor declares in Traits::further which extras the source has.
   virtual Task<bool> send_extra(Job& /*job*/, Extra /*extra*/) { co_return false; }
+  // Delivers a job while an earlier one is paused: to a second process if the run has two. Returns the
+  // process that should receive it, without waiting for the work.
+  virtual Task<ConsumerPointer> overtake(Job& /*job*/, ConsumerPointer /*paused*/) { co_return nullptr; }
   // Sentences that may explain why the consumer failed without a fault.
   [[nodiscard]] virtual std::string hint() const { return ""; }
   // Starts the jobs that are to overtake this one. A consumer of a queue has them already.
@@ -38,6 +41,18 @@ class Source {
   // Whether the connection belongs to a child process whose death the source would not notice.
   [[nodiscard]] virtual bool is_from_child(const Connection& /*connection*/) const { return false; }
 };
+
+// The jobs that a queue receives together. Each group follows when the one before is done.
+inline std::vector<std::vector<Job*>> delivery_groups(Run& run) {
+  if (run.starts_with(FaultAction::batch))
+    return {{&run.jobs.at(0)}, {&run.jobs.at(1), &run.jobs.at(0), &run.jobs.at(2)}};
+  std::vector<std::vector<Job*>> groups;
+  for (Job& job : run.jobs) {
+    if (groups.empty() || run.is_serial()) groups.emplace_back();
+    groups.back().push_back(&job);
+  }
+  return groups;
+}
 
 template <class Implementation>
 std::unique_ptr<Source> make_source(const SourceContext& context) {

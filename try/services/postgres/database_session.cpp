@@ -1,7 +1,10 @@
 #include "try/services/postgres/database_session.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/hex.hpp>
+#include <boost/algorithm/string.hpp>
 #include <cctype>
+#include <cstdint>
 #include <utility>
 #include <vector>
 
@@ -94,6 +97,74 @@ Query read_query(std::string_view sql) {
     query.writes_unseen = query.writes_unseen || hides_write(statement);
   }
   return query;
+}
+
+std::vector<std::size_t> writes_after_commit(std::string_view sql) {
+  std::vector<std::size_t> offsets;
+  bool has_written = false, has_committed = false;
+  for (std::size_t start = 0, end = 0; start < sql.size(); start = ++end) {
+    while (end < sql.size() && sql[end] != ';') end += token_size(sql.substr(end));
+    const Query statement = read_query(sql.substr(start, end - start));
+    const bool writes = statement.writes || statement.writes_unseen;
+    if (writes && has_committed) offsets.push_back(start);
+    has_written = has_written || writes;
+    has_committed = !writes && (has_committed || (has_written && statement.commits));
+  }
+  return offsets;
+}
+
+bool commits_in_block(std::string_view sql) {
+  return std::ranges::any_of(statements_of(sql), [](const Tokens& statement) {
+    return statement.front() == "do" &&
+           boost::contains(boost::erase_all_copy(boost::join(statement, ""), " "), "commit;");
+  });
+}
+
+std::string on_next_day(std::string_view sql) {
+  const auto uses_rows = [](const Tokens& statement) {
+    return is_among(statement.front(), " select with insert update delete merge begin commit ");
+  };
+  if (!std::ranges::all_of(statements_of(sql), uses_rows)) return std::string(sql);
+  std::string shifted;
+  while (!sql.empty()) {
+    const std::string name = boost::to_lower_copy(std::string(sql.substr(0, token_size(sql))));
+    const std::string_view rest = sql.substr(name.size());
+    const bool is_call = is_among(name, " now clock_timestamp statement_timestamp transaction_timestamp ") &&
+                         rest.starts_with("()");
+    const bool is_word =
+        is_among(name, " current_timestamp localtimestamp current_date ") && !rest.starts_with('(');
+    const std::string_view token = sql.substr(0, name.size() + (is_call ? 2 : 0));
+    if ((is_call || is_word) && !shifted.ends_with('.')) {
+      shifted.append("(select ")
+          .append(token)
+          .append(name == "current_date" ? " + 1" : " + interval '24 h'")
+          .append(" as \"" + name + "\")");
+    } else {
+      shifted += token;
+    }
+    sql.remove_prefix(token.size());
+  }
+  return shifted;
+}
+
+// Each value follows its length, also in an array. A numeric has four fields and then digits in base 10,000.
+std::string binary_ids_in(std::string_view bytes) {
+  const auto number = [&](std::size_t at, std::size_t size) {
+    std::uint64_t value = 0;
+    for (const char byte : bytes.substr(at, size)) value = value << 8U | static_cast<unsigned char>(byte);
+    return value;
+  };
+  std::string text;
+  for (std::size_t at = 4; at < bytes.size(); ++at) {
+    const std::size_t size = number(at - 4, 4);
+    if (size > bytes.size() - at) continue;
+    if (size == 4 || size == 8) text += " " + std::to_string(number(at, size));
+    if (size == 16) text += " " + boost::algorithm::hex_lower(std::string(bytes.substr(at, size)));
+    if (size == 12 || size == 14)
+      text += " " + std::to_string((number(at + 8, 2) * 10'000 + number(at + 10, 2)) * 10'000 +
+                                   number(at + 12, size - 12));
+  }
+  return text;
 }
 
 // True: it is the COMMIT of something that was written.

@@ -8,6 +8,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ackboard::trial {
 
@@ -18,6 +19,14 @@ struct Query {
   bool writes_unseen = false;  // or may, and the server will not say so
 };
 Query read_query(std::string_view sql);
+// The offsets of the statements that write after an earlier write in the same text was committed.
+std::vector<std::size_t> writes_after_commit(std::string_view sql);
+// Whether a DO block commits by itself.
+bool commits_in_block(std::string_view sql);
+// Makes the current time one day later in the statements that read or write rows.
+std::string on_next_day(std::string_view sql);
+// The numbers and UUIDs that a message may hold in binary form, as text.
+std::string binary_ids_in(std::string_view bytes);
 
 // Messages are given by their type and what follows their length.
 class DatabaseSession {

@@ -67,6 +67,18 @@ PostgresMessage message_with(char type, std::initializer_list<std::string_view> 
   return {type, bytes};
 }
 
+// A Query or Parse message, with the database's clock one day ahead.
+PostgresMessage with_shifted_clock(const PostgresMessage& message) {
+  std::string body(message.body());
+  const std::size_t start = message.type == 'P' ? body.find('\0') + 1 : 0,
+                    size = body.find('\0', start) - start;
+  if (body.empty()) return message;
+  body.replace(start, size, on_next_day(body.substr(start, size)));
+  PostgresMessage shifted = message_with(message.type, {std::string_view(body).substr(0, body.size() - 1)});
+  shifted.bytes.back() = body.back();
+  return shifted;
+}
+
 // A transaction fails only if the server sees an error. So the proxy sends an invalid query, and replaces the
 // resulting error with one that any query can meet. After a failed Parse, the server skips all until Sync.
 class ErrorRewriter {
@@ -74,6 +86,11 @@ class ErrorRewriter {
   static PostgresMessage failing_query(const PostgresMessage& query) {
     return query.type == 'Q' ? message_with('Q', {kInvalid})
                              : message_with('P', {kInvalid, kInvalid, "", ""});
+  }
+
+  // The server runs the statements in `before`, because the error is no syntax error.
+  static PostgresMessage failing_after(const std::string& before) {
+    return message_with('Q', {before + " select " + std::string(kInvalid)});
   }
 
   // Aborts an open transaction unnoticed, so that its COMMIT becomes a rollback.
@@ -148,10 +165,13 @@ struct PostgresLink {
     if (!tls) co_await write_bytes(client->socket, bytes);
   }
 
+  [[nodiscard]] Run& run() const { return *client->consumer->run; }
+
   ConnectionPointer client;
+  std::optional<std::size_t>
+      empty_since;  // the proxy's count of lone writes at a BEGIN that no query followed
   std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
   int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
-  Run& run = *client->consumer->run;
   tcp::socket server;
   DatabaseSession session;
   ErrorRewriter errors;
@@ -207,7 +227,7 @@ class PostgresProxy : public Service, private ServiceContext {
     while (ending_sessions_ > 0) co_await loop.changed();  // a dead consumer's transaction rolls back first
     const auto port = static_cast<std::uint16_t>(url_.port.value_or(5432));
     ErrorCode error = co_await connect_to(link->server, url_.host, port);
-    if (error && link->run.is_baseline())
+    if (error && link->run().is_baseline())
       loop.refuse("cannot connect to the database at " + url_.host + ":" + std::to_string(port) + ": " +
                   error.message());
     if (!error) {
@@ -246,14 +266,14 @@ class PostgresProxy : public Service, private ServiceContext {
   // would create injection points that never recur.
   Job* job_of_commit(const PostgresLink& link) {
     if (link.job != nullptr) return link.job;
-    Job* const current = link.run.current();
+    Job* const current = link.run().current();
     if (link.session.has_changed_rows()) {
       // A write that recurs before the first job is a heartbeat, or the maintenance of a job queue.
-      if (current == nullptr && link.run.is_baseline()) early_writes_.insert(link.session.last_write());
+      if (current == nullptr && link.run().is_baseline()) early_writes_.insert(link.session.last_write());
       return early_writes_.count(link.session.last_write()) > 1 ? nullptr : current;
     }
     const bool is_in_progress = current != nullptr && current->is_in_progress();
-    if (!is_in_progress && link.run.is_baseline()) routine_queries_.insert(link.session.last_write());
+    if (!is_in_progress && link.run().is_baseline()) routine_queries_.insert(link.session.last_write());
     return is_in_progress && !routine_queries_.contains(link.session.last_write()) ? current : nullptr;
   }
 
@@ -275,6 +295,14 @@ class PostgresProxy : public Service, private ServiceContext {
 
   // Agrees to TLS, then forwards the startup message. Returns false if the client hangs up or is refused.
   Task<bool> start_session(PostgresLinkPointer link) {
+    char first = 0;
+    ErrorCode closed;
+    co_await link->client->socket.async_receive(asio::buffer(&first, 1), tcp::socket::message_peek,
+                                                asio::redirect_error(kAwait, closed));
+    if (first == '\x16')
+      loop.refuse(
+          "your consumer starts TLS directly, which the database proxy does not support: remove "
+          "sslnegotiation=direct");
     for (;;) {
       const std::optional<PostgresMessage> start = co_await link->read(false);
       distrusts_certificate_ = distrusts_certificate_ || (link->tls && !start);
@@ -309,25 +337,68 @@ class PostgresProxy : public Service, private ServiceContext {
     }
   }
 
+  // Records what the trial cannot test about a query, and transactions that miss their writes.
+  void note_query(PostgresLink& link, const std::string& sql, const Query& query) {
+    if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)
+      traits.splits_transactions = true;
+    if (query.begins) link.empty_since = lone_writes_;
+    if (query.commits || query.reads || query.writes || query.writes_unseen) link.empty_since.reset();
+    if (query.writes && !query.begins && link.session.is_idle()) ++lone_writes_;
+    if (link.job == nullptr || !link.session.is_idle()) return;
+    if (commits_in_block(sql) || boost::istarts_with(boost::trim_left_copy(sql), "call "))
+      traits.doubts["a procedure or DO block can commit where Ackboard cannot inject a fault"] =
+          "Run it between BEGIN and COMMIT, where it cannot commit by itself, or send each transaction from "
+          "your code.";
+  }
+
+  // A write that names no job, as with a hashed ID, belongs to the job in progress unless it is routine.
+  Job* job_of_query(const PostgresLink& link, const std::string& sql) {
+    if (link.job != nullptr) return link.job;
+    Job* const current = link.run().current();
+    const bool is_routine = routine_queries_.contains(sql) || early_writes_.contains(sql);
+    return current != nullptr && current->is_in_progress() && !is_routine ? current : nullptr;
+  }
+
+  // Each transaction in the query's text is an injection point. An injected error changes the message.
+  Task<bool> pass_query(PostgresLinkPointer link, PostgresMessage& message, std::string sql) {
+    Job* const job = job_of_query(*link, sql);
+    const bool is_opened_for_job = std::exchange(link->opened_for, nullptr) == job;
+    if (is_opened_for_job) co_await injector.at(MomentKind::connecting, job, link->client);
+    std::vector<std::size_t> starts = writes_after_commit(sql);
+    if (job != nullptr && !starts.empty())
+      traits.gaps.insert("races between the transactions of one query string");
+    starts.insert(starts.begin(), 0);
+    for (const std::size_t start : starts) {
+      const bool may_pass = co_await injector.at(MomentKind::queried, job, link->client);
+      if (!may_pass) co_return false;
+      if (!std::exchange(link->client->error, {})) continue;
+      message = start == 0 ? ErrorRewriter::failing_query(message)
+                           : ErrorRewriter::failing_after(sql.substr(0, start));
+      break;
+    }
+    co_return true;
+  }
+
   Task<> read_client(PostgresLinkPointer link) {
     bool is_open = co_await start_session(link);
     while (is_open) {
       std::optional<PostgresMessage> message = co_await link->read(true);
       if (!message || link->client->consumer->is_dead) co_return;
       const std::string sql = link->session.sql_of(message->type, message->body());
-      Job* const named = job_in(message->bytes + sql);
+      Job* const named =
+          job_in(message->bytes + sql + (message->type == 'B' ? binary_ids_in(message->bytes) : ""));
       if (named != nullptr) link->job = named;
       const Query query = read_query(sql);
       if (query.reads || query.writes || query.writes_unseen) traits.last_query_at = loop.now();
       traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
+      note_query(*link, sql, query);
       // A read that names no job may come from a relay, at any time.
       if (query.writes || (named != nullptr && (query.reads || query.writes_unseen))) {
-        const bool is_opened_for_job = std::exchange(link->opened_for, nullptr) == link->job;
-        if (is_opened_for_job) co_await injector.at(MomentKind::connecting, link->job, link->client);
-        const bool may_pass = co_await injector.at(MomentKind::queried, link->job, link->client);
+        const bool may_pass = co_await pass_query(link, *message, sql);
         if (!may_pass) co_return;
-        if (std::exchange(link->client->error, {})) message = ErrorRewriter::failing_query(*message);
       }
+      if (link->run().is_next_day && (message->type == 'Q' || message->type == 'P'))
+        message = with_shifted_clock(*message);
       const bool was_idle = link->session.is_idle();
       if (link->session.asks_for_commit(message->type, message->body())) {
         const bool may_pass =
@@ -353,7 +424,7 @@ class PostgresProxy : public Service, private ServiceContext {
   // without a Sync, as cursors and pipelines send it, nothing follows the completion, so it passes at once.
   Task<> read_server(PostgresLinkPointer link) {
     std::string held;
-    for (bool checks_isolation = link->run.is_baseline();;) {
+    for (bool checks_isolation = link->run().is_baseline();;) {
       const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
       if (!message) break;
       if (message->type == 'Z' && std::exchange(checks_isolation, false)) {
@@ -361,14 +432,19 @@ class PostgresProxy : public Service, private ServiceContext {
         traits.further.commits_fail = traits.further.commits_fail || is_serializable;
       }
       held += link->errors.rewrite(*message);
-      if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run);
-      Job* const found = message->type == 'D' ? recorder.job_named_in(message->bytes) : nullptr;
-      if (found != nullptr && found->run == link->run.index && !options.setting("enqueue").empty()) {
+      if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run());
+      if (message->type == 'N' && boost::contains(message->bytes, "C25P01") && !link->run().is_serial() &&
+          link->run().hits == 0)
+        traits.splits_transactions = true;
+      Job* const found = message->type == 'D'
+                             ? recorder.job_named_in(message->bytes + binary_ids_in(message->bytes))
+                             : nullptr;
+      if (found != nullptr && found->run == link->run().index && !options.setting("enqueue").empty()) {
         learn_queue_id(*found, message->bytes);
         if (link->job == nullptr) ++found->attempts;  // this is the queue's delivery
       }
       if (found != nullptr && link->job == nullptr &&
-          (found == link->run.current() || !found->missed.empty())) {
+          (found == link->run().current() || !found->missed.empty())) {
         link->job = found;  // by a relay
         traits.looks_up_work = traits.looks_up_work || options.setting("enqueue").empty();
       }
@@ -394,6 +470,7 @@ class PostgresProxy : public Service, private ServiceContext {
   std::weak_ptr<Consumer> refused_over_tls_;
   std::map<std::string, Job*> queue_ids_;
   std::multiset<std::string> early_writes_;
+  std::size_t lone_writes_ = 0;  // outside a transaction
   int ending_sessions_ = 0;
   bool is_used_ = false, distrusts_certificate_ = false, always_begins_twice_ = false;
 };

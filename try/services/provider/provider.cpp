@@ -1,5 +1,8 @@
 #include "try/services/provider/provider.hpp"
 
+#include <sstream>
+
+#include "try/core/account.hpp"
 #include "try/core/http.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/live_keys.hpp"
@@ -42,12 +45,28 @@ Product product_expected_by(const HttpRequest& request) {
   return request.target.starts_with("/v2/checkout/orders") ? Product::paypal : Product::any;
 }
 
-std::string key_in(const HttpRequest& request, Product product) {
+std::string key_in(const HttpRequest& request, Product product, const std::string& field) {
+  if (!field.empty()) {
+    Fields value = request_fields(request.body);
+    std::istringstream names(field);
+    for (std::string name; std::getline(names, name, '.');) value = Fields(field_at(value, name));
+    // A charge and its capture can have the same reference.
+    return value.is_null() ? ""
+                           : plain_text(value) + " at " +
+                                 operation_of(request.target.substr(0, request.target.find('?')));
+  }
   if (product != Product::any) return request.field(kKeyHeaders.at(static_cast<std::size_t>(product)));
   for (const std::string_view header : kKeyHeaders) {
     if (std::string key = request.field(header); !key.empty()) return key;
   }
   return "";
+}
+
+ProviderRules rules_of(const TrialOptions& options) {
+  ProviderRules rules = options.provider;
+  if (options.setting("provider") == "checkout_com" || !options.setting("key").empty())
+    rules.compares_requests = false;
+  return rules;
 }
 
 // Why --objects is of no use, or an empty string.
@@ -125,22 +144,26 @@ class MockProvider : public Service, private ServiceContext {
     }
     if (!writes) return nullptr;
     if (run.current() == nullptr) ++traits.unattributed_requests;
-    if (run.current() != nullptr) traits.charges_name_jobs = false;
+    if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
     return run.current();
   }
 
   // The provider has the objects that the job's event or message names.
   void introduce(const Job& job, ProviderBook& book) {
     if (!introduced_.insert(job.id).second) return;
-    book.objects.add_given([this, id = job.id] {
-      const auto parse = [id](const std::string& text) {
-        return Fields::parse(fill_template(text, id), nullptr, false);
+    book.objects.add_given([this, &job, id = job.id] {
+      const auto parse = [&](const std::string& text) {
+        return Fields::parse(with_account(fill_template(text, id), job), nullptr, false);
       };
       if (source_of(options).has_queue)
         return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
       if (!events_) events_ = events_of(options);
       std::vector<GivenObject> objects =
           objects_behind(parse(events_->usual), object_changes(options, id), id);
+      for (GivenObject& object : objects) {
+        if (job.account != 0 && text_at(object.fields, "id").ends_with(std::to_string(job.account)))
+          object.fields = parse(json_text(object.fields));
+      }
       for (const Fields& extra : {parse(events_->second), parse(events_->older)}) {
         if (text_at(extra, "object") == "event") objects.push_back({extra});
       }
@@ -173,7 +196,7 @@ class MockProvider : public Service, private ServiceContext {
     const ProviderRequest request{http.method,
                                   path,
                                   http.body,
-                                  key_in(http, product),
+                                  key_in(http, product, options.setting("key")),
                                   http.target.substr(std::min(http.target.size(), path.size() + 1)),
                                   product};
     const bool writes = !request.is_lookup();
@@ -190,8 +213,12 @@ class MockProvider : public Service, private ServiceContext {
       co_return error == FaultAction::busy ? ProviderBook::busy() : book.fail(request);
     // A consumer may fetch a price before it has any job.
     introduce(job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front(), book);
-    const ProviderAnswer answer = book.answer(request);
+    ProviderAnswer answer = book.answer(request);
     record(run, job, request, answer);
+    if (product == Product::paypal && request.method == "POST" && answer.is_new) answer.status = 201;
+    if (product == Product::stripe && writes && !request.key.empty() && !options.provider.replays_errors)
+      traits.gaps.insert(
+          R"(a 500 that Stripe stores and replays for the same key (use a scenario whose provider has "product": "stripe"))");
     if (job == nullptr || !writes) co_return answer;
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
@@ -201,7 +228,7 @@ class MockProvider : public Service, private ServiceContext {
   Product product_ = options.provider.product;
   std::optional<SdkRedirect> redirect_;
   // Object IDs start at random, and have one digit fewer than job IDs.
-  ProviderBook empty_book_{options.provider, 10'000'000 + JobIds().take() % 80'000'000};
+  ProviderBook empty_book_{rules_of(options), 10'000'000 + JobIds().take() % 80'000'000};
   std::map<std::size_t, ProviderBook> books_;  // by run, so that no run sees the keys of another
   std::map<std::size_t, std::map<std::string, Job*>> owners_;  // by run and object ID
   std::set<JobId> introduced_;

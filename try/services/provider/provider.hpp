@@ -13,7 +13,11 @@ struct Provider {
                  "Ackboard also redirects Stripe's Node and Python SDKs to the mock."},
       OptionSpec{
           "objects", "JSON", "Change the provider's objects by type, or add objects by ID",
-          "Fields for the objects of each payment, by type, and further objects of the provider, by ID."}};
+          "Fields for the objects of each payment, by type, and further objects of the provider, by ID."},
+      OptionSpec{"key", "FIELD",
+                 "The provider deduplicates by this field of the body, such as metadata.order",
+                 "The field of a request's body that the mock provider uses as its idempotency key, such as "
+                 "metadata.order."}};
   static const ServiceKind kKind;
 };
 

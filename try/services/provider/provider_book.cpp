@@ -5,8 +5,6 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::size_t kLongestKey = 255;
-
 Fields parameters_of(const ProviderRequest& request) {
   Fields parameters = request_fields(request.body);
   if (!request.query.empty()) merge_fields(parameters, request_fields(request.query));
@@ -45,9 +43,12 @@ ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
   if (rules_.requires_key && request.key.empty())
     return provider_error(400, "An idempotency key is required.");
   if (!rules_.knows_keys || request.key.empty()) return objects.execute(request, parameters);
-  if (request.key.size() > kLongestKey)
-    return provider_error(400, "An idempotency key can have at most 255 characters.");
   const bool is_stripe = request.product == Product::stripe;
+  if (is_stripe && request.method == "DELETE") return objects.execute(request, parameters);
+  const std::size_t longest_key = request.product == Product::paypal ? 108 : 255;
+  if (request.key.size() > longest_key)
+    return provider_error(
+        400, "An idempotency key can have at most " + std::to_string(longest_key) + " characters.");
   const std::string fingerprint = fingerprint_of(request, parameters);
   if (const auto first = by_key_.find(request.key); first != by_key_.end()) {
     ProviderAnswer answer = first->second.answer;

@@ -64,6 +64,17 @@ std::string request_form(std::string_view bytes) {
   return form.empty() ? std::to_string(bytes.size()) : form;
 }
 
+// "POST" in HTTP, "insert" in MongoDB or MySQL. Any other word could be data, so it is not shown.
+std::string request_name(std::string_view bytes) {
+  if (is_http_request(bytes)) return std::string(bytes.substr(0, bytes.find(' ')));
+  const std::string form = request_form(bytes), word = form.substr(0, form.find(' '));
+  const bool is_command = boost::icontains(
+      " select insert update delete replace begin start commit rollback find findAndModify aggregate "
+      "commitTransaction ",
+      " " + word + " ");
+  return is_command ? word : "request";
+}
+
 struct ProxiedServer {
   std::string name;
   Url url;  // its scheme is empty if the user gave HOST:PORT
@@ -209,8 +220,13 @@ class AnyProxy : public Service, private ServiceContext {
     // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
     const bool continues = !link->is_redis && !link->unanswered.empty();
     const std::string command = link->is_redis ? resp_command(bytes) : "";
+    // A subscription is confirmed by messages that are no replies, one for each channel.
+    if (command.ends_with("SUBSCRIBE")) co_return co_await write_bytes(link->server, bytes);
+    traits.uses_redis = traits.uses_redis || link->is_redis;
+    if (link->is_redis && link->client->consumer->run->is_baseline())
+      track_expiry(bytes, traits.expiring_keys);
     ProxyLink::Request request;
-    request.sight.operation = (link->is_redis ? command : "request") + " to " + link->target.name;
+    request.sight.operation = (link->is_redis ? command : request_name(bytes)) + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {
@@ -245,6 +261,8 @@ class AnyProxy : public Service, private ServiceContext {
     if (link.unanswered.empty() || (link.is_redis && response.starts_with('>'))) return {};
     ProxyLink::Request request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
+    // BullMQ's event stream only reports what has happened to a job.
+    if (request.sight.operation.starts_with("XREAD ") && boost::contains(response, ":events\r\n")) return {};
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
     if (named == nullptr || named->run != link.client->consumer->run->index) return request;
     request.job = named;

@@ -159,7 +159,7 @@ class MailSink : public Service, private ServiceContext {
   Job* job_of(std::string mail, Run& run) {
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
-    if (run.current() != nullptr) traits.charges_name_jobs = false;
+    if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
     return run.current();
   }
 

@@ -56,7 +56,9 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   Task<> serve(WatchPointer watch, ConsumerPointer consumer) {
     co_await loop.sleep(Millis(0));  // the process starts after attach()
-    if (!watch->start()) co_return;
+    const bool is_started = watch->start();
+    if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
+    if (!is_started) co_return;
     Writes writes;
     for (;;) {
       const std::optional<SystemCall> call = co_await watch->next();

@@ -19,7 +19,7 @@ constexpr std::array kEnqueuePoints{
 class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context) : SourceContext(context), queue_(context) {
-    traits.further.republishes = true;
+    traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
   }
 
   Task<> start() override { return queue_.check_empty(); }
@@ -32,11 +32,10 @@ class EnqueueSource : public Source, private SourceContext {
     if (first) co_await waiter.until_idle(first, waiter.blocked_window(), Timeouts::kSubscribe);
     if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
       co_await loop.sleep(Timeouts::kQueueWarmUp);
-    for (std::size_t next = 0; next < run.jobs.size() && loop.is_ok() && !run.is_stuck;) {
-      if (next > 0) co_await waiter.between_jobs(run.jobs[next - 1], run.jobs[next]);
-      std::vector<Job*> jobs;
-      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
-      co_await process(run, jobs);
+    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
+    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
+      if (next > 0) co_await waiter.between_jobs(*groups[next - 1].back(), *groups[next].front());
+      co_await process(run, groups[next]);
     }
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
@@ -82,9 +81,25 @@ class EnqueueSource : public Source, private SourceContext {
     loop.spawn(waiter.retire(paused));
   }
 
+  // The paused process is frozen until a second one has taken the job.
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
+    Run& run = recorder.run_of(job);
+    if (job.attempts > 0) co_return paused;
+    job.is_sent_early = true;
+    const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
+    if (!receiver) co_return nullptr;
+    co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kSubscribe);
+    if (receiver != paused) ::kill(-paused->group, SIGSTOP);
+    co_await enqueue(job);
+    const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
+    while (job.seen.empty() && !receiver->is_dead && loop.now() < end) co_await loop.changed();
+    if (!paused->is_dead) ::kill(-paused->group, SIGCONT);
+    co_return receiver;
+  }
+
  private:
   Task<> enqueue(Job& job) {
-    const std::string payload = shell_word(payload_of(options, job.id));
+    const std::string payload = shell_word(payload_of(options, job));
     ++job.attempts;
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
@@ -101,12 +116,12 @@ class EnqueueSource : public Source, private SourceContext {
     const bool freezes = consumer && (is_first || jobs.size() > 1);
     if (freezes) ::kill(-consumer->group, SIGSTOP);
     for (Job* const job : jobs) {
-      if (loop.is_ok()) co_await enqueue(*job);
+      if (loop.is_ok() && !job->is_sent_early) co_await enqueue(*job);
     }
     if (is_first && loop.is_ok()) co_await queue_.find(*jobs.front());
     if (freezes && !consumer->is_dead) ::kill(-consumer->group, SIGCONT);
     co_await until_finished(run, jobs);
-    while (loop.is_ok() && (run.is_duplicating || supervisor.runs_two()))
+    while (loop.is_ok() && (run.is_duplicating || (run.has_race() ? run.is_stalled : supervisor.runs_two())))
       co_await loop.changed(Timeouts::kFastPoll);
   }
 
@@ -122,6 +137,7 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> expire_abandoned(Run& run, Millis silence) {
     const ConsumerPointer consumer = supervisor.current();
     if (!consumer || run.is_duplicating) co_return;
+    co_await supervisor.until_stopped(consumer);
     if (consumer->is_dead) co_await supervisor.until_gone(consumer);
     const bool is_dropped =
         queue_.keeps_dropped_jobs() && run.hits > 0 && !run.is_stalled &&
@@ -182,7 +198,7 @@ const SourceKind Enqueue::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",
-    .not_tested = "jobs that run out of order",
+    .not_tested = "",
     .advice_on_loss =
         "Let the queue retry a job that fails or stalls (in BullMQ, set `attempts`), and finish a job only "
         "after all its work has succeeded. Mark a payment as done in the same transaction as its effect, "

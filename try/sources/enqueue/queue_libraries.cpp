@@ -31,14 +31,29 @@ for _, id in ipairs(redis.call("LRANGE", queue .. "active", 0, -1)) do
 end
 return redis.call("DEL", queue .. "stalled-check"))";
 
-constexpr const char* kListPgBoss = R"(select name || E'\t' || id || ' ' || coalesce(data::text, '')
-  from pgboss.job where state < 'completed')";
+constexpr const char* kListBullMqInPostgres =
+    R"(select queue || E'\t' || id || ' ' || data::text from bullmq.job where state not in ('completed', 'failed'))";
+constexpr const char* kExpireBullMqInPostgres = R"(
+update bullmq.job set locked_until_ms = 0, stalled_marked = true where queue = :'queue'
+  and id in (select id from bullmq.job where queue = :'queue' and state = 'active' for update skip locked);
+delete from bullmq.meta where queue = :'queue' and field = 'stalled-check')";
 
+// A worker may recover jobs from the dead-letter queue, so they count for their first queue. One that nobody
+// has taken within 10 s does not.
+constexpr const char* kListPgBoss = R"(
+select coalesce(origin.name, job.name) || E'\t' || id || ' ' || coalesce(data::text, '') from pgboss.job
+  left join pgboss.queue origin on origin.dead_letter = job.name and origin.name = :'queue'
+  where state < 'completed' and (origin.name is null or state > 'created' or job.created_on > now() - interval '10 s'))";
 // A paused worker may hold the lock on its job's row.
-constexpr const char* kExpirePgBoss = R"(update pgboss.job
+constexpr const char* kExpirePgBoss = R"(
+with expired as (update pgboss.job
   set state = (case when retry_count < retry_limit then 'retry' else 'failed' end)::pgboss.job_state
-  where name = :'queue' and id in
-    (select id from pgboss.job where name = :'queue' and state = 'active' for update skip locked))";
+  where id in (select id from pgboss.job where state = 'active'
+    and name in (:'queue', (select dead_letter from pgboss.queue where name = :'queue')) for update skip locked)
+  returning state, dead_letter, data)
+insert into pgboss.job (name, data, retry_limit)
+  select queue.name, data, coalesce(queue.retry_limit, 2) from expired
+  join pgboss.queue on queue.name = expired.dead_letter where state = 'failed')";
 
 QueueLibrary bullmq_at(const std::string& url) {
   const std::string eval = "redis-cli -u " + shell_word(url) + " eval ";
@@ -47,10 +62,10 @@ QueueLibrary bullmq_at(const std::string& url) {
 }
 
 // psql substitutes variables only in its input.
-QueueLibrary pg_boss_at(const std::string& url) {
+QueueLibrary in_postgres(const std::string& url, const QueueLibrary& sql) {
   const std::string psql = " | psql -XAtw -v ON_ERROR_STOP=1 -v queue=\"$QUEUE\" " + shell_word(url);
-  return {"pg-boss", "printf %s " + shell_word(kListPgBoss) + psql,
-          "printf %s " + shell_word(kExpirePgBoss) + psql};
+  return {sql.name, "printf %s " + shell_word(sql.list) + psql, "printf %s " + shell_word(sql.expire) + psql,
+          sql.renews_locks};
 }
 
 }  // namespace
@@ -62,7 +77,10 @@ std::vector<QueueLibrary> possible_libraries(const TrialOptions& options) {
     if (address.find("://") == std::string::npos && boost::icontains(name, "redis"))
       libraries.push_back(bullmq_at("redis://" + address));
   }
-  if (const std::string url = options.setting("database"); !url.empty()) libraries.push_back(pg_boss_at(url));
+  if (const std::string url = options.setting("database"); !url.empty()) {
+    libraries.push_back(in_postgres(url, {"pg-boss", kListPgBoss, kExpirePgBoss}));
+    libraries.push_back(in_postgres(url, {"BullMQ", kListBullMqInPostgres, kExpireBullMqInPostgres, true}));
+  }
   return libraries;
 }
 

@@ -42,7 +42,9 @@ std::optional<BrokerAddress> read_broker_address(std::string_view text) {
   const Url url(text);
   if (url.scheme != "amqp" || url.has_bad_port()) return std::nullopt;
   BrokerAddress broker;
-  if (url.rest.size() > 1) broker.virtual_host = unescaped(url.rest.substr(1, url.rest.find('?') - 1));
+  const std::string path = url.rest.substr(0, url.rest.find('?'));
+  if (path.size() > 1) broker.virtual_host = unescaped(path.substr(1));
+  broker.query = url.rest.substr(path.size());
   if (!url.credentials.empty()) {
     const std::string who = url.credentials.substr(0, url.credentials.size() - 1);
     broker.user = unescaped(who.substr(0, who.find(':')));
@@ -55,7 +57,7 @@ std::optional<BrokerAddress> read_broker_address(std::string_view text) {
 
 std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
   return "amqp://" + escaped(broker.user) + ":" + escaped(broker.password) +
-         "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host);
+         "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host) + broker.query;
 }
 
 }  // namespace ackboard::trial

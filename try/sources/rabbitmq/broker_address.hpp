@@ -11,6 +11,7 @@ namespace ackboard::trial {
 struct BrokerAddress {
   std::string user = "guest", password = "guest", host = "127.0.0.1", virtual_host = "/";
   std::uint16_t port = 5672;
+  std::string query{};  // for the consumer's client: "?heartbeat=10"
 };
 
 // amqp://user:password@host:port/virtual-host; nothing if it is none.

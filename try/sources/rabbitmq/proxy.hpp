@@ -16,6 +16,7 @@ class AmqpProxy : private SourceContext {
 
   Task<> serve(ConnectionPointer connection);
   // No job of a run is delivered until all of them are in the queue.
+  void hold() { released_ = nullptr; }
   void release(const Run& run) { released_ = &run; }
   // Closes the broker's side of its connections, so that its unacknowledged jobs are redelivered.
   void disconnect(const Consumer& consumer, bool resets_consumer_side);

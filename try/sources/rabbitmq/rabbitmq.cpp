@@ -52,7 +52,7 @@ class RabbitMqSource : public Source, private SourceContext {
  public:
   explicit RabbitMqSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
-    traits.further.republishes = true;
+    traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
   }
 
   Task<> start() override { return queue_.open(); }
@@ -70,23 +70,31 @@ class RabbitMqSource : public Source, private SourceContext {
     co_await until_subscribed(run);
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    std::vector<Message> messages;
-    messages.reserve(run.jobs.size());
-    for (const Job& job : run.jobs) messages.push_back(message_of(job));
-    const bool is_published = co_await publish(messages);
-    if (!is_published) co_return false;
-    proxy_.release(run);
-    loop.notify();
-    co_await until_no_retry_is_left(run);
-    co_return true;
+    if (run.has_two_processes) co_await start_second(run);
+    // The proxy makes each job wait for its turn, so the queue gets all of them at once.
+    std::vector<std::vector<Job*>> groups = delivery_groups(run);
+    if (run.starts_with(FaultAction::batch)) {
+      for (Job& job : run.jobs) job.is_settled = true;  // until it is sent
+    } else {
+      groups.assign(1, {});
+      for (Job& job : run.jobs) groups.front().push_back(&job);
+    }
+    for (const std::vector<Job*>& jobs : groups) {
+      if (loop.is_ok() && !run.is_stuck) co_await process(run, jobs);
+    }
+    co_return loop.is_ok();
   }
 
   Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    job.is_settled = job.is_out = false;
-    const std::vector<Message> copy(1, message_of(job));
-    const bool is_published = co_await publish(copy);
-    if (is_published) co_await until_no_retry_is_left(recorder.run_of(job));
-    co_return is_published;
+    const std::vector<Job*> jobs(1, &job);
+    co_await process(recorder.run_of(job), jobs);
+    co_return loop.is_ok();
+  }
+
+  // The job is in the queue already, and the broker deals jobs out to its consumers in turn.
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
+    if (!recorder.run_of(job).has_two_processes) co_return paused;
+    co_return paused == second_ ? supervisor.current() : second_;
   }
 
   // The first process loses its broker connection and keeps working, as in a network partition.
@@ -127,7 +135,30 @@ class RabbitMqSource : public Source, private SourceContext {
 
  private:
   [[nodiscard]] Message message_of(const Job& job) const {
-    return {fill_template(kMessageId, job.id), payload_of(options, job.id)};
+    return {(job.is_older ? "older-" : "") + fill_template(kMessageId, job.id), payload_of(options, job)};
+  }
+
+  Task<> start_second(Run& run) {
+    second_ = traits.replica_fails ? nullptr : supervisor.start(run);
+    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
+    while (second_ && !second_->is_dead && !second_->is_subscribed && loop.now() < end)
+      co_await loop.changed();
+    traits.replica_fails = !second_ || !second_->is_subscribed;
+    // The broker must have the subscription before the jobs.
+    if (!traits.replica_fails) co_await waiter.until_idle(second_, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+  }
+
+  Task<> process(Run& run, std::vector<Job*> jobs) {
+    std::vector<Message> messages;
+    for (Job* const job : jobs) {
+      job->is_settled = job->is_out = false;
+      messages.push_back(message_of(*job));
+    }
+    proxy_.hold();
+    const bool is_published = co_await publish(messages);
+    proxy_.release(run);
+    loop.notify();
+    if (is_published) co_await until_no_retry_is_left(run);
   }
 
   Task<bool> publish(std::vector<Message> messages) {
@@ -256,6 +287,7 @@ class RabbitMqSource : public Source, private SourceContext {
 
   TestQueue queue_;
   AmqpProxy proxy_;
+  ConsumerPointer second_;  // in a race between two processes
   Millis retry_patience_ = Timeouts::kLease;
 };
 
@@ -268,7 +300,7 @@ const SourceKind RabbitMq::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "acknowledged",
-    .not_tested = "messages that arrive out of order",
+    .not_tested = "",
     .advice_on_loss =
         "Acknowledge only after all the work has succeeded, and requeue a message that fails. Mark a "
         "payment as done in the same transaction as its effect, never earlier. Do not skip a "

@@ -16,6 +16,10 @@ constexpr std::array kSqsPoints{
                    "after it sent a message for {} but before SQS received it",
                    "Your consumer sends a message for {}", "message for {}", false,
                    "SQS returns an error that SDKs do not retry (403).", "when it sent a message for {}"},
+    InjectionPoint{MomentKind::batch_entry, PointFaults::none, "at the batch entry",
+                   "when it sent a batch with a message for {}", "The batch has an entry for {}",
+                   "entry for {}", false,
+                   "SQS responds with status 200, and lists the entries under Failed."},
     InjectionPoint{MomentKind::aws_requested, PointFaults::none, "at the AWS request",
                    "when it called an AWS service for {}", "Your consumer calls an AWS service for {}",
                    "call for {}", false, "The service returns an error that SDKs do not retry (403)."},
@@ -29,6 +33,7 @@ class SqsSource : public Source, private SourceContext {
  public:
   explicit SqsSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
+    traits.further.overtakes = traits.further.batches = true;
     traits.further.republishes = !queue_.is_fifo();  // a FIFO queue drops a publisher's duplicate
   }
 
@@ -58,11 +63,10 @@ class SqsSource : public Source, private SourceContext {
       co_await queue_.check_attributes(false);  // the consumer may set them
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    for (std::size_t next = 0; next < run.jobs.size() && loop.is_ok() && !run.is_stuck;) {
-      if (next > 0) co_await waiter.between_jobs(run.jobs[next - 1], run.jobs[next]);
-      std::vector<Job*> jobs;
-      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
-      co_await process(run, jobs);
+    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
+    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
+      if (next > 0) co_await waiter.between_jobs(*groups[next - 1].back(), *groups[next].front());
+      co_await process(run, groups[next]);
     }
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
@@ -99,6 +103,20 @@ class SqsSource : public Source, private SourceContext {
     loop.spawn(waiter.retire(paused));
   }
 
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
+    Run& run = recorder.run_of(job);
+    if (job.attempts > 0) co_return paused;
+    job.is_sent_early = true;
+    const std::vector<Job*> jobs(1, &job);
+    co_await queue_.send(jobs);
+    const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
+    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
+    while (receiver && !receiver->is_dead && job.attempts == 0 && loop.now() < end &&
+           (receiver != paused || proxy_.is_polled_by(*paused)))
+      co_await loop.changed();
+    co_return receiver;
+  }
+
   Task<> stop_deliveries() override {
     for (const ConsumerPointer& consumer : supervisor.all()) consumer->is_retired = true;
     co_return;
@@ -126,7 +144,8 @@ class SqsSource : public Source, private SourceContext {
   }
 
   Task<> process(Run& run, std::vector<Job*> jobs) {
-    const bool is_sent = co_await queue_.send(jobs);
+    bool is_sent = jobs.front()->is_sent_early;
+    if (!is_sent) is_sent = co_await queue_.send(jobs);
     if (is_sent) co_await until_deleted(run);
     for (const Job* const job : jobs) waiter.learn_lease(*job);
   }
@@ -182,9 +201,13 @@ class SqsSource : public Source, private SourceContext {
         co_return;
       }
       bool has_expired = co_await expire(run, nullptr);
-      bool is_idle = false;
-      if (!has_expired) is_idle = co_await has_left_messages(run, consumer);
-      if (is_idle) has_expired = co_await expire(run, consumer);
+      const std::vector<ConsumerPointer> holders =
+          run.has_two_processes ? supervisor.all() : std::vector(1, consumer);
+      for (const ConsumerPointer& holder : holders) {
+        if (has_expired) break;
+        const bool is_idle = co_await has_left_messages(run, holder);
+        if (is_idle) has_expired = co_await expire(run, holder);
+      }
       if (!has_expired && progress == run.progress()) co_await loop.changed();
     }
     while (run.is_duplicating) co_await loop.changed(Timeouts::kFastPoll);
@@ -203,14 +226,14 @@ const SourceKind Sqs::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "deleted",
-    .not_tested =
-        "messages that arrive out of order, and a visibility timeout that is too short for your handler",
+    .not_tested = "a visibility timeout that is too short for your handler",
     .advice_on_loss =
         "Delete a message only after all the work has succeeded. Mark a payment as done in the same "
         "transaction as its effect, never earlier.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<SqsSource>,
-    .before_duplicate = ", ends its visibility timeout"};
+    .before_duplicate = ", ends its visibility timeout",
+    .retry_window = "SQS can redeliver a message for 4 days by default, and for at most 14."};
 
 }  // namespace ackboard::trial

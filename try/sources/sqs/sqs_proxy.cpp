@@ -41,6 +41,16 @@ std::string aws_service_of(const HttpRequest& request) {
   return scope.size() == signature.size() ? "AWS" : scope.substr(scope.rfind('/') + 1);
 }
 
+HttpAnswer failed_batch(const std::vector<Fields*>& entries) {
+  Fields body{{"Successful", Fields::array()}};
+  for (const Fields* const entry : entries)
+    body["Failed"].push_back({{"Id", text_at(*entry, "Id")},
+                              {"SenderFault", false},
+                              {"Code", "InternalError"},
+                              {"Message", "Injected by Ackboard."}});
+  return {200, json_text(body), {{"Content-Type", "application/x-amz-json-1.0"}}};
+}
+
 // An SDK would retry a 5xx by itself, and the consumer's own code would never see the error.
 HttpAnswer access_denied(const HttpRequest& request) {
   if (request.field("Content-Type").find("json") != std::string::npos)
@@ -142,7 +152,8 @@ Task<SqsProxy::Response> SqsProxy::receive(Exchange exchange) {
   Fields messages;
   while (messages.empty() && response && response->status == 200 && loop.now() < end) {
     if (consumer.is_dead || exchange.connection->has_hung_up()) break;
-    if (consumer.is_retired || is_receiving_ || std::ranges::none_of(queue_.messages, is_due)) {
+    if (consumer.is_retired || consumer.is_paused || is_receiving_ ||
+        std::ranges::none_of(queue_.messages, is_due)) {
       co_await loop.changed();
       continue;
     }
@@ -227,6 +238,9 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
   if (!may_pass) co_return std::nullopt;
   if (std::exchange(exchange.connection->error, {})) co_return access_denied(exchange.request);
+  if (exchange.parameters.contains("Entries"))
+    co_await injector.at_each(MomentKind::batch_entry, jobs, exchange.connection);
+  if (std::exchange(exchange.connection->error, {})) co_return failed_batch(entries);
   const Response response = co_await forward(exchange);
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);

@@ -116,8 +116,9 @@ Task<bool> SqsQueue::send(std::vector<Job*> jobs) {
   for (std::size_t start = 0; start < jobs.size(); start += kLargestBatch) {
     Fields parameters;
     for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
-      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, jobs[i]->id)}};
+      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, *jobs[i])}};
       if (is_fifo()) entry["MessageGroupId"] = entry["MessageDeduplicationId"] = id_text(jobs[i]->id);
+      if (is_fifo() && jobs[i]->is_older) entry["MessageDeduplicationId"] = "older-" + id_text(jobs[i]->id);
       parameters["Entries"].push_back(std::move(entry));
     }
     const Fields response = co_await call("SendMessageBatch", parameters);

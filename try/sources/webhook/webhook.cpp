@@ -2,10 +2,13 @@
 #include "try/sources/webhook/webhook.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
+#include "try/core/account.hpp"
 #include "try/core/address.hpp"
 #include "try/core/http.hpp"
+#include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/source.hpp"
 #include "try/sources/webhook/signature.hpp"
@@ -56,6 +59,11 @@ class WebhookSender : public Source, private SourceContext {
     }
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_older_event = !events_.older.empty();
+    traits.further.overtakes = true;
+    if (boost::icontains(options.setting("headers"), "X-Hub-Signature"))
+      traits.notes.insert(
+          "Ackboard redelivers each failed event, but GitHub does not. There, a crash or a 5xx loses the "
+          "event until you request a redelivery.");
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
@@ -74,19 +82,20 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   Task<bool> deliver(Run& run) override {
-    replica_ = nullptr;
+    if (replica_ && replica_->is_dead) replica_ = nullptr;
     if (run.pace == Pace::concurrent) {
       co_await send_bursts(run);
-      co_return false;
+      co_return traits.charges_name_jobs;
     }
     if (traits.has_store() && run.is_baseline()) {
       const bool is_up = co_await start_first(run);
       if (is_up) co_await loop.sleep(Timeouts::kWarmUp);
     }
     if (run.needs_replica()) co_await start_replica(run);
-    if (run.needs_replica() && !replica_) co_return false;
+    if (run.needs_replica() && !replica_ && !run.has_race()) co_return false;
     for (Job& job : run.jobs) {
       if (run.current() != nullptr && run.is_serial()) co_await waiter.between_jobs(*run.current(), job);
+      while (overtakers_ > 0 || (run.has_race() && run.is_stalled)) co_await loop.changed();
       co_await send_until_accepted(run, job);
       // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
       if (!job.is_answered || (run.is_stuck && run.is_baseline())) co_return false;
@@ -110,6 +119,16 @@ class WebhookSender : public Source, private SourceContext {
     }
     if (action == FaultAction::replica && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
       recorder.run_of(job).has_lost_replica = traits.replica_fails = true;
+  }
+
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
+    ConsumerPointer receiver = paused;
+    if (recorder.run_of(job).has_two_processes)
+      receiver = paused == replica_ ? supervisor.current() : replica_;
+    if (!receiver || job.attempts > 0) co_return receiver;
+    ++overtakers_;
+    loop.spawn(send_early(job, receiver));
+    co_return receiver;
   }
 
   void deliver_others(Job& job, const ConsumerPointer& consumer) override {
@@ -183,7 +202,7 @@ class WebhookSender : public Source, private SourceContext {
   // nothing.
   Task<> start_replica(Run& run) {
     const bool is_up = co_await start_first(run);
-    if (!is_up || traits.replica_fails) co_return;
+    if (!is_up || traits.replica_fails || replica_) co_return;
     ConnectionPointer connection;
     if (const ConsumerPointer second = supervisor.start(run)) {
       second->is_retired = true;
@@ -196,12 +215,11 @@ class WebhookSender : public Source, private SourceContext {
   // Each attempt is signed again, because endpoints reject old signatures.
   [[nodiscard]] HttpRequest event_of(const Job& job, std::optional<Extra> extra) const {
     const bool is_older = extra == Extra::older_event;
-    const std::string body = fill_template(!extra     ? events_.usual
-                                           : is_older ? events_.older
-                                                      : events_.second,
-                                           job.id);
+    const std::string& text = !extra ? events_.usual : is_older ? events_.older : events_.second;
+    const std::string body = with_account(fill_template(text, job.id), job);
+    const std::time_t now = std::time(nullptr) + (history.runs[job.run].is_next_day ? kClockShift : 0);
     const std::string message_id = (!extra ? "msg_" : is_older ? "msg_0_" : "msg_2_") + id_text(job.id);
-    return {"POST", path_, body, headers_.of({job.id, message_id, body, std::time(nullptr)}), false};
+    return {"POST", path_, body, headers_.of({job.id, message_id, body, now}), false};
   }
 
   Task<std::optional<HttpAnswer>> post(const Job& job, ConnectionPointer connection,
@@ -269,6 +287,16 @@ class WebhookSender : public Source, private SourceContext {
     waiter.learn_lease(job);
   }
 
+  Task<> send_early(Job& job, ConsumerPointer consumer) {
+    Run& run = recorder.run_of(job);
+    run.last_delivered = job.number;
+    ++job.attempts;
+    const ConnectionPointer connection = co_await connect(consumer);
+    if (connection) co_await attempt(run, job, connection);
+    --overtakers_;
+    loop.notify();
+  }
+
   // Sends a concurrent copy, without redelivery, and then decrements `pending`.
   Task<> send_once(Job& job, ConsumerPointer consumer, std::shared_ptr<int> pending) {
     const Run& run = recorder.run_of(job);
@@ -286,34 +314,42 @@ class WebhookSender : public Source, private SourceContext {
     loop.notify();
   }
 
-  // Sends each event several times at once. The longer the copies contend for a lock, the fewer jobs are
-  // sent.
+  // Sends bursts of different events and of copies of one event. The longer they contend for a lock, the
+  // fewer
+  // jobs are sent.
   Task<> send_bursts(Run& run) {
     constexpr int kCopies = 5;  // fits the smallest common listen backlog
     if (traits.further.has_replica) co_await start_replica(run);
     const Elapsed end = loop.now() + Timeouts::kAllBursts;
     const ConsumerPointer first = co_await supervisor.running(run);
     const ConsumerPointer second = replica_ ? replica_ : first;
-    for (Job& job : run.jobs) {
+    for (std::size_t next = 0, burst = 0; next < run.jobs.size(); ++burst) {
       if (!first || loop.now() > end) co_return;
+      const bool mixes = traits.charges_name_jobs && (burst == 1 || burst == 3);
+      const std::span<Job> jobs = std::span(run.jobs).subspan(
+          next, std::min<std::size_t>(mixes ? kCopies : 1, run.jobs.size() - next));
+      next += jobs.size();
       const auto pending = std::make_shared<int>(kCopies);
       // The processes are stopped until all copies have arrived, so that none finishes before the next
       // begins.
       const std::array groups{first->group, second->group};
       for (const pid_t group : groups) ::kill(-group, SIGSTOP);
-      for (int copy = 0; copy < kCopies; ++copy)
-        loop.spawn(send_once(job, copy % 2 == 0 ? first : second, pending));
+      for (std::size_t copy = 0; copy < kCopies; ++copy)
+        loop.spawn(send_once(jobs[copy % jobs.size()], copy % 2 == 0 ? first : second, pending));
       co_await loop.sleep(Timeouts::kBurstArrival);
       for (const pid_t group : groups) ::kill(-group, SIGCONT);
       while (*pending > 0) co_await loop.changed(Timeouts::kSlowPoll);
+      for (Job& job : jobs) {
+        if (!job.is_settled) co_await send_until_accepted(run, job);
+      }
       if (first->is_dead) co_return;
-      if (!job.is_settled) co_await send_until_accepted(run, job);
     }
   }
 
   Events events_ = events_of(options);
   EventHeaders headers_{options};
   int last_status_ = 0;  // of a rejection
+  int overtakers_ = 0;   // requests of overtake() that have no response yet
   std::string path_;
   std::uint16_t fixed_port_ = 0;
   ConsumerPointer replica_;  // a second process, if this run needs one
@@ -333,6 +369,7 @@ const SourceKind Webhook::kKind{
         "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
         "transaction as its effect, never earlier.",
     .payload = "",  // see events_of()
-    .make = make_source<WebhookSender>};
+    .make = make_source<WebhookSender>,
+    .retry_window = "Stripe retries an event for 3 days, and Shopify for 4 hours."};
 
 }  // namespace ackboard::trial

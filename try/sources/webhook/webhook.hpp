@@ -11,8 +11,9 @@ struct Webhook {
                  "The path (/webhook) or local URL where your endpoint receives events."},
       OptionSpec{"event", "TYPE", "Send this Stripe event (default: payment_intent.succeeded)",
                  "The type of the built-in Stripe event to send, such as checkout.session.completed."},
-      OptionSpec{"older", "JSON", "An earlier event for the same payment, to be sent late",
-                 "The body of an earlier event for the same payment, which Ackboard sends out of order."},
+      OptionSpec{
+          "older", "JSON", "An earlier event or message for the same payment, to be sent late",
+          "The body of an earlier event or message for the same payment, which Ackboard sends out of order."},
       OptionSpec{
           "headers", "JSON", "More headers for each event; a value may have {secret} or {sha256_hex}",
           "More headers for each event. A value may contain {id}, {secret}, {time}, or an HMAC such as "

@@ -1,0 +1,158 @@
+#include "try/core/account.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "try/core/effects.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using Payload = nlohmann::ordered_json;
+
+bool mentions(const std::string& text, std::initializer_list<const char*> words) {
+  return std::ranges::any_of(words, [&](const char* word) { return boost::icontains(text, word); });
+}
+
+bool means_account(const std::string& name) {
+  return mentions(name, {"customer", "user", "account", "wallet", "email"});
+}
+bool means_payment(const std::string& name) {
+  return mentions(name, {"invoice", "payment", "charge", "transaction", "renew"});
+}
+
+std::string member_text(const Payload& object, const char* name) {
+  return object.contains(name) && object.at(name).is_string() ? object.at(name).get<std::string>() : "";
+}
+
+struct AccountWriter {
+  const Job& job;
+  bool shares_subscription;
+
+  void write(Payload& value, const std::string& name, bool is_shared) const {
+    const std::string kind = name + " " + member_text(value, "object");
+    const bool is_named = means_account(kind) || (shares_subscription && mentions(kind, {"subscription"}));
+    is_shared = !means_payment(kind) && (is_shared || (is_named && !mentions(kind, {"order", "reference"})));
+    if (value.is_structured()) {
+      for (auto each = value.begin(); each != value.end(); ++each)
+        write(*each, value.is_object() ? each.key() : name, is_shared);
+    } else if (const std::string text = value.dump(); is_shared || text.starts_with("\"cus_")) {
+      value =
+          Payload::parse(boost::replace_all_copy(text, std::to_string(job.id), std::to_string(job.account)));
+    }
+  }
+};
+
+// The run in which related payments came one after the other. A race must end as that run did.
+const Run& serial_twin_of(const History& history, const Run& run) {
+  for (std::size_t index = run.index; index > 0; --index) {
+    if (history.runs[index].starts_with(FaultAction::related)) return history.runs[index];
+  }
+  return run;
+}
+
+// The effect's value for the account, if it is a number.
+std::optional<double> account_number(const History& history, const Effect& effect, const Run& run) {
+  if (effect.kind == Effect::Kind::total)
+    return run.totals.contains(effect.name) ? run.totals.at(effect.name) : 0;
+  const Job& account = run.account.value();
+  if (effect.kind == Effect::Kind::state)
+    return account.states.contains(effect.name) ? number_in(account.states.at(effect.name)) : std::nullopt;
+  const std::uint32_t times = times_of(effect, history.baseline, run, account);
+  return times == 0 ? std::nullopt : std::optional<double>(times);
+}
+
+bool is_about(double one, double other) {
+  constexpr double kRounding = 1e-6;
+  return std::abs(one - other) < kRounding;
+}
+
+bool belongs_to_payment(const History& history, const Effect& effect, const Run& related) {
+  if (effect.kind == Effect::Kind::mail) return false;  // a welcome mail is sent once
+  // A total that grows by one may count customers.
+  if (effect.kind == Effect::Kind::total)
+    return std::abs(effect.step) != 1 && account_number(history, effect, related) != 0;
+  return times_of(effect, history.baseline, related, related.jobs.front()) == 1;
+}
+
+}  // namespace
+
+std::string with_account(const std::string& json, const Job& job) {
+  if (job.account == 0) return json;
+  Payload payload = Payload::parse(json, nullptr, false);
+  if (!payload.is_structured()) return json;
+  // Each checkout starts a subscription of its own.
+  AccountWriter{job, !mentions(json, {"checkout"})}.write(payload, "", false);
+  return payload.dump();
+}
+
+bool can_relate(const std::string& payload, bool has_event_id) {
+  Job job;
+  job.id = 987'654'321;
+  job.account = job.id + 1;
+  const std::string text = with_account(fill_template(payload, job.id), job), id = std::to_string(job.id);
+  const Payload event = Payload::parse(text, nullptr, false);
+  const std::string type =
+      member_text(event, "type") + member_text(event, "event_type") + member_text(event, "event");
+  const bool is_about_account =
+      (means_account(type) || mentions(type, {"subscription"})) && !means_payment(type);
+  return !is_about_account && boost::contains(text, std::to_string(job.account)) &&
+         text.find(id) != (has_event_id ? text.rfind(id) : text.npos);
+}
+
+bool is_account_operation(const std::string& operation) {
+  return (means_account(operation) || mentions(operation, {"subscription"})) && !means_payment(operation);
+}
+
+std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job) {
+  if (!run.account || belongs_to_payment(history, effect, serial_twin_of(history, run)))
+    return times_of(effect, history.baseline, run, job);
+  const std::optional<double> right = account_number(history, effect, serial_twin_of(history, run));
+  const double actual = account_number(history, effect, run).value_or(0);
+  if (job.number > 1 || !right || is_about(actual, *right)) return 1;
+  return effect.kind != Effect::Kind::state && std::abs(actual) > std::abs(*right) ? 2 : 0;
+}
+
+std::uint32_t judged_charges(const std::string& operation, const Run& run, const Job& job) {
+  if (!run.account) return count_of(job.charges, operation);
+  // A request that names only the customer may have been counted for the wrong payment.
+  const std::uint32_t sum =
+      count_of(run.jobs.front().charges, operation) + count_of(run.jobs.back().charges, operation);
+  return sum == 2 || is_account_operation(operation) ? 1 : count_of(job.charges, operation);
+}
+
+bool accepts_account(const History& history, const Run& related) {
+  const Job& first = related.jobs.front();
+  const auto is_made = [&](const std::string& operation) { return first.charges.contains(operation); };
+  const auto is_seen = [&](const Effect& effect) {
+    return belongs_to_payment(history, effect, related) ||
+           account_number(history, effect, related).value_or(0) != 0;
+  };
+  const Baseline& usual = history.baseline;
+  return first.is_settled && std::ranges::all_of(usual.operations, is_made) &&
+         (!usual.operations.empty() || std::ranges::any_of(usual.effects, is_seen));
+}
+
+bool ignores_second_payment(const History& history, const Run& related) {
+  const auto writes = [](const Job& job) {
+    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
+           count_of(job.seen, MomentKind::called);
+  };
+  return writes(related.jobs.back()) < writes(history.fault_free().jobs.back()) &&
+         std::ranges::any_of(history.baseline.effects, [&](const Effect& effect) {
+           const std::optional<double> both = account_number(history, effect, related);
+           const std::optional<double> one =
+               effect.kind == Effect::Kind::state ? number_in(effect.value) : effect.step;
+           return both && one && is_about(*both, *one) && !belongs_to_payment(history, effect, related);
+         });
+}
+
+bool has_shared_number(const History& history, const Run& related) {
+  return std::ranges::any_of(history.baseline.effects, [&](const Effect& effect) {
+    return account_number(history, effect, related).has_value();
+  });
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,29 @@
+// Related payments share an account: a customer, with its mail address and subscription. The account has an
+// ID of its own, so each effect shows whether it belongs to a payment or to the account. One that belongs to
+// the account may rightly happen once for both payments. All of these functions are pure.
+#pragma once
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// Puts the job's account into a JSON text that was made for the job. Without an account, nothing changes.
+std::string with_account(const std::string& json, const Job& job);
+// Whether a payload's template has an account, and still tells two payments apart if they share it.
+bool can_relate(const std::string& payload, bool has_event_id);
+// Whether a provider operation creates or changes the account, and moves no money.
+bool is_account_operation(const std::string& operation);
+
+// Like times_of() and the job's count of an operation, but also right for related payments.
+std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job);
+std::uint32_t judged_charges(const std::string& operation, const Run& run, const Job& job);
+
+// These three take the run of the fault "related".
+// Whether the consumer processed the first payment as usual, so that the run says something about the second.
+bool accepts_account(const History& history, const Run& related);
+// Whether the second payment wrote less than the first, and left a number of the account unchanged.
+bool ignores_second_payment(const History& history, const Run& related);
+// Whether the payments change a number that a race between them could corrupt.
+bool has_shared_number(const History& history, const Run& related);
+
+}  // namespace ackboard::trial

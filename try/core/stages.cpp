@@ -1,0 +1,186 @@
+#include "try/core/stages.hpp"
+
+#include <numeric>
+
+#include "try/core/checker.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A crash after a write fails most often. Runs with a second process stay together, so that they can share
+// it.
+auto urgency_of(const FaultSchedule& schedule) {
+  const TrialFault fault =
+      schedule.faults.size() == 1 && schedule.pace == Pace::serial ? schedule.faults[0] : TrialFault{};
+  constexpr std::array kAfterWrite{MomentKind::charged, MomentKind::committed, MomentKind::called,
+                                   MomentKind::written, MomentKind::mailed,    MomentKind::acknowledged};
+  return std::tuple(fault.moment.job, fault.action == FaultAction::replica || schedule.has_two_processes,
+                    fault.action != FaultAction::kill,
+                    std::ranges::count(kAfterWrite, fault.moment.kind) == 0);
+}
+
+// The events of a job up to this one. A pool that is already filled needs no new connection.
+std::vector<Moment> path_to(const Moment& last, const Run& run) {
+  std::vector<Moment> path(run.moments.begin(), std::ranges::find(run.moments, last));
+  std::erase_if(
+      path, [&](const Moment& each) { return each.job != last.job || each.kind == MomentKind::connecting; });
+  return path;
+}
+
+bool went_as_usual(const History& history, const Run& run) {
+  const auto [action, moment] = run.faults.front();
+  return run.has_hit() && !run.is_stuck &&
+         (is_extra(action) || path_to(moment, run) == path_to(moment, history.fault_free()));
+}
+
+}  // namespace
+
+Task<> Stages::run_all() {
+  for (const Stage stage : kStages) {
+    const Plan plan = plan_stage(stage, options, history);
+    if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
+    if (!plan.schedules.empty()) co_await run_plan(plan);
+    if (!goes_on()) break;
+  }
+  // Stages were left out because of a failure, so another count must not take it back.
+  history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
+  co_await waiter.retire_all();
+  if (!history.is_counted) history.is_counted = co_await supervisor.count_effects();
+}
+
+bool Stages::may_reuse_for(const FaultSchedule& schedule) {
+  if (!trusts_reuse_ || schedule.pace != Pace::serial) return false;
+  const Moment& moment = schedule.faults.front().moment;
+  return !fresh_jobs_.insert(moment.job).second && moment.kind != MomentKind::connecting;
+}
+
+// History::finished keeps the planner's order.
+Task<> Stages::run_plan(const Plan& plan) {
+  const bool is_serial = plan.schedules.front().pace == Pace::serial;
+  std::vector<std::size_t> order(plan.schedules.size());
+  std::iota(order.begin(), order.end(), 0U);
+  if (options.fault.empty())
+    std::ranges::stable_sort(order, {}, [&](std::size_t each) { return urgency_of(plan.schedules[each]); });
+  if (is_serial) planned_ += order.size();
+  for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
+    options.progress(done_, planned_);
+    if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
+    if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+    const FaultSchedule& schedule = plan.schedules[*next];
+    if (loop.is_ok()) co_await execute_(schedule, may_reuse_for(schedule));
+    std::size_t run = history.runs.back().index;
+    if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
+      if (history.runs[run].is_stuck && !history.runs[run].account) trusts_reuse_ = false;
+      co_await repeat(run);
+    }
+    if (!loop.is_ok()) co_return;
+    const auto later = std::count_if(order.begin(), next, [&](std::size_t each) { return each > *next; });
+    history.finished.insert(history.finished.end() - later, run);
+    if (is_serial) ++done_;
+    if (loop.now() < next_count_at_) continue;
+    co_await count();
+    for (std::size_t& each : history.finished) co_await review(each);
+  }
+  co_await end_stage();
+}
+
+Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {
+  FaultSchedule schedule = static_cast<const FaultSchedule&>(history.runs[run]);
+  schedule.awaits_rows = awaits_rows;
+  if (loop.is_ok()) co_await execute_(schedule, false);
+  if (loop.is_ok()) run = history.runs.back().index;
+}
+
+// Counting takes at most about a tenth of the time.
+Task<> Stages::count() {
+  if (counted_runs_ == history.runs.size() || !loop.is_ok()) co_return;
+  const Elapsed start = loop.now();
+  bool is_counted = co_await supervisor.count_effects(true);
+  if (!is_counted) {  // the consumer may hold a lock
+    co_await waiter.retire_all();
+    is_counted = co_await supervisor.count_effects();
+  }
+  if (is_counted) counted_runs_ = history.runs.size();
+  next_count_at_ = start + 10 * (loop.now() - start);
+}
+
+Task<> Stages::review(std::size_t& run) {
+  while (goes_on() && options.fault.empty() && reviewed_.insert(run).second) {
+    const Run& seen = history.runs[run];
+    const std::optional<TrialRow> row = row_of(options, history, seen);
+    if (!row || row->outcome == Outcome::holds) co_return;
+    const bool fails = is_break(row->outcome);
+    const std::string cause = fails ? cause_of_failure(check_history(options, history), *row).text : "";
+    if (causes_.contains(cause)) co_return;
+    // A sweeper that only acts after a crash shows in no other run.
+    const bool awaits_rows = !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
+                             !seen.is_stuck && seen.starts_with(FaultAction::kill) &&
+                             !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
+    if (!seen.is_reused && !awaits_rows) {
+      if (fails) causes_.insert(cause);
+      if (fails) options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " + row->found);
+      co_return;
+    }
+    has_awaited_rows_ = has_awaited_rows_ || awaits_rows;
+    co_await repeat(run, awaits_rows);
+    co_await count();
+    if (loop.is_ok()) compare_with_confirmation(*row, history.runs[run]);
+  }
+}
+
+void Stages::compare_with_confirmation(const TrialRow& reused, const Run& fresh) {
+  const std::optional<TrialRow> row = row_of(options, history, fresh);
+  if (row && row->outcome == reused.outcome) return;
+  trusts_reuse_ = false;
+  if (!is_break(reused.outcome) || (row && is_break(row->outcome))) return;
+  const bool came_late = std::ranges::any_of(history.runs, [&](const Run& first) {
+    const std::optional<TrialRow> now = first.faults == fresh.faults && first.index < fresh.index
+                                            ? row_of(options, history, first)
+                                            : std::nullopt;
+    return now && now->outcome == Outcome::holds;
+  });
+  traits.has_relay = traits.has_relay || came_late;
+  if (!came_late)
+    traits.doubts["\"" + reused.name + "\" failed once (" + reused.found + ") and passed in a new process"] =
+        "Look for a delayed retry (add --wait 10s), and for state that outlives a payment, such as a counter "
+        "or a leaked "
+        "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";
+}
+
+// Whether one fault has different results for different payments.
+bool Stages::has_uneven_results() const {
+  std::map<TrialFault, Outcome> outcomes;
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    const std::optional<TrialRow> row =
+        run.is_serial() && run.faults.size() == 1 ? row_of(options, history, run) : std::nullopt;
+    if (!row) return false;
+    TrialFault fault = run.faults.front();
+    fault.moment.job = 1;
+    return outcomes.try_emplace(fault, row->outcome).first->second != row->outcome;
+  });
+}
+
+// A relay that was discovered late may have needed more time, or a restart. A long wait shows which.
+Task<> Stages::end_stage() {
+  for (std::size_t runs = 0; runs != history.runs.size() && loop.is_ok();) {
+    runs = history.runs.size();
+    co_await count();
+    reviewed_.clear();
+    for (std::size_t& run : history.finished) co_await review(run);
+    late_work_.look_for_relay();
+    const bool repeats_reused = goes_on() && has_uneven_results();
+    trusts_reuse_ = trusts_reuse_ && !repeats_reused;
+    for (std::size_t& run : history.finished) {
+      const Run& seen = history.runs[run];
+      const bool was_impatient = traits.has_relay && seen.gave_up_early;
+      if (was_impatient || (repeats_reused && seen.is_reused)) co_await repeat(run);
+      if (was_impatient && !loop.is_ok()) run = 0;
+    }
+    done_ -= std::erase(history.finished, 0U);
+  }
+  // --fail-fast must not leave out stages for a failure that was taken back.
+  if (options.fails_fast && unfinished() == 0 && !has_counted_failure(options, history)) causes_.clear();
+}
+
+}  // namespace ackboard::trial
