@@ -15,6 +15,16 @@ struct nlohmann::adl_serializer<ackboard::trial::Millis> {
   }
 };
 
+template <>
+struct nlohmann::adl_serializer<std::optional<ackboard::trial::Job>> {
+  static void to_json(json& out, const std::optional<ackboard::trial::Job>& job) {
+    if (job) out = job->id;
+  }
+  static void from_json(const json& in, std::optional<ackboard::trial::Job>& job) {
+    if (!in.is_null()) job.emplace().id = in.get<ackboard::trial::JobId>();
+  }
+};
+
 namespace ackboard::trial {
 
 // Enumerators are saved as numbers, so a new one goes at the end of its enum.
@@ -28,20 +38,21 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
                                                 hits, moments_at_hit, is_stuck, trouble, reused_key,
                                                 awaits_retry, had_ack_timeout, has_lost_replica,
-                                                gave_up_early, totals, absorbed_error)
+                                                gave_up_early, totals, absorbed_error, account, gap,
+                                                is_next_day, awaits_rows)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
                                                 sends_second_event, sends_older_event, republishes,
-                                                redelivers)
+                                                redelivers, overtakes, batches, relates, shifts_clock)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, shares_transactions, auto_ack,
                                                 rows_come_late, replica_fails, charges_name_jobs, has_relay,
                                                 relay_has_failed, gave_up_waiting, has_dead_letters,
                                                 unattributed_requests, longest_step, work_after_ack,
                                                 longest_lease, longest_retry, shared_queue,
                                                 filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
-                                                other_servers)
+                                                other_servers, gaps)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted)
 
 // Removes the members that are equal to their defaults.

@@ -33,7 +33,7 @@ TrialAnswer passing_trial() {
 
 TEST_CASE("only a complete trial in which every fault was judged is a PASS") {
   TrialAnswer answer = passing_trial();
-  CHECK(verdict_line(answer) == "PASS: each payment was processed exactly once under all 2 single faults.");
+  CHECK(verdict_line(answer) == "PASS: 2 single faults caused no duplicate or loss.");
   CHECK(advice_for(answer).empty());
   SECTION("faults remain") {
     answer.end = TrialEnd::budget_ended;
@@ -81,6 +81,21 @@ TEST_CASE("a pair or a concurrent run fails a trial whose single faults pass") {
   CHECK(advice_for(answer).at(0).starts_with("Do not accept a duplicate while the first copy"));
 }
 
+TEST_CASE("failures are grouped by cause, and the first fix is that of the first failure") {
+  TrialAnswer answer = passing_trial();
+  answer.uses_celery = true;
+  answer.sights = {{MomentKind::acknowledged}, {MomentKind::committed}};
+  answer.rows = {run_of(FaultAction::twin, MomentKind::requested, Outcome::twice, {Harm::duplicate_charge}),
+                 run_of(FaultAction::kill, MomentKind::settled, Outcome::lost,
+                        {Harm::missing_effect, Harm::missing_mail}),
+                 run_of(FaultAction::kill, MomentKind::committing, Outcome::lost, {Harm::missing_effect})};
+  const std::vector<Cause> causes = causes_of(answer);
+  REQUIRE(causes.size() == 2);
+  CHECK(causes[0].runs.size() == 2);
+  CHECK(advice_for(answer).at(0).starts_with("In Celery, set acks_late"));
+  CHECK(advice_for(answer).at(1).starts_with("Send an Idempotency-Key"));
+}
+
 TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
   const std::vector<std::pair<Harm, std::string>> expected{
       {Harm::duplicate_charge, "Send an Idempotency-Key"},
@@ -89,7 +104,7 @@ TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
       {Harm::missing_effect, "Respond with 2xx only"},
       {Harm::missing_message, "Write the message to an outbox"},
       {Harm::reversed_charge, "Do not refund"},
-      {Harm::never_accepted, "Respond with 2xx only"},
+      {Harm::never_accepted, "Treat a duplicate as a success"},
       {Harm::no_recovery, "Find out why"}};
   for (const auto& [harm, start] : expected) {
     TrialAnswer answer = passing_trial();

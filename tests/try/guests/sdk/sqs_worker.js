@@ -53,6 +53,12 @@ const designs = {
     await client.send(new sqs.SendMessageCommand({ QueueUrl: receipts.QueueUrl, MessageBody: order })).catch(console.error);
     await remove(message);
   },
+  ignores_failed_entries: async (order, message) => {
+    await charge(order, order);
+    const receipts = await client.send(new sqs.CreateQueueCommand({ QueueName: "receipts" }));
+    await client.send(new sqs.SendMessageBatchCommand({ QueueUrl: receipts.QueueUrl, Entries: [{ Id: "0", MessageBody: order }] }));
+    await remove(message);
+  },
   notifies_last: async (order, message) => {
     await designs.keyed(order, message);
     const receipts = await client.send(new sqs.CreateQueueCommand({ QueueName: "receipts" }));
