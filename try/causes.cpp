@@ -93,6 +93,9 @@ std::optional<Diagnosis> diagnosis_by_fault(const Symptom& seen) {
     return Diagnosis{"A customer's second payment is taken for a duplicate.",
                      "Derive keys from the ID of the payment or invoice, not from the customer, subscription "
                      "or amount. If a customer can pay only once, add --skip related."};
+  if (seen.has(FaultAction::next_day) && seen.is_loss() && !seen.row.was_refused)
+    return Diagnosis{"An unfinished payment is dropped because it is old.",
+                     "Finish a payment however late its redelivery comes."};
   if (seen.has(FaultAction::next_day))
     return Diagnosis{"A key or request contains the date, or a deduplication record expires within a day.",
                      "Keep the current date out of keys and requests, and keep each record for as long as a "
@@ -103,11 +106,12 @@ std::optional<Diagnosis> diagnosis_by_fault(const Symptom& seen) {
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "
                      "acknowledging them. Acknowledge only after success, never in a finally block."};
   if (seen.has(is_race) || (seen.is_concurrent() && seen.is_loss())) {
-    if (seen.is_in_store())
+    if (seen.is_in_store() && seen.row.broken_jobs.empty())
       return Diagnosis{"Two payments overwrite each other's changes.",
                        kAtomicUpdate.at(static_cast<std::size_t>(seen.answer.store))};
-    return Diagnosis{"Two payments share a variable or a lock.",
-                     "Keep a payment's data in local variables. If a lock is taken, wait for it or have the "
+    return Diagnosis{"Two payments share a variable, a lock or a record.",
+                     "Keep a payment's data in local variables, and change a shared record atomically. If a "
+                     "lock is taken, wait for it or have the "
                      "payment redelivered."};
   }
   if (seen.row.was_overtaken)

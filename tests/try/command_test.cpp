@@ -234,7 +234,7 @@ TEST_CASE("a report has no password", "[real]") {
   const Said said = ackboard_try(
       "--webhook /webhook --jobs 1 --report github=- --env CACHE=redis://shop:secret@127.0.0.1/0 "
       "--fault 'kill after the charge of job 1' -- python3 examples/webhook_naive.py");
-  CHECK(contains(said.out, "redis://shop:***@127.0.0.1/0"));
+  CHECK(contains(said.out, "--env CACHE=\"$CACHE\""));
   CHECK_FALSE(contains(said.out, "secret"));
 }
 

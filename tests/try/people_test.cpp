@@ -230,6 +230,7 @@ TEST_CASE("the handlers of an endpoint may not share a transaction", "[people][r
   NEEDS_POSTGRES(postgres);
   TrialOptions options = endpoint_with_one_connection(postgres);
   options.budget = std::chrono::minutes(2);
+  options.settings["skip"] = "fail, cut";  // it recovers from neither, and a failure ends the trial
   CHECK(run_trial(options).shares_transactions);
 }
 

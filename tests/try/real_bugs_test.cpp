@@ -33,6 +33,8 @@ const std::vector<Case>& cases() {
        "related after the answer",
        "second payment is taken for a duplicate",
        {{"effects", credits}, {"event", "invoice.paid"}}},
+      {"customer_lock", "related race before the charge", "share a variable, a lock"},
+      {"wallet_key", "related after the answer", "taken for a duplicate"},
       {"date_key", "next day after the charge", "contains the date"},
       {"expiring", "next day before the answer", "record expires", {{"effects", credits}}},
       {"binary",
@@ -216,6 +218,7 @@ TEST_CASE("only events about a payment can share a customer", "[bugs]") {
          !relates("customer.subscription.created")));
   CHECK(can_relate(R"({"order": "{id}", "user": {"id": {number}}})", false));
   CHECK_FALSE(can_relate(R"({"event_id": "{id}", "user_id": "{id}"})", true));
+  CHECK(can_relate(R"({"subscription": {"id": "{id}", "order_id": "{id}"}})", false));
   CHECK_FALSE(can_relate(R"({"customer_order": "{id}", "id": "{id}"})", false));
 }
 

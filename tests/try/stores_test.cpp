@@ -64,6 +64,17 @@ TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in ei
   }
 }
 
+TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][bugs]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  options.add_pair("state", "balance=" + sqlite("select cents from account"));
+  for (const std::string mode : {"delete", "wal"}) {
+    REQUIRE(works(sqlite("pragma journal_mode = " + mode)));
+    CHECK(found("reads_before_lock", "race before the SQLite write of job 1") ==
+          "the balance changed too little (by 999 instead of 1998)");
+  }
+}
+
 TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another write is observed", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
@@ -73,7 +84,8 @@ TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another wr
   options.add_pair("effect", "record=" + sqlite("select id from seen"));
   options.settings["skip"] = "kill at, kill before, kill after the answer, cut, twin";
   const TrialAnswer answer = trial("file_inside_transaction");
-  CHECK(names_of(answer, Outcome::holds) == Names{"kill after the SQLite commit"});
+  CHECK(names_of(answer, Outcome::holds) ==
+        Names{"kill after the SQLite commit", "race before the SQLite write"});
   CHECK(verdict_line(answer) ==
         "INCONCLUSIVE: no fault caused a failure, but the output of --effect receipt changed without a write "
         "that "
@@ -167,7 +179,7 @@ TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is 
   CHECK(found("mail_after_record", "fail before the mail of job 1") == "payment 1 never mailed");
   CHECK(found("mail", "cut before the answer of job 1") == "payment 1 mailed twice");
   const TrialAnswer unavoidable = trial("mail_before_record", "kill after the mail of job 1");
-  CHECK(verdict_line(unavoidable).starts_with("PASS: each mail was sent at least once"));
+  CHECK(verdict_line(unavoidable) == "PASS: this fault caused no lost mail.");
   CHECK(has(unavoidable.notes.at(0), "sent a mail more than once"));
 }
 

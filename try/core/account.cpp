@@ -31,13 +31,15 @@ struct AccountWriter {
   const Job& job;
   bool shares_subscription;
 
-  void write(Payload& value, const std::string& name, bool is_shared) const {
+  void write(Payload& value, const std::string& name, const std::string& parent, bool is_shared) const {
     const std::string kind = name + " " + member_text(value, "object");
     const bool is_named = means_account(kind) || (shares_subscription && mentions(kind, {"subscription"}));
-    is_shared = !means_payment(kind) && (is_shared || (is_named && !mentions(kind, {"order", "reference"})));
+    // The metadata of a subscription stays the same for each of its payments.
+    const bool is_order = mentions(kind, {"order", "reference"}) && !(is_shared && parent == "metadata");
+    is_shared = !means_payment(kind) && !is_order && (is_shared || is_named);
     if (value.is_structured()) {
       for (auto each = value.begin(); each != value.end(); ++each)
-        write(*each, value.is_object() ? each.key() : name, is_shared);
+        write(*each, value.is_object() ? each.key() : name, name, is_shared);
     } else if (const std::string text = value.dump(); is_shared || text.starts_with("\"cus_")) {
       value =
           Payload::parse(boost::replace_all_copy(text, std::to_string(job.id), std::to_string(job.account)));
@@ -69,11 +71,22 @@ bool is_about(double one, double other) {
   return std::abs(one - other) < kRounding;
 }
 
+bool writes_less(const History& history, const Run& related) {
+  const auto writes = [](const Job& job) {
+    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
+           count_of(job.seen, MomentKind::called);
+  };
+  return writes(related.jobs.back()) < writes(history.fault_free().jobs.back());
+}
+
 bool belongs_to_payment(const History& history, const Effect& effect, const Run& related) {
   if (effect.kind == Effect::Kind::mail) return false;  // a welcome mail is sent once
-  // A total that grows by one may count customers.
-  if (effect.kind == Effect::Kind::total)
-    return std::abs(effect.step) != 1 && account_number(history, effect, related) != 0;
+  if (effect.kind == Effect::Kind::total) {
+    // A total that changes only once may count customers, or add up a quota that each payment sets.
+    const double change = account_number(history, effect, related).value_or(0);
+    return is_about(change, effect.step) ? std::abs(effect.step) != 1 && writes_less(history, related)
+                                         : change != 0;
+  }
   return times_of(effect, history.baseline, related, related.jobs.front()) == 1;
 }
 
@@ -84,7 +97,7 @@ std::string with_account(const std::string& json, const Job& job) {
   Payload payload = Payload::parse(json, nullptr, false);
   if (!payload.is_structured()) return json;
   // Each checkout starts a subscription of its own.
-  AccountWriter{job, !mentions(json, {"checkout"})}.write(payload, "", false);
+  AccountWriter{job, !mentions(json, {"checkout"})}.write(payload, "", "", false);
   return payload.dump();
 }
 
@@ -103,10 +116,16 @@ bool can_relate(const std::string& payload, bool has_event_id) {
 }
 
 bool is_account_operation(const std::string& operation) {
-  return (means_account(operation) || mentions(operation, {"subscription"})) && !means_payment(operation);
+  const std::string path = boost::erase_all_copy(operation, "/*"), last = path.substr(path.rfind('/') + 1);
+  return (means_account(last) || mentions(last, {"subscription"})) && !means_payment(last);
 }
 
 std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job) {
+  // A payment's number can be the account's balance after it.
+  if (run.account && effect.kind == Effect::Kind::state && job.states.contains(effect.name) &&
+      std::abs(number_in(effect.value).value_or(0)) > 1 &&
+      number_in(job.states.at(effect.name)).value_or(0) != 0)
+    return 1;
   if (!run.account || belongs_to_payment(history, effect, serial_twin_of(history, run)))
     return times_of(effect, history.baseline, run, job);
   const std::optional<double> right = account_number(history, effect, serial_twin_of(history, run));
@@ -136,22 +155,12 @@ bool accepts_account(const History& history, const Run& related) {
 }
 
 bool ignores_second_payment(const History& history, const Run& related) {
-  const auto writes = [](const Job& job) {
-    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
-           count_of(job.seen, MomentKind::called);
-  };
-  return writes(related.jobs.back()) < writes(history.fault_free().jobs.back()) &&
-         std::ranges::any_of(history.baseline.effects, [&](const Effect& effect) {
-           const std::optional<double> both = account_number(history, effect, related);
-           const std::optional<double> one =
-               effect.kind == Effect::Kind::state ? number_in(effect.value) : effect.step;
-           return both && one && is_about(*both, *one) && !belongs_to_payment(history, effect, related);
-         });
-}
-
-bool has_shared_number(const History& history, const Run& related) {
   return std::ranges::any_of(history.baseline.effects, [&](const Effect& effect) {
-    return account_number(history, effect, related).has_value();
+    const std::optional<double> both = account_number(history, effect, related);
+    const std::optional<double> one =
+        effect.kind == Effect::Kind::state ? number_in(effect.value) : effect.step;
+    return both && one && is_about(*both, *one) && (std::abs(*one) > 1 || writes_less(history, related)) &&
+           !belongs_to_payment(history, effect, related);
   });
 }
 

@@ -18,12 +18,11 @@ bool is_account_operation(const std::string& operation);
 std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job);
 std::uint32_t judged_charges(const std::string& operation, const Run& run, const Job& job);
 
-// These three take the run of the fault "related".
+// These two take the run of the fault "related".
 // Whether the consumer processed the first payment as usual, so that the run says something about the second.
 bool accepts_account(const History& history, const Run& related);
-// Whether the second payment wrote less than the first, and left a number of the account unchanged.
+// Whether the second payment left an amount of the account unchanged, or a count after fewer writes than
+// usual.
 bool ignores_second_payment(const History& history, const Run& related);
-// Whether the payments change a number that a race between them could corrupt.
-bool has_shared_number(const History& history, const Run& related);
 
 }  // namespace ackboard::trial

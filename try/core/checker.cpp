@@ -412,10 +412,16 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
     if (may_be_invalid || !accepts_account(history, run))
       return "two payments of one customer (your consumer rejected them, or no counted effect showed them)";
   }
-  // Servers keep the real time, so work that the consumer schedules there waits for a day.
+  // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
+  // have expired.
   if (run.is_next_day && !run.reused_key) {
-    const Outcome outcome = judge(history, run, source_of(options)).outcome;
-    if (outcome == Outcome::twice) return "";
+    const TrialRow row = judge(history, run, source_of(options));
+    const Outcome outcome = row.outcome;
+    const bool may_come =
+        run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+    if (outcome == Outcome::twice ||
+        (outcome == Outcome::lost && row.harms.contains(Harm::missing_charge) && !may_come))
+      return "";
     if (outcome != Outcome::holds)
       return "a redelivery on the next day (with the shifted clock, your consumer did not finish the "
              "payment)";

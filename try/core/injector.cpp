@@ -43,6 +43,8 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   if (run.is_baseline() && point_of(point, kind_).faults == PointFaults::kill_child &&
       source_->is_from_child(*connection))
     traits.further.works_in_child = true;
+  if (run.has_race() && point == MomentKind::settled && run.jobs.back().is_in_progress())
+    run.last_delivered = run.job_count;
   run.moments.push_back(moment);
   job->sights.push_back(request != nullptr ? *request : Sight{point});
   const bool hits =
@@ -212,11 +214,15 @@ bool Injector::is_in_outage(MomentKind point, const Job& job) const {
          loop.now() < outage_.end;
 }
 
-// The event goes on when the consumer's signal handler has run.
+// The event stays paused while the consumer's signal handler runs. With --wait, it outlasts a drain timeout.
 Task<> Injector::terminate(ConsumerPointer consumer) {
   supervisor_.terminate(*consumer);
   const Condition has_exited = [&] { return consumer->is_reaped; };
-  co_await waiter_.until_idle(consumer, Timeouts::kSignal, Timeouts::kGrace, has_exited);
+  const Millis window = std::clamp(options.wait, Timeouts::kBlocked, Timeouts::kHold);
+  consumer->run->is_stalled = true;
+  co_await waiter_.until_idle(consumer, window, std::max(window, Timeouts::kGrace), has_exited);
+  consumer->run->is_stalled = false;
+  loop.notify();
   loop.spawn(waiter_.end_grace_period(consumer));
 }
 

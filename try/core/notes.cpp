@@ -180,6 +180,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       "a second event for one payment (the payload has no event ID to change)");
   gap(!answer.source->has_queue && !traits.further.sends_older_event,
       "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)");
+  gap(commits, "dates that come from column defaults, triggers or database functions");
   gap(commits, "refused database connections of a background task or a prefilled pool");
   gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");
   gap(!traits.charges_name_jobs && passes,

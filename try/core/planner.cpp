@@ -4,7 +4,6 @@
 #include <sstream>
 
 #include "io/text/nearest.hpp"
-#include "try/core/account.hpp"
 #include "try/core/checker.hpp"
 #include "try/core/kind.hpp"
 
@@ -104,14 +103,13 @@ struct Planner {
     if (!traits.further.overtakes || !traits.charges_name_jobs) return;
     const bool has_two =
         (source.has_queue ? options.replicas != 1 : traits.further.has_replica) && !traits.replica_fails;
-    const bool shares_number = std::ranges::any_of(finished_runs(history), [&](const Run& run) {
-      return run.starts_with(FaultAction::related) && gap_of(options, history, run).empty() &&
-             has_shared_number(history, run);
+    const bool relates = std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+      return run.starts_with(FaultAction::related) && gap_of(options, history, run).empty();
     });
     for (const Moment& moment : moments_of_first_job(can_have_race)) {
       add_alone({FaultAction::race, moment}, 2);
       if (has_two) add_alone({FaultAction::cross_race, moment}, 2, true);
-      if (shares_number || (traits.further.relates && !options.fault.empty()))
+      if (relates || (traits.further.relates && !options.fault.empty()))
         add_alone({FaultAction::related_race, moment}, 2, has_two);
     }
   }

@@ -24,6 +24,7 @@ class Recorder {
     }
     if (run.starts_with(FaultAction::related) || run.starts_with(FaultAction::related_race)) {
       run.account.emplace(Job{}).id = ids_.take();
+      run.account->run = run.index;
       accounts_[run.account->id] = &*run.account;
       for (Job& job : run.jobs) job.account = run.account->id;
     }

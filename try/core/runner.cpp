@@ -84,7 +84,8 @@ class Runner {
   // The consumer's response to the delivery that failed, and the options that may help.
   [[nodiscard]] std::string baseline_hints(const Run& run) const {
     constexpr std::size_t kMostBytes = 300;
-    std::string response = run.response.substr(0, kMostBytes), hints = source_->hint();
+    std::string response = without_secrets(options_, run.response).substr(0, kMostBytes),
+                hints = source_->hint();
     std::ranges::replace_if(
         response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
     for (const auto& service : services_) hints += service->hint();

@@ -20,23 +20,28 @@ std::vector<std::pair<std::string, std::string>> secrets_of(const TrialOptions& 
   return secrets;
 }
 
-void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
-  // The consumer's output is quoted line by line, and it has addresses in the place of placeholders.
-  std::vector<std::pair<std::string, std::string>> pieces = secrets_of(options);
+// The consumer may print a value line by line, escaped, with addresses for placeholders, or only its
+// password.
+std::string without_secrets(const TrialOptions& options, std::string text) {
   for (const auto& [name, value] : secrets_of(options)) {
-    std::vector<std::string> parts;
-    boost::split(parts, value, [](char each) { return each == '\n' || each == '{' || each == '}'; });
-    for (const std::string& part : parts) {
-      if (part.size() > 8) pieces.emplace_back(name, part);
-    }
+    std::vector<std::string> forms;
+    boost::split(forms, value, [](char each) { return each == '\n' || each == '{' || each == '}'; });
+    std::erase_if(forms, [](const std::string& part) { return part.size() < 9; });
+    const std::string escaped = boost::replace_all_copy(value, "\\", "\\\\"), login = Url(value).credentials;
+    forms.insert(forms.begin(), {value, escaped, boost::replace_all_copy(escaped, "\"", "\\\"")});
+    if (const std::size_t colon = login.find(':'); colon != login.npos && login.size() > colon + 6)
+      forms.push_back(login.substr(colon + 1, login.size() - colon - 2));
+    for (const std::string& form : forms) boost::replace_all(text, form, "$" + name);
   }
-  const auto hide = [&](std::string& text) {
-    for (const auto& [name, value] : pieces) boost::replace_all(text, value, "$" + name);
-    if (boost::contains(text, "://")) text = without_passwords(text);
-  };
+  return boost::contains(text, "://") ? without_passwords(text) : text;
+}
+
+void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
+  const auto hide = [&](std::string& text) { text = without_secrets(options, text); };
   const auto hide_in = [&](TrialRow& row) {
     hide(row.found);
     hide(row.request);
+    if (!answer.is_one_fault) return;  // no trace is shown
     for (StoryLine& line : row.story) {
       hide(line.text);
       hide(line.crossing.what);

@@ -3,6 +3,7 @@
 #include <numeric>
 
 #include "try/core/checker.hpp"
+#include "try/core/secrets.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -40,6 +41,8 @@ Task<> Stages::run_all() {
   for (const Stage stage : kStages) {
     const Plan plan = plan_stage(stage, options, history);
     if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
+    // On the next day, the consumer may rightly expire the rows of earlier runs.
+    if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
@@ -119,7 +122,9 @@ Task<> Stages::review(std::size_t& run) {
                              !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
     if (!seen.is_reused && !awaits_rows) {
       if (fails) causes_.insert(cause);
-      if (fails) options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " + row->found);
+      if (fails)
+        options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
+                           without_secrets(options, row->found));
       co_return;
     }
     has_awaited_rows_ = has_awaited_rows_ || awaits_rows;
@@ -142,7 +147,8 @@ void Stages::compare_with_confirmation(const TrialRow& reused, const Run& fresh)
   });
   traits.has_relay = traits.has_relay || came_late;
   if (!came_late)
-    traits.doubts["\"" + reused.name + "\" failed once (" + reused.found + ") and passed in a new process"] =
+    traits.doubts["\"" + reused.name + "\" failed once (" + without_secrets(options, reused.found) +
+                  ") and passed in a new process"] =
         "Look for a delayed retry (add --wait 10s), and for state that outlives a payment, such as a counter "
         "or a leaked "
         "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";

@@ -21,9 +21,9 @@ struct Timeouts {
   // Processes.
   static constexpr Millis kExit{2'000}, kBudgetGrace{5'000}, kInterruptGrace{5'000}, kEffectsCommand{30'000};
   static constexpr Millis kGrace{3'000},
-      kSignal{10};                        // idle windows after SIGTERM: until the kill, and for a handler
-  static constexpr Millis kWarmUp{300};   // a relay shows its routine queries before the first job
-  static constexpr Millis kClose{3'000};  // for a server to confirm the end of a connection
+      kSignal{10};                                // after SIGTERM: idle until the kill, and after the exit
+  static constexpr Millis kWarmUp{300};           // a relay shows its routine queries before the first job
+  static constexpr Millis kClose{3'000};          // for a server to confirm the end of a connection
   static constexpr Millis kConcurrentRun{5'000};  // the work in a concurrent run, if it is done serially
   static constexpr Millis kProbes{4'000};         // for all counts while the fault-free run is paused
   static constexpr Millis kOutage{5'000};         // outlasts the retries of common SDKs; less than kResponse

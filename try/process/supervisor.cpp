@@ -217,6 +217,7 @@ Task<bool> Supervisor::end_totals(bool may_fail) {
 
 bool Supervisor::record_output(const EffectCommand& command, const std::string& output) {
   for (Run& run : history.runs) {
+    if (run.index < closed_runs) continue;
     for (Job& job : run.jobs) forget_lines(command, job);
     if (run.account) forget_lines(command, *run.account);
   }
@@ -228,7 +229,7 @@ bool Supervisor::record_output(const EffectCommand& command, const std::string& 
       boost::replace_all(line, std::to_string(job->account), std::to_string(job->id));
     if (job == nullptr) job = recorder.account_named_in(line);
     names_job = names_job || job != nullptr;
-    if (job == nullptr || record_line(command, line, *job)) continue;
+    if (job == nullptr || job->run < closed_runs || record_line(command, line, *job)) continue;
     loop.fail(TrialEnd::guest_failed,
               "the " + command.title() +
                   " command must print an ID and a count on each line, but it printed: " + line +

@@ -52,6 +52,7 @@ class Supervisor : private TrialContext {
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
+  std::size_t closed_runs = 0;      // this many runs keep the counts that they have
   bool is_probing = false;          // the consumer is paused while its effects are counted, so it is not idle
 
  private:

@@ -196,8 +196,9 @@ Task<std::optional<SystemCall>> SystemCallWatch::next() {
   }
 }
 
-void SystemCallWatch::resume(const SystemCall& call) {
-  seccomp_notif_resp response{call.id, 0, 0, SECCOMP_USER_NOTIF_FLAG_CONTINUE};
+void SystemCallWatch::resume(const SystemCall& call, int error) {
+  seccomp_notif_resp response{call.id, 0, -error,
+                              error == 0 ? std::uint32_t{SECCOMP_USER_NOTIF_FLAG_CONTINUE} : 0U};
   ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_SEND, &response);
 }
 
@@ -207,7 +208,7 @@ bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { retur
 std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/) { return {}; }
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
-void SystemCallWatch::resume(const SystemCall& /*call*/) {}
+void SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) {}
 
 #endif
 

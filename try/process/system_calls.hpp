@@ -42,7 +42,8 @@ class SystemCallWatch {
   bool start();
   // Returns nothing when the last watched process has ended. The caller waits until resume().
   Task<std::optional<SystemCall>> next();
-  void resume(const SystemCall& call);
+  // With an error, the call is not executed and fails with that errno.
+  void resume(const SystemCall& call, int error = 0);
 
  private:
   std::array<int, 2> channel_{-1, -1};  // carries the listener from the new process

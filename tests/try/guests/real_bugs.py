@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.request import Request, urlopen
 
 BROKEN = sys.argv[2] == "broken"
+LOCKS, OWNERS = {}, {}
 
 
 @contextmanager
@@ -53,6 +54,19 @@ def renewal(invoice):
 def one_row_for_each_customer(payment):
     with transaction() as sql:
         sql.execute("insert into seen values (%s) on conflict (id) do " + ("nothing" if BROKEN else "update set at = now()"), (payment["customer"],))
+
+
+def customer_lock(payment):
+    lock = LOCKS.setdefault(payment["customer"], threading.Lock())
+    if BROKEN and lock.locked() and OWNERS[payment["customer"]] != payment["id"]:
+        return
+    with lock:
+        OWNERS[payment["customer"]] = payment["id"]
+        charge({"payment": payment["id"]}, {"Idempotency-Key": payment["id"]})
+
+
+def wallet_key(payment):
+    charge({}, {"Idempotency-Key": payment["customer" if BROKEN else "id"]}, f"/v1/wallets/{payment['customer']}/credits")
 
 
 def date_key(payment):

@@ -42,6 +42,15 @@ def sqlite_one_commit(order):
         store.execute("commit")
 
 
+def reads_before_lock(order):
+    with lite() as store:
+        [(cents,)] = store.execute("select cents from account")
+        store.execute("begin immediate")
+        if marks(store, order):
+            store.execute("update account set cents = ?", (cents + 999,))
+        store.execute("commit")
+
+
 def file_inside_transaction(order):
     with lite() as store:
         if not os.path.exists(os.path.join(os.environ["BOOKS"], order)):

@@ -125,15 +125,14 @@ class ErrorRewriter {
   Awaited awaited_ = Awaited::nothing;  // the server's next message about a commit that must fail
 };
 
-// The server, the database, the user or the URL can set this silently. Ask before the client sees its
-// session.
-Task<bool> is_serializable_by_default(tcp::socket& server) {
-  const std::string query = message_with('Q', {"show default_transaction_isolation"}).bytes;
+// Whether the query returns a row that ends with this word. Ask before the client sees its session.
+Task<bool> server_says(tcp::socket& server, const char* sql, const char* word) {
+  const std::string query = message_with('Q', {sql}).bytes;
   co_await write_bytes(server, query);
-  for (bool is_serializable = false;;) {
+  for (bool has_word = false;;) {
     const std::optional<PostgresMessage> row = co_await read_message(server, true);
-    if (!row || row->type == 'Z') co_return is_serializable;
-    is_serializable = is_serializable || (row->type == 'D' && row->bytes.ends_with("serializable"));
+    if (!row || row->type == 'Z') co_return has_word;
+    has_word = has_word || (row->type == 'D' && row->bytes.ends_with(word));
   }
 }
 
@@ -345,10 +344,27 @@ class PostgresProxy : public Service, private ServiceContext {
     if (query.commits || query.reads || query.writes || query.writes_unseen) link.empty_since.reset();
     if (query.writes && !query.begins && link.session.is_idle()) ++lone_writes_;
     if (link.job == nullptr || !link.session.is_idle()) return;
-    if (commits_in_block(sql) || boost::istarts_with(boost::trim_left_copy(sql), "call "))
-      traits.doubts["a procedure or DO block can commit where Ackboard cannot inject a fault"] =
-          "Run it between BEGIN and COMMIT, where it cannot commit by itself, or send each transaction from "
-          "your code.";
+    calls_procedure_ = calls_procedure_ || boost::istarts_with(boost::trim_left_copy(sql), "call ");
+    if (commits_in_block(sql)) doubt_commits();
+  }
+
+  // The server, the database, the user or the URL can set the isolation level silently.
+  Task<> inspect_server(PostgresLinkPointer link) {
+    constexpr const char* kIsolation = "show default_transaction_isolation";
+    constexpr const char* kProcedures =
+        R"(select 'commits' from pg_proc where prokind = 'p' and prosrc ~* '\mcommit\M')";
+    bool is_serializable = false, can_commit = false;
+    if (link->run().is_baseline())
+      is_serializable = co_await server_says(link->server, kIsolation, "serializable");
+    traits.further.commits_fail = traits.further.commits_fail || is_serializable;
+    if (calls_procedure_) can_commit = co_await server_says(link->server, kProcedures, "commits");
+    if (can_commit) doubt_commits();
+  }
+
+  void doubt_commits() {
+    traits.doubts["a procedure or DO block can commit where Ackboard cannot inject a fault"] =
+        "Run it between BEGIN and COMMIT, where it cannot commit by itself, or send each transaction from "
+        "your code.";
   }
 
   // A write that names no job, as with a hashed ID, belongs to the job in progress unless it is routine.
@@ -416,7 +432,8 @@ class PostgresProxy : public Service, private ServiceContext {
   // the connection, and each one commits or rolls back the other's work.
   void record_second_begin(const Run& run) {
     always_begins_twice_ = always_begins_twice_ || run.is_baseline();
-    if (!always_begins_twice_ && (run.is_duplicating || (!run.is_serial() && run.hits == 0)))
+    if (!always_begins_twice_ &&
+        (run.is_duplicating || run.has_race() || (!run.is_serial() && run.hits == 0)))
       traits.shares_transactions = true;
   }
 
@@ -424,13 +441,10 @@ class PostgresProxy : public Service, private ServiceContext {
   // without a Sync, as cursors and pipelines send it, nothing follows the completion, so it passes at once.
   Task<> read_server(PostgresLinkPointer link) {
     std::string held;
-    for (bool checks_isolation = link->run().is_baseline();;) {
+    for (bool is_new = true;;) {
       const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
       if (!message) break;
-      if (message->type == 'Z' && std::exchange(checks_isolation, false)) {
-        const bool is_serializable = co_await is_serializable_by_default(link->server);
-        traits.further.commits_fail = traits.further.commits_fail || is_serializable;
-      }
+      if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
       held += link->errors.rewrite(*message);
       if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run());
       if (message->type == 'N' && boost::contains(message->bytes, "C25P01") && !link->run().is_serial() &&
@@ -472,7 +486,8 @@ class PostgresProxy : public Service, private ServiceContext {
   std::multiset<std::string> early_writes_;
   std::size_t lone_writes_ = 0;  // outside a transaction
   int ending_sessions_ = 0;
-  bool is_used_ = false, distrusts_certificate_ = false, always_begins_twice_ = false;
+  bool is_used_ = false, calls_procedure_ = false, distrusts_certificate_ = false,
+       always_begins_twice_ = false;
 };
 
 std::unique_ptr<Service> make_postgres(const ServiceContext& context) {

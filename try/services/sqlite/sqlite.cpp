@@ -69,9 +69,19 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
+      if (call->thread == yielding_ && call->kind == SystemCall::Kind::write_lock &&
+          (call->start == kReservedByte || call->start == kLogWriterByte)) {
+        watch->resume(*call, EAGAIN);
+        continue;
+      }
       const std::optional<MomentKind> point = point_at(*call, writes);
       if (point == MomentKind::writing) record_file(call->path());
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
+      if (job != nullptr && point == MomentKind::writing && starts_race_of_threads(*call, *job)) {
+        yielding_ = call->thread;
+        writes.erase({call->process(), call->path()});
+        watch->resume(*call, EAGAIN);
+      }
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, *call, *point, job, consumer));
     }
@@ -92,7 +102,19 @@ class SqliteWatcher : public Service, private ServiceContext {
   Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
     const auto owner = std::make_shared<Connection>(loop, consumer);
     const bool may_pass = co_await injector.at(point, job, owner);
-    if (may_pass) watch->resume(call);
+    if (call.thread == yielding_) {
+      yielding_ = 0;
+    } else if (may_pass) {
+      watch->resume(call);
+    }
+  }
+
+  // SQLite holds a mutex during the call, so a pause would stop the other threads too. The lock is reported
+  // as busy instead, as if the other payment had taken it first.
+  [[nodiscard]] bool starts_race_of_threads(const SystemCall& call, const Job& job) const {
+    const Run& run = history.runs[job.run];
+    return run.has_race() && !run.has_two_processes && call.thread != call.process() &&
+           run.hits_at({MomentKind::writing, job.number, count_of(job.seen, MomentKind::writing) + 1});
   }
 
   static std::optional<MomentKind> point_at(const SystemCall& call, Writes& writes) {
@@ -141,6 +163,8 @@ class SqliteWatcher : public Service, private ServiceContext {
     const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
     traits.other_servers.insert(host + ":" + std::to_string(server.port()));
   }
+
+  pid_t yielding_ = 0;  // the thread that waits during a race
 };
 
 // The path of a command's first word.
