@@ -3,12 +3,15 @@
 
 #include <vector>
 
+#include "try/process/external_options.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/provider.hpp"
 #include "try/services/proxy/tcp_proxy.hpp"
 #include "try/services/smtp/smtp.hpp"
 #include "try/services/sqlite/sqlite.hpp"
 #include "try/sources/enqueue/enqueue.hpp"
+#include "try/sources/kafka/kafka.hpp"
+#include "try/sources/lambda/lambda.hpp"
 #include "try/sources/rabbitmq/rabbitmq.hpp"
 #include "try/sources/sqs/sqs.hpp"
 #include "try/sources/webhook/webhook.hpp"
@@ -23,28 +26,29 @@ struct KindList {
   }
 };
 
-using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue>;
+using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
 // Append only: the position numbers a diagram's participant.
 using Services = KindList<Provider, Postgres, TcpProxy, Sqlite, Smtp>;
 
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",
                "The secret for the Stripe-Signature header of each event.", OptionSpec::Scope::secret},
-    OptionSpec{"payload", "JSON", "Event or message body, with {id}, {number} or {uuid} for the payment ID",
+    OptionSpec{"payload", "JSON",
+               "Event or message body, with {id}, {number}, {uuid} or {objectid} for the payment ID",
                "The event or message body, with {id}, {number} or {uuid} for the payment ID."},
     OptionSpec{"effects", "COMMAND",
-               "Shell command that prints each payment ID and how often it was processed",
+               "SQL or shell command that prints each payment ID and how often it was processed",
                "A shell command that prints each payment ID and how often it was processed: `id count`."},
     OptionSpec{"effect", "NAME=COMMAND", "Like --effects, for one of several named effects (repeatable)",
                "Named effects. Each shell command prints lines of the form `id count`.",
                OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{"state", "NAME=COMMAND",
-               "Shell command that prints each payment ID and its status, or one balance (repeatable)",
+               "SQL or shell command that prints each payment ID and its status, or one balance (repeatable)",
                "Named states that must end as they do without faults. Each shell command prints lines of the "
                "form `id value`, or one number such as a balance.",
                OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{
-        "setup", "COMMAND", "Shell command that creates the rows for payment {id} before it is sent",
+        "setup", "COMMAND", "SQL or shell command that creates the rows for payment {id} before it is sent",
         "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
     OptionSpec{"listen", "NAME=PORT",
                "Fix the port of database, queue, provider, smtp, smtps or a --proxy (repeatable)",
@@ -59,6 +63,7 @@ inline std::vector<OptionSpec> text_options(std::span<const OptionSpec> common =
   std::vector<OptionSpec> options;
   Sources::add_options(options);
   Services::add_options(options);
+  options.insert(options.end(), kExternalOptions.begin(), kExternalOptions.end());
   options.insert(options.end(), common.begin(), common.end());
   return options;
 }

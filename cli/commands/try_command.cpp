@@ -25,8 +25,10 @@
 #include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/model/settings_file.hpp"
 #include "try/model/simulated.hpp"
 #include "try/model/trial_board.hpp"
+#include "try/shorthands.hpp"
 #include "try/sources/unsupported.hpp"
 #include "try/trial.hpp"
 #include "try/verdict.hpp"
@@ -53,6 +55,7 @@ struct TryArguments {
   bool writes_diagram = false;  // of the one fault that is tried
   std::vector<ReportTarget> reports;
   std::string board_file;        // --write-board
+  std::string settings_file;     // --save
   std::vector<std::string> all;  // --all
 };
 
@@ -109,25 +112,28 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
   if (!may_be_scenario || is_program(path)) return std::nullopt;
   options.command.erase(options.command.begin());
   ScenarioFile file = read_scenario_file(path, {}, console);
-  if (!file.scenario) {
+  if (!file.scenario && !trial::is_settings_file(file.text)) {
     const ExitStatus status = report_problems(file, file.problems, Format::text, console);
     if (file.text.empty())
       console.error << "Specify how your consumer receives payments: " << source_choices()
                     << " or a scenario.\n";
     return status;
   }
-  const Node root = *parse_document(file.text).root;
-  std::vector<Problem> problems;
-  if (!is_said || root.find("try") != nullptr) problems = trial::read_section(root, options);
+  const ParsedDocument document = parse_document(file.text);
+  const Node& root = *document.root;
+  std::vector<Problem> problems = document.problems;
+  if (problems.empty() && (!is_said || root.find("try") != nullptr))
+    problems = trial::read_section(root, options);
   for (const std::string& name : selected_sources(options)) {
     if (is_said) options.settings[name] = given.setting(name);
   }
-  if (problems.empty()) problems = problems_of_part(file, options.part);
+  if (problems.empty() && file.scenario) problems = problems_of_part(file, options.part);
   if (problems.empty() && !is_said && selected_sources(options).size() != 1)
     problems.push_back(
         {root.find("try")->place, "try",
          "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
   if (!problems.empty()) return report_problems(file, problems, Format::text, console);
+  if (!file.scenario) return std::nullopt;
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
   board.file = std::move(file);
   return std::nullopt;
@@ -137,7 +143,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
 std::string fault_of_address(const std::string& name, const std::string& value,
                              const trial::TrialOptions& options) {
   std::vector<std::string> words{"provider",      "port",      "queue_port", "database",
-                                 "database_port", "smtp_port", "smtps_port"};
+                                 "database_port", "smtp_port", "smtps_port", "host"};
   for (const auto& proxy : options.pairs("proxy"))
     words.insert(words.end(), {proxy.first, proxy.first + "_port"});
   const std::vector<std::string_view> known(words.begin(), words.end());
@@ -156,7 +162,7 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
   std::vector<std::string> faults = why_reports_are_unwritable(arguments.reports);
   if (std::string conflict = report_file_conflict(arguments.reports, {}); !conflict.empty())
     faults.push_back(std::move(conflict));
-  if (options.command.empty())
+  if (options.command.empty() && options.setting("start").empty())
     faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
   if (std::string error = trial::unsupported_address_error(options); !error.empty())
     return {std::move(error)};
@@ -262,9 +268,18 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   options.replicas = arguments.replicas.value_or(options.replicas);
+  const trial::TrialOptions as_given = options;
+  if (const std::string error = trial::expand_shorthands(options); !error.empty())
+    return report_bad_input(error, "", Format::text, console);
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
   if (!faults.empty()) return ExitStatus::bad_input;
+  if (!arguments.settings_file.empty()) {
+    const std::string error = trial::save_settings(arguments.settings_file, as_given);
+    if (!error.empty()) return report_bad_input(error, "", Format::text, console);
+    console.error << "Saved the options in " << printable(arguments.settings_file)
+                  << ", including any passwords in URLs and --env.\n";
+  }
   if (options.settings["secret"].empty()) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");
     options.settings["secret"] = secret == nullptr ? "whsec_ackboard" : secret;
@@ -346,7 +361,7 @@ CommandAction declare_try(CLI::App& app) {
   };
   // Two of them, for CLI11 goes on after `--` only where another word may come.
   add("SCENARIO", arguments->scenario, "",
-      "Optional scenario to compare with; its \"try\" member supplies the options");
+      "Optional settings file, or scenario to compare with; its \"try\" member supplies the options");
   add("COMMAND", options->command, "", "The command that starts your consumer, after --");
   for (const trial::OptionSpec& spec : trial::text_options({})) add_text(spec);
   add("--allow-host", options->allowed_hosts, "NAME",
@@ -375,6 +390,7 @@ CommandAction declare_try(CLI::App& app) {
       ->allow_extra_args(false);
   add("--faults", arguments->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
+  add("--save", arguments->settings_file, "FILE", "Also save these options, for `ackboard try FILE`");
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");
   add_repeatable(

@@ -144,6 +144,10 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
   };
   last_hit_ = connection->consumer;
   switch (fault.action) {
+    case FaultAction::slow_kill:
+      announce("Ackboard pauses this step, as if it were slow.");
+      co_await source_->until_commit_timer(job);
+      [[fallthrough]];
     case FaultAction::kill:
       announce("Ackboard kills your consumer and restarts it.");
       supervisor_.kill(*connection->consumer);

@@ -23,6 +23,7 @@ std::string fill_template(std::string_view text, JobId id) {
   boost::replace_all(filled, "{id}", id_text(id));
   boost::replace_all(filled, "{number}", digits);
   boost::replace_all(filled, "{uuid}", "ac4b0a2d-0000-4000-8000-000" + digits);
+  boost::replace_all(filled, "{objectid}", "ac4b0a2d0000000" + digits);
   return filled;
 }
 

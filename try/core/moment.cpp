@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "try/core/kind.hpp"
 
@@ -65,8 +66,9 @@ ActionWords action_words(FaultAction action) {
                   " again after the newer one"},
       ActionWords{"republish", "publisher's duplicate", " received the message for ",
                   " again, because the publisher sent it twice"},
-      ActionWords{"outage", "errors for all retries", " received an error ",
-                  ", and for each of its retries"}};
+      ActionWords{"outage", "errors for all retries", " received an error ", ", and for each of its retries"},
+      ActionWords{"slow kill", "kill after Kafka's commit interval", " was paused ",
+                  " for as long as an automatic offset commit takes, and then killed"}};
   return kWords.at(static_cast<std::size_t>(action));
 }
 
@@ -123,6 +125,10 @@ std::vector<TrialFault> single_faults(const std::vector<Moment>& moments, const 
           FaultAction::twin, FaultAction::replica}) {
       if (applies(action, point_of(moment.kind, source), further)) faults.push_back({action, moment});
     }
+    // This fault takes seconds, so it hits only the first step of the work.
+    if (point_of(moment.kind, source).faults >= PointFaults::duplicate &&
+        std::exchange(further.commits_on_timer, false))
+      faults.push_back({FaultAction::slow_kill, moment});
   }
   return faults;
 }

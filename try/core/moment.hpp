@@ -69,7 +69,8 @@ enum class FaultAction : std::uint8_t {
   late_event,  // an older event that was never delivered before
   replay,      // an older event that was also delivered first, in the right order
   republish,
-  outage,  // like `fail`, but for every retry until the consumer gives up the delivery
+  outage,     // like `fail`, but for every retry until the consumer gives up the delivery
+  slow_kill,  // the work takes so long that a timer may commit the offset; then the consumer is killed
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -128,6 +129,7 @@ struct FurtherFaults {
   bool has_replica = false;
   bool provider_stalls = false;
   bool works_in_child = false;
+  bool commits_on_timer = false;   // the client library may acknowledge a job in the background
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
   bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver

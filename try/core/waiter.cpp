@@ -15,7 +15,7 @@ Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
   // Idle servers still run their timers, so 0.2 ms and 0.5 % of the window do not count as work.
   const auto noise = static_cast<std::uint64_t>(200'000 + Elapsed(window).count() / 200);
   Activity before = activity_of(consumer->group);
-  if (!before.is_known) co_return co_await loop.sleep(blind);
+  if (!before.is_known || consumer->is_external()) co_return co_await loop.sleep(blind);
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
        step = Timeouts::kCpuSample) {
     const auto left = std::chrono::ceil<Millis>(since + window - loop.now());

@@ -153,11 +153,11 @@ std::vector<Problem> read_section(const Node& file, TrialOptions& options) {
   return SectionReader(file, options).read();
 }
 
-Json section_of(const TrialOptions& options, const std::string& part) {
+Json section_of(const TrialOptions& options, const std::string& part, OptionSpec::Scope widest) {
   Json section = {{"part", part}};
   for (const OptionSpec& member : text_options()) {
     const std::string value = options.setting(member.name);
-    if (value.empty() || member.scope != OptionSpec::Scope::portable) continue;
+    if (value.empty() || member.scope > widest) continue;
     Json payload = member.value_name == "JSON" ? Json::parse(value, nullptr, false) : Json();
     section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
     if (member.form == OptionSpec::Form::flag) section[member.name] = true;

@@ -19,6 +19,7 @@ bool is_pair_name(std::string_view name);
 std::vector<Problem> read_section(const Node& file, TrialOptions& options);
 
 // What makes the same trial again, without addresses, variables and secrets of this machine.
-Json section_of(const TrialOptions& options, const std::string& part);
+Json section_of(const TrialOptions& options, const std::string& part,
+                OptionSpec::Scope widest = OptionSpec::Scope::portable);
 
 }  // namespace ackboard::trial

@@ -73,6 +73,7 @@ class FaultWriter {
     if (moment.kind == MomentKind::written) moment.kind = MomentKind::committed;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};
+    if (fault.action == FaultAction::slow_kill) return {};
     if (fault.action == FaultAction::kill_child) return {};  // a replica of a board dies whole
     if (fault.action == FaultAction::stall) return {};       // nobody knows the guest's timeout
     if (moment.kind == MomentKind::looked_up) return {};     // no step does that

@@ -39,7 +39,9 @@ std::string does(trial::Outcome outcome) {
 void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const trial::TrialOptions& options) {
   if (answer.rows.size() < 2) return;  // one fault was asked for
   // The commits of a queue's library cannot be told from those of the handler.
-  if (options.setting("enqueue").empty()) board.design = trial::design_of(answer);
+  // An inferred board has no offsets.
+  if (options.setting("enqueue").empty() && options.setting("kafka").empty())
+    board.design = trial::design_of(answer);
   trial::BoardUnderTrial under;
   if (board.file) {
     const Variant& variant = board.file->scenario->variants.front();

@@ -26,6 +26,10 @@ struct Consumer {
   std::function<void()> before_exec;                                       // see Launch
   std::list<tcp::acceptor> acceptors;
   std::vector<std::weak_ptr<Connection>> connections;
+
+  // With --start, the path of its environment file and scripts, without their endings.
+  std::string control_files;
+  [[nodiscard]] bool is_external() const { return !control_files.empty(); }
 };
 
 struct Connection {

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "io/text/quoted_text.hpp"
+#include "try/process/external.hpp"
 #include "try/process/processes.hpp"
 
 namespace ackboard::trial {
@@ -41,7 +42,7 @@ void Ports::open(const std::string& name, const std::string& port) {
   if (std::from_chars(port.data(), end, fixed.number).ptr != end || fixed.number == 0)
     return loop.refuse("--listen " + name + " needs a port from 1 to 65535");
   // "localhost" may mean either address, but a machine need not have IPv6.
-  for (const tcp::endpoint& endpoint : {tcp::endpoint(asio::ip::address_v4::loopback(), fixed.number),
+  for (const tcp::endpoint& endpoint : {tcp::endpoint(listen_address(options), fixed.number),
                                         tcp::endpoint(asio::ip::address_v6::loopback(), fixed.number)}) {
     try {
       tcp::acceptor& acceptor = fixed.acceptors.emplace_back(loop.io(), endpoint);
@@ -67,8 +68,7 @@ std::uint16_t Ports::listen(const std::string& name, const ConsumerPointer& cons
     fixed.consumers.push_back(consumer);
     return fixed.number;
   }
-  auto& acceptor =
-      consumer->acceptors.emplace_back(loop.io(), tcp::endpoint(asio::ip::address_v4::loopback(), 0));
+  auto& acceptor = consumer->acceptors.emplace_back(loop.io(), tcp::endpoint(listen_address(options), 0));
   loop.spawn(accept_all(acceptor, consumer, loop, std::move(serve)));
   return acceptor.local_endpoint().port();
 }

@@ -69,7 +69,10 @@ void kill_marked(const std::string& folder) {
   kill_marked(folder);
   constexpr useconds_t kDeath = 50'000;  // until the dead write no more
   if (count > 0) usleep(kDeath);
-  execl("/bin/rm", "rm", "-rf", folder, static_cast<char*>(nullptr));
+  // Each consumer of --start that may still be running has left a script that kills it.
+  const char* const script =
+      R"(exec </dev/null >/dev/null 2>&1; for each in "$0"/*.cleanup; do /bin/sh "$each"; done; /bin/rm -rf "$0")";
+  execl("/bin/sh", "sh", "-c", script, folder, static_cast<char*>(nullptr));
   _exit(0);
 }
 

@@ -8,7 +8,9 @@
 #include <regex>
 #include <sstream>
 
+#include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/shorthands.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -53,6 +55,7 @@ ConsumerPointer Supervisor::start(Run& run) {
     kill(*consumer);
     return nullptr;
   }
+  advertise_address(*consumer, options);
   auto& variables = consumer->variables;
   variables["PORT"] = consumer->placeholders["{port}"] = std::to_string(consumer->port);
   variables["WEBHOOK_SECRET"] = variables["STRIPE_WEBHOOK_SECRET"] = options.setting("secret");
@@ -66,9 +69,10 @@ ConsumerPointer Supervisor::start(Run& run) {
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());
   command.before_exec = std::exchange(consumer->before_exec, {});
+  prepare_external(*consumer, command, options, guard_);
   const Launched launched = launch(command, guard_);
   if (launched.fault != 0) {
-    loop.refuse("cannot start " + options.command.front() + ": " + std::strerror(launched.fault));
+    loop.refuse("cannot start " + command.command.front() + ": " + std::strerror(launched.fault));
     return nullptr;
   }
   consumer->group = launched.group;
@@ -84,6 +88,7 @@ Task<ConsumerPointer> Supervisor::running(Run& run) {
 
 void Supervisor::kill(Consumer& consumer) {
   if (!std::exchange(consumer.is_dead, true)) {
+    kill_external(consumer, loop, guard_);
     kill_group(consumer.group);
     ErrorCode ignored;
     for (tcp::acceptor& acceptor : consumer.acceptors) acceptor.close(ignored);
@@ -92,6 +97,10 @@ void Supervisor::kill(Consumer& consumer) {
     }
   }
   loop.notify();
+}
+
+void Supervisor::send_signal(const Consumer& consumer, int signal) {
+  signal_consumer(consumer, signal, loop, guard_);
 }
 
 Task<> Supervisor::until_gone(ConsumerPointer consumer) {
@@ -110,7 +119,9 @@ Task<> Supervisor::watch_exits() {
       consumer->is_reaped = true;
       if (!consumer->is_dead && !consumer->is_retired) {
         if (++consumer->run->exits == 1 && consumer->run->is_baseline()) first_exit_at_ = size_of(output_);
-        consumer->run->trouble = "the process exited";
+        consumer->run->trouble = consumer->is_external()
+                                     ? "the --start command, which must wait for your consumer, exited"
+                                     : "the process exited";
         recorder.trace(*consumer->run, "Your consumer exits, and Ackboard restarts it.");
       }
       kill(*consumer);
@@ -122,6 +133,7 @@ Task<> Supervisor::watch_exits() {
 bool Supervisor::runs_two() const { return std::ranges::count(all_, false, &Consumer::is_dead) > 1; }
 
 void Supervisor::skip_shim(const Consumer& consumer) {
+  if (consumer.is_external()) return;
   if (const auto direct = behind_shim(program_.command, consumer.group))
     program_ = {direct->command, direct->environment, program_.output};
 }
@@ -153,7 +165,8 @@ std::string Supervisor::last_output() const {
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
                                                          bool may_fail, Millis limit) {
   const FilePointer output = temporary_file(), errors = temporary_file();
-  const Launch command{{"/bin/sh", "-c", script}, {}, fileno(output.get()), fileno(errors.get())};
+  const Launch command{
+      {"/bin/sh", "-c", as_shell_command(script, options)}, {}, fileno(output.get()), fileno(errors.get())};
   const Launched launched = launch(command, guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;

@@ -21,6 +21,7 @@ class Supervisor : private TrialContext {
   ConsumerPointer start(Run& run);
   Task<ConsumerPointer> running(Run& run);
   void kill(Consumer& consumer);
+  void send_signal(const Consumer& consumer, int signal);  // to its process group, or with --signal
   Task<> until_gone(ConsumerPointer consumer);
   Task<> watch_exits();
 

@@ -31,6 +31,8 @@ class Source {
   [[nodiscard]] virtual std::string hint() const { return ""; }
   // Starts the jobs that are to overtake this one. A consumer of a queue has them already.
   virtual void deliver_others(Job& /*job*/, const ConsumerPointer& /*consumer*/) {}
+  // Returns when a timer of the client library has acknowledged the paused job, or would have.
+  virtual Task<> until_commit_timer(Job& /*job*/) { co_return; }
   // Ends the redeliveries of a stuck run, so that the consumer can go idle.
   virtual Task<> stop_deliveries() { co_return; }
   // Removes what a run has left behind.

@@ -37,13 +37,16 @@ std::string_view other_broker_at(const std::string& address) {
 }  // namespace
 
 std::string unsupported_address_error(const TrialOptions& options) {
-  const auto error = [](std::string_view name) {
+  const auto error = [](std::string_view name) -> std::string {
+    if (name == "Kafka")
+      return "Kafka is not supported by this option: use --kafka TOPIC --broker kafka://HOST:PORT";
     return std::string(name) +
            " is not supported. Ackboard can deliver payments by --webhook (HTTP), --queue (RabbitMQ), --sqs, "
-           "or "
+           "--kafka, --lambda or "
            "--enqueue (a queue in Redis or a database)";
   };
   for (const char* const option : {"broker", "queue", "webhook", "sqs", "emulator"}) {
+    if (!options.setting("kafka").empty()) break;  // that source checks its broker
     if (const std::string_view name = other_broker_at(options.setting(option)); !name.empty())
       return error(name);
   }

@@ -40,7 +40,7 @@ Fields with_other_id(Fields event, char mark) {
   const std::string member = event_id_member(event);
   if (member.empty()) return {};
   std::string id = text_at(event, member);
-  if (id == fill_template("{uuid}", kSampleJob)) {
+  if (id == fill_template("{uuid}", kSampleJob) || id == fill_template("{objectid}", kSampleJob)) {
     id.front() = mark;
   } else {
     id.insert(id.find('_') + 1, {mark, '_'});

@@ -55,7 +55,7 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
     Run& run = recorder.run_of(job);
     paused->is_retired = true;
-    ::kill(-paused->group, SIGSTOP);
+    supervisor.send_signal(*paused, SIGSTOP);
     co_await queue_.expire(run);
     const ConsumerPointer second = supervisor.start(run);
     supervisor.set_current(second);
@@ -78,7 +78,7 @@ class EnqueueSource : public Source, private SourceContext {
       before = run.story.size();
       co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
     }
-    if (!paused->is_dead) ::kill(-paused->group, SIGCONT);
+    if (!paused->is_dead) supervisor.send_signal(*paused, SIGCONT);
     loop.spawn(waiter.retire(paused));
   }
 
@@ -99,12 +99,12 @@ class EnqueueSource : public Source, private SourceContext {
     const ConsumerPointer consumer = co_await supervisor.running(run);
     const bool is_first = run.is_baseline() && jobs.front()->number == 1;
     const bool freezes = consumer && (is_first || jobs.size() > 1);
-    if (freezes) ::kill(-consumer->group, SIGSTOP);
+    if (freezes) supervisor.send_signal(*consumer, SIGSTOP);
     for (Job* const job : jobs) {
       if (loop.is_ok()) co_await enqueue(*job);
     }
     if (is_first && loop.is_ok()) co_await queue_.find(*jobs.front());
-    if (freezes && !consumer->is_dead) ::kill(-consumer->group, SIGCONT);
+    if (freezes && !consumer->is_dead) supervisor.send_signal(*consumer, SIGCONT);
     co_await until_finished(run, jobs);
     while (loop.is_ok() && (run.is_duplicating || supervisor.runs_two()))
       co_await loop.changed(Timeouts::kFastPoll);

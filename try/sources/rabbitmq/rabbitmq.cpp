@@ -63,6 +63,7 @@ class RabbitMqSource : public Source, private SourceContext {
     const std::uint16_t port =
         ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });
     consumer->variables["AMQP_URL"] = consumer->variables["RABBITMQ_URL"] = url_through(queue_.broker, port);
+    consumer->variables["CELERY_BROKER_URL"] = consumer->variables["AMQP_URL"];
     consumer->placeholders["{queue_port}"] = std::to_string(port);
   }
 

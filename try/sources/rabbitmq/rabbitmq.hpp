@@ -9,8 +9,10 @@ struct RabbitMq {
   static constexpr std::array kOptions{
       OptionSpec{"queue", "NAME", "Publish payments to this RabbitMQ queue",
                  "The RabbitMQ queue that your worker reads. Set either this or webhook."},
-      OptionSpec{"broker", "amqp://...", "Use this RabbitMQ (default: start a temporary one)",
-                 "The URL of a test RabbitMQ. By default, Ackboard starts a temporary one.",
+      OptionSpec{"task", "NAME", "Send each payment as this Celery task, with --payload as its arguments",
+                 "The name of a Celery task to send to the queue. The payload is its arguments."},
+      OptionSpec{"broker", "URL", "Use this amqp:// or kafka:// broker (default: start a temporary one)",
+                 "The URL of a test RabbitMQ or Kafka. By default, Ackboard starts a temporary one.",
                  OptionSpec::Scope::local}};
   static const SourceKind kKind;
 };

@@ -12,13 +12,7 @@ namespace {
 constexpr std::array kSqsPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
                    "SQS delivers {}", "{}", true},
-    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
-                   "after it sent a message for {} but before SQS received it",
-                   "Your consumer sends a message for {}", "message for {}", false,
-                   "SQS returns an error that SDKs do not retry (403).", "when it sent a message for {}"},
-    InjectionPoint{MomentKind::aws_requested, PointFaults::none, "at the AWS request",
-                   "when it called an AWS service for {}", "Your consumer calls an AWS service for {}",
-                   "call for {}", false, "The service returns an error that SDKs do not retry (403)."},
+    kSqsPublishPoint, kAwsRequestPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it asked to delete the message of {} but before SQS received the request",
                    "Your consumer deletes the message of {}", "delete {}"},
@@ -35,20 +29,13 @@ class SqsSource : public Source, private SourceContext {
   Task<> start() override { return queue_.open(); }
   Task<> finish() override { return clear(); }
 
-  // The made-up credentials keep an SDK from looking for real ones.
   void attach(const ConsumerPointer& consumer) override {
     const std::uint16_t port =
         ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });
     auto& variables = consumer->variables;
     consumer->placeholders["{queue_port}"] = std::to_string(port);
-    variables["AWS_ENDPOINT_URL"] = variables["AWS_ENDPOINT_URL_SQS"] =
-        "http://127.0.0.1:" + std::to_string(port);
     variables["SQS_QUEUE_URL"] = variables["QUEUE_URL"] = url_at_proxy(queue_.url, port);
-    variables["AWS_REGION"] = variables["AWS_DEFAULT_REGION"] = queue_.region;
-    variables["AWS_ACCESS_KEY_ID"] = variables["AWS_SECRET_ACCESS_KEY"] = variables["AWS_SESSION_TOKEN"] =
-        "ackboard";
-    variables["AWS_EC2_METADATA_DISABLED"] = "true";
-    variables["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "false";
+    add_aws_variables(*consumer, port, queue_.region);
   }
 
   Task<bool> deliver(Run& run) override {

@@ -56,6 +56,17 @@ HttpAnswer access_denied(const HttpRequest& request) {
 
 }  // namespace
 
+void add_aws_variables(Consumer& consumer, std::uint16_t port, const std::string& region) {
+  auto& variables = consumer.variables;
+  variables["AWS_ENDPOINT_URL"] = variables["AWS_ENDPOINT_URL_SQS"] =
+      "http://127.0.0.1:" + std::to_string(port);
+  variables["AWS_REGION"] = variables["AWS_DEFAULT_REGION"] = region;
+  variables["AWS_ACCESS_KEY_ID"] = variables["AWS_SECRET_ACCESS_KEY"] = variables["AWS_SESSION_TOKEN"] =
+      "ackboard";
+  variables["AWS_EC2_METADATA_DISABLED"] = "true";
+  variables["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "false";
+}
+
 std::string url_at_proxy(const std::string& queue_url, std::uint16_t port) {
   return "http://127.0.0.1:" + std::to_string(port) + Url(queue_url).rest;
 }
@@ -99,9 +110,8 @@ Task<SqsProxy::Response> SqsProxy::respond(Exchange exchange) {
   // An SDK may send its next request to the host in a queue's URL.
   Fields body = Fields::parse(response ? response->body : "", nullptr, false);
   if (!response || !body.contains("QueueUrl")) co_return response;
-  ErrorCode closed;
   body["QueueUrl"] =
-      url_at_proxy(text_at(body, "QueueUrl"), exchange.connection->socket.local_endpoint(closed).port());
+      exchange.connection->consumer->variables["AWS_ENDPOINT_URL_SQS"] + Url(text_at(body, "QueueUrl")).rest;
   response->body = json_text(body);
   erase_headers(response->fields, "x-amz-crc32");
   co_return response;

@@ -6,6 +6,28 @@
 
 namespace ackboard::trial {
 
+inline constexpr InjectionPoint kSqsPublishPoint{MomentKind::published,
+                                                 PointFaults::duplicate,
+                                                 "at the publish",
+                                                 "after it sent a message for {} but before SQS received it",
+                                                 "Your consumer sends a message for {}",
+                                                 "message for {}",
+                                                 false,
+                                                 "SQS returns an error that SDKs do not retry (403).",
+                                                 "when it sent a message for {}"};
+inline constexpr InjectionPoint kAwsRequestPoint{
+    MomentKind::aws_requested,
+    PointFaults::none,
+    "at the AWS request",
+    "when it called an AWS service for {}",
+    "Your consumer calls an AWS service for {}",
+    "call for {}",
+    false,
+    "The service returns an error that SDKs do not retry (403)."};
+
+// Points AWS SDKs to the port. The made-up credentials keep them from looking for real ones.
+void add_aws_variables(Consumer& consumer, std::uint16_t port, const std::string& region);
+
 class SqsProxy : private SourceContext {
  public:
   SqsProxy(const SourceContext& context, SqsQueue& queue) : SourceContext(context), queue_(queue) {}

@@ -21,10 +21,14 @@ Fields one_field(const char* name, Fields value) { return Fields::object({{name,
 
 }  // namespace
 
-SqsQueue::SqsQueue(const SourceContext& context) : SourceContext(context) {
-  for (const char* const variable : {"AWS_DEFAULT_REGION", "AWS_REGION"}) {
-    if (const std::string value = given_variable(options, variable); !value.empty()) region = value;
+std::string aws_region(const TrialOptions& options) {
+  for (const char* const variable : {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
+    if (std::string value = given_variable(options, variable); !value.empty()) return value;
   }
+  return "us-east-1";
+}
+
+SqsQueue::SqsQueue(const SourceContext& context) : SourceContext(context) {
   const char* const usual = std::getenv("AWS_ENDPOINT_URL");
   const std::string given = options.setting("emulator");
   emulator_ = Url(given.empty() && usual != nullptr ? usual : given);

@@ -8,6 +8,8 @@
 
 namespace ackboard::trial {
 
+std::string aws_region(const TrialOptions& options);
+
 struct SqsMessage {
   Job* job = nullptr;
   std::vector<std::string> receipts{};  // one for each delivery
@@ -42,8 +44,9 @@ class SqsQueue : private SourceContext {
   [[nodiscard]] std::string id_of_receipt(const std::string& receipt) const;
   [[nodiscard]] bool is_fifo() const { return name.ends_with(".fifo"); }
 
-  const std::string name = options.setting("sqs");
-  std::string url, region = "us-east-1";
+  // With --lambda there is no test queue, so the name is one that no queue can have.
+  const std::string name = options.setting("sqs").empty() ? " " : options.setting("sqs");
+  std::string url, region = aws_region(options);
   std::map<std::string, SqsMessage> messages;  // by ID, until they are deleted
 
  private:

@@ -25,11 +25,11 @@ constexpr std::array kWebhookPoints{
 constexpr std::uint32_t kQuickAttempts = 6, kExtraAttempts = 3;
 constexpr std::array kRetryLaterStatuses{409, 423, 425, 429, 503};
 
-std::string webhook_error(const Url& url) {
+std::string webhook_error(const Url& url, bool is_external) {
   if (url.scheme == "https") return "Ackboard sends events without TLS: use http:// instead of https://";
   if (url.scheme != "http")
     return "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT";
-  if (!url.credentials.empty() || !is_loopback(url.host))
+  if (!url.credentials.empty() || (!is_loopback(url.host) && !is_external))
     return "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1";
   return url.has_bad_port() ? "the webhook's port must be a number from 1 to 65535" : "";
 }
@@ -47,7 +47,7 @@ class WebhookSender : public Source, private SourceContext {
   explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
     const std::string given = options.setting("webhook");
     const Url url(given.starts_with('/') ? "http://127.0.0.1" + given : given);
-    if (const std::string error = webhook_error(url); !error.empty()) {
+    if (const std::string error = webhook_error(url, !options.setting("start").empty()); !error.empty()) {
       loop.refuse(error);
       return;
     }
@@ -56,6 +56,10 @@ class WebhookSender : public Source, private SourceContext {
     }
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_older_event = !events_.older.empty();
+    if (!is_loopback(url.host)) {
+      ErrorCode refused;
+      hosts_ = {asio::ip::make_address(resolve_allowed("the endpoint", url.host, options, loop), refused)};
+    }
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
@@ -152,16 +156,19 @@ class WebhookSender : public Source, private SourceContext {
 
  private:
   Task<ConnectionPointer> connect(ConsumerPointer consumer) {
-    // An endpoint that listens on "localhost" may use either address.
-    const std::array endpoints{tcp::endpoint(asio::ip::address_v4::loopback(), consumer->port),
-                               tcp::endpoint(asio::ip::address_v6::loopback(), consumer->port)};
     const Elapsed end = loop.now() + Timeouts::kListen;
     while (!consumer->is_dead && loop.now() < end) {
-      for (const tcp::endpoint& endpoint : endpoints) {
+      for (const asio::ip::address& host : hosts_) {
+        const tcp::endpoint endpoint(host, consumer->port);
         auto connection = std::make_shared<Connection>(loop, consumer);
         ErrorCode error;
         co_await connection->socket.async_connect(endpoint, asio::redirect_error(kAwait, error));
         if (error) continue;
+        // A container's published port accepts connections, and closes them, before the endpoint listens.
+        if (consumer->is_external() && consumer->last_job == nullptr) {
+          co_await loop.sleep(Timeouts::kPoll);
+          if (connection->has_hung_up()) continue;
+        }
         register_connection(connection);
         co_return connection;
       }
@@ -315,6 +322,8 @@ class WebhookSender : public Source, private SourceContext {
   EventHeaders headers_{options};
   int last_status_ = 0;  // of a rejection
   std::string path_;
+  // An endpoint that listens on "localhost" may use either address.
+  std::vector<asio::ip::address> hosts_{asio::ip::address_v4::loopback(), asio::ip::address_v6::loopback()};
   std::uint16_t fixed_port_ = 0;
   ConsumerPointer replica_;  // a second process, if this run needs one
 };

@@ -1,0 +1,56 @@
+"""A consumer that uses confluent-kafka. Its arguments name its traits; without any it is correct."""
+import json
+import os
+import sys
+import threading
+import urllib.request
+
+from confluent_kafka import Consumer, Producer, TopicPartition
+
+traits = sys.argv[1:]
+broker = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+producer = Producer(broker) if {"forwards", "retry-topic"} & set(traits) else None
+
+
+def charge(order):
+    headers = {} if "no-key" in traits else {"Idempotency-Key": order}
+    body = json.dumps({"order": order, "amount": 999}).encode()
+    urllib.request.urlopen(urllib.request.Request(os.environ["PAYMENTS_URL"] + "/v1/charges", body, headers)).close()
+
+
+def produce(topic, value):
+    errors = []
+    producer.produce(topic, value, on_delivery=lambda error, _: errors.append(error))
+    producer.flush()
+    if errors != [None] and "ignores-reports" not in traits:
+        raise OSError(errors)
+
+
+def consume():
+    consumer = Consumer({**broker, "group.id": str(os.getpid()) if "new-group" in traits else "billing",
+                         "enable.auto.commit": "auto-commit" in traits,
+                         "enable.auto.offset.store": "stores" not in traits})
+    consumer.subscribe(["payments", "retries"] if "retry-topic" in traits else ["payments"])
+    while True:
+        record = consumer.poll(1)
+        if record is None or record.error():
+            continue
+        try:
+            charge(json.loads(record.value())["order_id"])
+            if "forwards" in traits:
+                produce("receipts", record.value())
+        except OSError:
+            if "retry-topic" not in traits:
+                if "skips" not in traits:
+                    consumer.seek(TopicPartition(record.topic(), record.partition(), record.offset()))
+                continue
+            produce("retries", record.value())
+        if "stores" in traits:
+            consumer.store_offsets(record)
+        elif "auto-commit" not in traits:
+            consumer.commit(record, asynchronous=False)
+
+
+if "two-members" in traits:
+    threading.Thread(target=consume, daemon=True).start()
+consume()

@@ -1,0 +1,239 @@
+#!/usr/bin/python3
+"""Tests --kafka, --lambda, --start and settings files through the command: sources.py ACKBOARD [CLASS[.TEST]...]"""
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+ACKBOARD = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[2]
+GUESTS, EXAMPLES = ROOT / "tests/try/guests", ROOT / "examples"
+PYTHON, AIOKAFKA_PYTHON = sys.executable, ROOT / "build/aiokafka/bin/python"
+PASS, TWICE, LOST = (0, "PASS"), (1, "payment 1 charged twice"), (1, "payment 1 never charged")
+os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
+
+
+def needs(command):
+    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
+
+
+class Trials(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def check(self, expected, fault, *words, cwd=GUESTS):
+        """Runs one fault on job 1, or a whole trial. `expected` is the exit status and a part of the output."""
+        selection = ["--fault", fault + " of job 1"] if fault else []
+        trial = subprocess.run([ACKBOARD, "try", "--jobs", "1", "--report", "json=-", *selection, *words], cwd=cwd,
+                               capture_output=True, text=True)
+        with self.subTest(fault=fault, words=words):
+            self.assertEqual(trial.returncode, expected[0], trial.stderr)
+            self.assertTrue(expected[1] in trial.stdout + trial.stderr, trial.stderr)
+
+    def start(self, *command, **options):
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, **options)
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.kill)
+        return process
+
+
+def confluent(*traits):
+    return "--kafka", "payments", "--", PYTHON, "kafka_worker.py", *traits
+
+
+@needs(f"{PYTHON} -c 'import confluent_kafka'")
+class Kafka(Trials):
+    def test_a_commit_past_a_failed_record_loses_it(self):
+        self.check(LOST, "fail before the charge", *confluent("skips"))
+        self.check(PASS, "fail before the charge", *confluent())
+
+    def test_work_continues_after_a_revocation(self):
+        self.check(TWICE, "twin before the charge", *confluent("no-key"))
+
+    def test_an_automatic_commit_runs_ahead_of_the_work(self):
+        self.check(LOST, "slow kill before the charge", *confluent("auto-commit"))
+
+    def test_a_running_broker_serves_one_trial_after_another(self):
+        url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py", "other").stdout.readline().strip()
+        self.check(TWICE, "kill before the offset commit", "--broker", url, *confluent("no-key"))
+        self.check(PASS, "kill after the offset commit", "--broker", url, *confluent("no-key"))
+
+    def test_a_request_that_the_proxy_cannot_read_is_refused(self):
+        client = ("import os, socket, sys, time; s = socket.create_connection(os.environ['KAFKA_BROKERS'].split(':'));"
+                  "s.send(bytes.fromhex(sys.argv[1])); time.sleep(60)")
+        for message, request in {"version 13 of the Kafka request": "0000000a 0001 000d 00000001 ffff",
+                                 "uses SASL": "0000000a 0011 0001 00000001 ffff",
+                                 "cannot read a Kafka request": "0000000e 0003 0001 00000001 ffff 7fffffff",
+                                 "If it uses TLS": "16030102 00"}.items():
+            self.check((2, message), "", "--kafka", "payments", "--", PYTHON, "-c", client, request)
+
+
+class KafkaClients(Trials):
+    def test_confluent_kafka(self):
+        self.check(PASS, "", *confluent("forwards"))
+        self.check((1, "never published"), "fail at the publish", *confluent("forwards", "ignores-reports"))
+        self.check(PASS, "slow kill before the charge", *confluent("auto-commit", "stores"))
+        self.check(PASS, "fail before the charge", *confluent("retry-topic"))
+        self.check(TWICE, "cut after the charge", *confluent("retry-topic", "no-key"))
+        self.check(PASS, "kill before the charge", *confluent("two-members", "no-key"))
+        self.check((1, "never charged"), "kill before the charge", *confluent("new-group"))
+
+    def test_kafkajs(self):
+        words = "--kafka", "payments", "--", "node", "sdk/kafka_worker.js"
+        self.check(PASS, "", *words)
+        self.check(LOST, "fail before the charge", *words, "swallows")
+
+    def test_aiokafka(self):
+        words = "--kafka", "payments", "--", AIOKAFKA_PYTHON, "aiokafka_worker.py"
+        self.check(PASS, "", *words)
+        self.check(LOST, "slow kill before the charge", *words, "auto-commit")
+
+
+@needs("node --version")
+class Lambda(Trials):
+    def node(self, expected, fault, handler, *words):
+        self.check(expected, fault, "--lambda", "lambda_handlers." + handler, *words)
+
+    def test_the_example_passes_only_with_partial_responses(self):
+        self.check(PASS, "", "trial.json", cwd=EXAMPLES / "lambda")
+        self.check(LOST, "fail before the charge", "trial.json", "--function", "ReportBatchItemFailures=false",
+                   cwd=EXAMPLES / "lambda")
+
+    def test_a_batch_is_retried_as_its_response_says(self):
+        for handler in "parallel", "callback", "wrongIdentifier":
+            self.node(PASS, "fail before the charge", handler)
+        self.node((1, "payment 2 never charged"), "fail before the charge", "dropsTheRest")
+        self.node(PASS, "fail before the charge", "dropsTheRest", "--function", "BatchSize=1")
+
+    def test_only_a_publishers_duplicate_has_a_new_message_id(self):
+        self.node(PASS, "twin after the charge", "messageIdKey")
+        self.node(TWICE, "republish after the acknowledgment", "messageIdKey")
+
+    def test_an_environment_is_reused_after_an_error(self):
+        self.node((1, "never charged"), "fail before the charge", "remembers")
+
+    def test_work_that_is_not_awaited_is_lost(self):
+        self.node(LOST, "kill before the charge", "forgetsAwait")
+
+    def test_a_timeout_ends_the_invocation(self):
+        self.node((1, "The invocation times out"), "stall after the charge", "requestIdKey", "--wait", "1min")
+
+    def test_a_handler_that_cannot_run_is_explained(self):
+        self.node((2, "undefined or not exported"), "", "missing")
+        self.node((2, "add --emulator"), "", "callsAws")
+
+
+class Options(Trials):
+    def test_bad_options_say_what_to_do(self):
+        for message, words in {
+            "the name of one topic": "--kafka 127.0.0.1:9092 -- true",
+            "kafka://HOST:PORT": "--kafka a --broker amqp://127.0.0.1 -- true",
+            "MODULE.HANDLER": "--lambda ledger.py",
+            "no Python or JavaScript module": "--lambda absent.handler",
+            "from 1 to 900": "--lambda ledger.handler --function Timeout=3s",
+            "has no setting Memory": "--lambda ledger.handler --function Memory=1",
+            "add --queue": "--kafka a --task b -- true",
+            "the task's arguments": "--queue a --task b --payload [1] -- true",
+            "needs --database": "--kafka a --effects select -- true",
+            "needs a --signal": "--kafka a --start true",
+            "must contain {name}": "--kafka a --start true --signal {signal}",
+            "one IPv4 address": "--kafka a --address everywhere -- true",
+        }.items():
+            self.check((2, message), "", *words.split())
+
+    def test_saved_options_repeat_the_trial(self):
+        file = self.folder / "trial.json"
+        self.check(TWICE, "kill after the charge", "--save", file, "--webhook", "/webhook", "--secret", "hidden",
+                   "--env", "A={provider}", "--budget", "5min", "--", PYTHON, EXAMPLES / "webhook_naive.py")
+        self.assertNotIn("hidden", file.read_text())
+        self.assertEqual(json.loads(file.read_text())["try"]["environment"], {"A": "{provider}"})
+        self.check(TWICE, "kill after the charge", file)
+        file.write_text('{"try": {"kafak": "a"}}')
+        self.check((2, '"kafka"'), "", file)
+        file.write_text('{"name": "other"}')
+        self.check((2, "not a settings file"), "", "--save", file, "--kafka", "a", "--", "true")
+
+
+class Sql(Trials):
+    def setUp(self):
+        super().setUp()
+        server = subprocess.Popen(["pg_virtualenv", "-t", "-i", "--auth=trust", "sh", "-c",
+                                   "echo postgres://$PGUSER@127.0.0.1:$PGPORT/postgres; cat"],
+                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(server.communicate)
+        url = next(line.strip() for line in server.stdout if line.startswith("postgres://"))
+        self.words = ["--database", url, "--payload", '{"order": "{objectid}"}', "--setup",
+                      "create table if not exists ledger (id text check (id ~ '^[0-9a-f]{24}$'));"
+                      "create table if not exists orders (id text, status text);"
+                      "insert into orders values ('{objectid}', 'new')",
+                      "--effects", "SELECT id, count(*) FROM ledger GROUP BY 1",
+                      "--state", "status=select id, status from orders"]
+
+    def test_setup_effects_and_states_are_sql(self):
+        words = *self.words, "--lambda", "ledger.handler", "--", PYTHON
+        self.check((1, "counted twice"), "kill after the commit", *words)
+        self.check(PASS, "kill before the commit", *words)
+
+    def test_a_celery_task_is_sent_by_name(self):
+        self.check((1, "counted twice"), "kill after the commit", *self.words, "--queue", "celery",
+                   "--task", "shop.book", "--", PYTHON, "ledger.py")
+
+
+class Namespace(Trials):
+    """As in a container, the consumer has its own network, process group and environment."""
+
+    def setUp(self):
+        super().setUp()
+        name = self.name = f"ack{os.getpid()}"
+        self.host, self.guest = (f"198.18.{os.getpid() % 256}.{last}" for last in (1, 2))
+        if subprocess.run(f"ip netns add {name}", shell=True, capture_output=True).returncode:
+            self.skipTest("cannot create a network namespace")
+        self.addCleanup(subprocess.run, f"ip link delete {name}; ip netns delete {name}", shell=True)
+        subprocess.run(["sh", "-ec", f"""
+            ip link add {name} type veth peer name eth0 netns {name}
+            ip address add {self.host}/30 dev {name}; ip link set {name} up
+            ip -n {name} address add {self.guest}/30 dev eth0; ip -n {name} link set eth0 up"""], check=True)
+
+    def words(self, program):
+        pid = f"{self.folder}/{{name}}"
+        return ("--address", self.host, "--signal", f"kill -s {{signal}} $(cat {pid})", "--start",
+                f"setsid --fork --wait ip netns exec {self.name} env -i $(cat {{env_file}}) "
+                f"sh -c 'echo $$ >{pid}; exec {program}'")
+
+    def until_occupied(self, wanted):
+        end = time.monotonic() + 60
+        while bool(subprocess.check_output(["ip", "netns", "pids", self.name])) != wanted:
+            self.assertLess(time.monotonic(), end)
+            time.sleep(0.1)
+
+    def test_a_kafka_consumer(self):
+        worker = f"{PYTHON} kafka_worker.py"
+        self.check(TWICE, "twin before the charge", "--kafka", "payments", *self.words(worker + " no-key"))
+        self.check(PASS, "kill after the charge", "--kafka", "payments", *self.words(worker))
+        self.until_occupied(False)
+
+    def test_an_endpoint_whose_host_is_allowed(self):
+        endpoint = self.folder / "endpoint.py"
+        endpoint.write_text(re.sub(r"127\.0\.0\.1", self.guest, (EXAMPLES / "webhook_naive.py").read_text()))
+        words = "--webhook", f"http://{self.guest}/webhook", *self.words(f"{PYTHON} {endpoint}")
+        self.check((2, "--allow-host"), "", *words)
+        self.check(TWICE, "kill after the charge", "--allow-host", self.guest, *words)
+
+    def test_the_consumer_ends_when_ackboard_is_killed(self):
+        trial = self.start(ACKBOARD, "try", "--lambda", "any.handler", *self.words("sleep 100"))
+        while trial.poll() is None and not any(file.read_text() for file in self.folder.iterdir()):
+            time.sleep(0.1)
+        self.until_occupied(True)
+        trial.kill()
+        self.until_occupied(False)
+
+
+result = unittest.main(exit=False).result
+sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)

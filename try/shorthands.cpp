@@ -1,0 +1,86 @@
+#include "try/shorthands.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+#include <sstream>
+
+#include "io/files/whole_file.hpp"
+#include "io/text/shell_words.hpp"
+#include "try/core/effects.hpp"
+#include "try/process/external.hpp"
+#include "try/services/provider/fields.hpp"
+#include "try/sources/lambda/lambda_function.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool is_plain_sql(const std::string& script) {
+  std::string first;
+  std::istringstream(script) >> first;
+  return std::ranges::any_of(
+      std::array{"select", "with", "insert", "update", "delete", "create", "call", "do"},
+      [&](const char* keyword) { return boost::iequals(first, keyword); });
+}
+
+std::string plain_sql_error(const TrialOptions& options) {
+  std::vector<EffectCommand> commands = effect_commands(options);
+  for (const char* const option : {"setup", "unfinished"})
+    commands.push_back({option, "", options.setting(option)});
+  for (const EffectCommand& command : commands) {
+    if (!is_plain_sql(command.script)) continue;
+    if (options.setting("database").empty())
+      return command.title() +
+             " is SQL, which needs --database postgres://... For another database, give a shell command that "
+             "runs its client";
+    if (std::ranges::none_of(program_folders(),
+                             [](const std::string& each) { return is_there(each + "/psql"); }))
+      return command.title() +
+             " is SQL, which needs psql. Install it (on Debian: apt-get install postgresql-client)";
+  }
+  return "";
+}
+
+// Version 1 of Celery's message protocol needs no headers, and current workers still accept it.
+std::string expand_celery_task(TrialOptions& options) {
+  const std::string task = std::exchange(options.settings["task"], "");
+  if (task.empty()) return "";
+  if (options.setting("queue").empty())
+    return "--task needs the RabbitMQ queue of your Celery worker: add --queue celery";
+  if (options.setting("payload").empty()) options.settings["payload"] = R"(["{id}"])";
+  for (const std::string option : {"payload", "older"}) {
+    std::string& body = options.settings[option];
+    if (body.empty()) continue;
+    const Fields arguments = Fields::parse(fill_template(body, 1), nullptr, false);
+    if (!arguments.is_structured() || fill_template(body, 1) == body)
+      return "with --task, --" + option +
+             R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
+    body.insert(0, R"({"task": )" + json_text(task) + R"(, "id": "{uuid}", )" +
+                       (arguments.is_array() ? R"("kwargs": {}, "args": )" : R"("args": [], "kwargs": )")) +=
+        '}';
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string expand_shorthands(TrialOptions& options) {
+  for (const std::string& error :
+       {external_options_error(options), plain_sql_error(options), expand_celery_task(options)}) {
+    if (!error.empty()) return error;
+  }
+  if (!options.setting("function").empty() && options.setting("lambda").empty())
+    return "--function needs --lambda";
+  if (options.setting("start").empty()) return choose_lambda_runtime(options);
+  options.watches_sqlite = false;
+  return "";
+}
+
+std::string as_shell_command(const std::string& script, const TrialOptions& options) {
+  if (!is_plain_sql(script)) return script;
+  // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
+  const std::string url = options.setting("database"), address = url.substr(0, url.find('?'));
+  const std::string server = "postgres" + address.substr(std::min(address.size(), address.find("://")));
+  return "exec psql -XAtqw -d " + ackboard::shell_word(server) + " -c " + ackboard::shell_word(script);
+}
+
+}  // namespace ackboard::trial

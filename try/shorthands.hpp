@@ -1,0 +1,15 @@
+// Options that stand for longer ones.
+#pragma once
+
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Turns --task into a payload and --lambda into a command, and checks the options that depend on others.
+// Call this once, before run_trial(). Returns an error.
+std::string expand_shorthands(TrialOptions& options);
+
+// Returns a psql command if `script` is SQL, and otherwise `script` itself.
+std::string as_shell_command(const std::string& script, const TrialOptions& options);
+
+}  // namespace ackboard::trial

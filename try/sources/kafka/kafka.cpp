@@ -1,0 +1,296 @@
+// Kafka redelivers only after a seek or a rebalance, and a commit covers all earlier records. So the next
+// record is released when the consumer is idle, whether or not it has committed the last one.
+#include "try/sources/kafka/kafka.hpp"
+
+#include <algorithm>
+
+#include "try/core/checker.hpp"
+#include "try/sources/kafka/kafka_proxy.hpp"
+#include "try/sources/kafka/record_batch.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using kafka::LogEntry;
+
+constexpr Millis kCommitTimer{6'000};  // outlasts auto.commit.interval.ms, which is 5 s by default
+
+constexpr std::array kKafkaPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the fetch", "while it was fetching {}",
+                   "Your consumer fetches {}", "{}", true},
+    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
+                   "after it produced a record for {} but before Kafka received it",
+                   "Your consumer produces a record for {}", "record for {}", false,
+                   "Kafka returns an error that producers do not retry.", "when it produced a record for {}"},
+    InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the offset commit",
+                   "after it committed the offset of {} but before Kafka received the commit",
+                   "Your consumer commits the offset of {}", "commit {}"},
+    InjectionPoint{MomentKind::settled, PointFaults::kill, "after the offset commit",
+                   "right after it committed the offset of {}"}};
+
+bool is_topic_name(const std::string& name) {
+  constexpr std::size_t kLongest = 249;
+  return name.size() <= kLongest && std::ranges::all_of(name, [](unsigned char each) {
+           return std::isalnum(each) != 0 || each == '.' || each == '_' || each == '-';
+         });
+}
+
+class KafkaSource : public Source, private SourceContext {
+ public:
+  explicit KafkaSource(const SourceContext& context)
+      : SourceContext(context), broker_(context), proxy_(context, broker_) {
+    traits.further.republishes = traits.further.commits_on_timer = true;
+    if (!is_topic_name(proxy_.input.first))
+      loop.refuse(
+          "--kafka takes the name of one topic, such as payments. Give an address with --broker "
+          "kafka://HOST:PORT");
+    if (options.replicas == 1)
+      loop.refuse(
+          "--replicas 1 applies only to webhooks: Kafka can move a partition while its old owner is still "
+          "working");
+    if (!options.setting("headers").empty())
+      headers_ = Fields::parse(options.setting("headers"), nullptr, false);
+    if (!headers_.is_object()) loop.refuse("--headers must be a JSON object of names and values");
+  }
+
+  Task<> start() override { return broker_.open(); }
+
+  void attach(const ConsumerPointer& consumer) override {
+    const std::string port = std::to_string(
+        ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); }));
+    consumer->placeholders["{queue_port}"] = port;
+    consumer->variables["KAFKA_BOOTSTRAP_SERVERS"] = consumer->variables["KAFKA_BROKERS"] =
+        "127.0.0.1:" + port;
+  }
+
+  Task<bool> deliver(Run& run) override {
+    co_await until_fetching(run);
+    if (!loop.is_ok() || run.is_stuck) co_return false;
+    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
+    for (std::size_t next = 0; next < run.jobs.size();) {
+      std::vector<Job*> jobs;
+      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
+      co_await produce(run, jobs);
+    }
+    co_await until_consumed(run);
+    co_return loop.is_ok() && !run.is_stuck;
+  }
+
+  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
+    const std::vector<Job*> jobs(1, &job);
+    co_await produce(recorder.run_of(job), jobs);
+    co_await until_consumed(recorder.run_of(job));
+    co_return loop.is_ok();
+  }
+
+  // The first process loses its membership and keeps working, as when it exceeds max.poll.interval.ms.
+  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
+    Run& run = recorder.run_of(job);
+    paused->is_retired = true;
+    const ConsumerPointer second = supervisor.start(run);
+    supervisor.set_current(second);
+    loop.notify();
+    const std::uint32_t attempts = job.attempts;
+    const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
+    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
+    while (is_pending() && job.attempts == attempts) co_await loop.changed();
+    run.has_lost_replica = !job.is_settled && job.attempts == attempts;
+    const Condition is_settled = [&job] { return job.is_settled; };
+    for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
+      const std::size_t before = run.progress();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
+      if (run.progress() == before && !waiter.holds_for_lease(since, job.attempts > attempts + 1)) break;
+    }
+    loop.spawn(waiter.retire(paused));
+  }
+
+  Task<> until_commit_timer(Job& job) override {
+    const Elapsed end = loop.now() + commit_patience();
+    while (!job.is_settled && loop.is_ok() && loop.now() < end) co_await loop.changed();
+  }
+
+  Task<> stop_deliveries() override {
+    for (const ConsumerPointer& consumer : supervisor.all()) consumer->is_retired = true;
+    co_return;
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    if (history.fault_free().jobs.front().attempts == 0)
+      return "Ackboard needs a client without TLS or SASL, with the classic group protocol.";
+    return "Your consumer needs a group.id, and must commit the offset that follows each record. If it "
+           "commits "
+           "rarely, shorten its interval for the trial.";
+  }
+
+ private:
+  [[nodiscard]] std::string batch_of(const std::vector<Job*>& jobs) const {
+    std::vector<kafka::Record> records;
+    for (const Job* const job : jobs) {
+      records.push_back({id_text(job->id), payload_of(options, job->id)});
+      for (const auto& header : headers_.items())
+        records.back().headers[header.key()] = fill_template(plain_text(header.value()), job->id);
+    }
+    return kafka::encode_batch(
+        records, std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch()));
+  }
+
+  Task<> produce(Run& run, std::vector<Job*> jobs) {
+    const std::string batch = batch_of(jobs);
+    const Fields result = co_await proxy_.log_of(run).append(proxy_.input, batch, jobs, false);
+    if (kafka::number_at(result, "error") != 0)
+      loop.refuse("the broker rejects a record for " + proxy_.input.first + " (Kafka error " +
+                  text_at(result, "error") + ")");
+  }
+
+  Task<> until_fetching(Run& run) {
+    const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
+    ConsumerPointer consumer = co_await supervisor.running(run);
+    while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
+      co_await loop.changed();
+      consumer = co_await supervisor.running(run);
+    }
+    if (consumer && consumer->is_subscribed) co_return;
+    const std::string& other = proxy_.other_topic;
+    mark_stuck(run, other.empty() ? "it never fetched from the broker at KAFKA_BOOTSTRAP_SERVERS"
+                                  : "it reads the topic " + other + ", not " + proxy_.input.first +
+                                        " (try --kafka " + other + ")");
+  }
+
+  static void mark_stuck(Run& run, const std::string& trouble) {
+    run.is_stuck = true;
+    if (run.trouble.empty()) run.trouble = trouble;
+  }
+
+  [[nodiscard]] bool commits_late() const { return proxy_.commit_delay > Timeouts::kSlowPoll; }
+  [[nodiscard]] Millis commit_patience() const {
+    return std::max({kCommitTimer, proxy_.commit_delay + Timeouts::kSlowPoll, options.wait});
+  }
+
+  // How long the consumer may be silent about its uncommitted records before it gets the next one.
+  [[nodiscard]] Millis patience_before_next(const Run& run) const {
+    if (run.is_baseline() || !traits.charges_name_jobs) return commit_patience();
+    return commits_late() ? Millis(0) : Timeouts::kRetryTimer;
+  }
+
+  // How long the consumer may be silent once it has fetched all records.
+  [[nodiscard]] Millis patience_at_end(const Run& run, const std::vector<LogEntry*>& open) const {
+    if (std::ranges::any_of(open, &LogEntry::is_from_consumer))
+      return std::max(Timeouts::kLease, options.wait);
+    const bool lacks_work = std::ranges::any_of(
+        open, [this](const LogEntry* each) { return !missing_effects(history, *each->job).empty(); });
+    const bool may_be_retrying = open.size() > 1 || (lacks_work && open.front()->job->attempts > 1);
+    return commit_patience() + (run.is_baseline() || may_be_retrying ? Timeouts::kLateEffect : Millis(0));
+  }
+
+  // Decides what becomes of records that an idle consumer does not commit. Returns true if the run goes on.
+  bool resolve_uncommitted(Run& run, const std::vector<LogEntry*>& open, Consumer& consumer) {
+    const auto is_first_delivery = [](const LogEntry* each) { return each->job->attempts == 1; };
+    if (!run.is_baseline() && std::ranges::any_of(open, &LogEntry::is_from_consumer)) {
+      run.awaits_retry = true;
+    } else if (run.is_baseline() ||
+               (open.size() > 1 && is_first_delivery(open.back()) && !is_commit_cut(run))) {
+      mark_stuck(run, "it did not commit the offset of " + open.front()->job->name());
+    } else if (is_first_delivery(open.back()) && run.exits++ == 0) {
+      recorder.trace(run, "The last record stays uncommitted, so Ackboard restarts your consumer.");
+      supervisor.kill(consumer);
+      return true;
+    }
+    return false;  // a duplicate may stay uncommitted, because the next commit covers it
+  }
+
+  static bool is_commit_cut(const Run& run) {
+    return !run.faults.empty() && run.faults.back().moment.kind == MomentKind::acknowledged;
+  }
+
+  Task<bool> is_idle(const Run& run, ConsumerPointer consumer) {
+    const std::size_t before = run.progress();
+    const Condition goes_on = [&] { return run.progress() != before || consumer->is_retired; };
+    co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kIdleLimit, goes_on);
+    co_return !goes_on() && !consumer->is_dead && !run.is_stalled;
+  }
+
+  Task<> release(Run& run, LogEntry& entry, ConsumerPointer consumer) {
+    Job* const last = run.current();
+    if (run.is_serial() && last != nullptr && last != entry.job && entry.job->attempts == 0)
+      co_await waiter.between_jobs(*last, *entry.job);
+    entry.released_to = consumer;
+    loop.notify();
+  }
+
+  // Releases the next record or waits a little. Returns false when the consumer will commit nothing more.
+  Task<bool> advance(Run& run, ConsumerPointer consumer, Millis silence) {
+    const std::vector<LogEntry*> open = proxy_.log_of(run).uncommitted();
+    if (open.empty()) co_return false;
+    const auto next =
+        std::ranges::find_if(open, [&](const LogEntry* each) { return each->holder != consumer; });
+    if (next == open.end()) {
+      bool has_stopped = !run.is_duplicating && silence >= patience_at_end(run, open);
+      if (has_stopped) has_stopped = co_await is_idle(run, consumer);
+      if (has_stopped) co_return resolve_uncommitted(run, open, *consumer);
+    } else if ((*next)->released_to == consumer) {
+      if (silence > Timeouts::kLease) mark_stuck(run, "it stopped fetching before " + (*next)->job->name());
+    } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
+      bool is_due = next == open.begin() || !run.is_serial();
+      if (!is_due && silence >= patience_before_next(run)) is_due = co_await is_idle(run, consumer);
+      if (is_due) co_await release(run, **next, consumer);
+    }
+    co_await loop.changed(Timeouts::kFastPoll);
+    co_return !run.is_stuck;
+  }
+
+  Task<> until_committed(Run& run) {
+    std::size_t progress = 0, left = 0;
+    Elapsed event_at = loop.now(), commit_at = loop.now();
+    for (bool goes_on = true; goes_on && loop.is_ok();) {
+      const std::vector<LogEntry*> open = proxy_.log_of(run).uncommitted();
+      if (open.empty()) break;
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      if (std::exchange(progress, run.progress()) != run.progress() || run.is_stalled) event_at = loop.now();
+      if (std::exchange(left, open.size()) > open.size() || run.is_stalled) commit_at = loop.now();
+      if (!consumer || loop.since(commit_at) > 2 * Timeouts::kLease + options.wait) {
+        mark_stuck(run, "it keeps retrying " + open.front()->job->name());
+        break;
+      }
+      const Millis silence = loop.since(event_at);
+      goes_on = co_await advance(run, consumer, silence);
+    }
+    while (run.is_duplicating || run.is_stalled) co_await loop.changed(Timeouts::kFastPoll);
+  }
+
+  // Work that follows the last commit may produce a retry.
+  Task<> until_consumed(Run& run) {
+    const kafka::RunLog& log = proxy_.log_of(run);
+    for (std::size_t records = 0; records != log.entries.size() && loop.is_ok() && !run.is_stuck;) {
+      co_await until_committed(run);
+      records = log.entries.size();
+      if (run.is_serial() && loop.is_ok() && !run.is_stuck && run.current() != nullptr)
+        co_await waiter.until_processed(*run.current());
+    }
+  }
+
+  kafka::Broker broker_;
+  kafka::Proxy proxy_;
+  Fields headers_ = Fields::object();
+};
+
+}  // namespace
+
+const SourceKind Kafka::kKind{
+    .sender = {"Kafka", "Kafka", kKafkaPoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "topic",
+    .board_protocol = "amqp",
+    .accepted = "committed",
+    .not_tested = "payments on several partitions, a group without committed offsets, and broker failures",
+    .advice_on_loss =
+        "Commit an offset only after the record's work has succeeded: turn off enable.auto.commit, or in "
+        "librdkafka "
+        "enable.auto.offset.store. After a failure, retry, seek back or exit, because the next commit also "
+        "covers the failed record.",
+    .payload =
+        R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
+    .make = make_source<KafkaSource>,
+    .before_duplicate = ", revokes its partitions in a rebalance"};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,155 @@
+#include "try/sources/kafka/kafka_broker.hpp"
+
+#include <sys/wait.h>
+
+#include "io/files/whole_file.hpp"
+#include "try/core/address.hpp"
+#include "try/sources/source_files.hpp"
+
+namespace ackboard::trial::kafka {
+namespace {
+
+constexpr int kDefaultPort = 9092;
+
+// Each request's layout takes the fields that it has from this object.
+Fields request_for(const PartitionName& name, Fields partition) {
+  constexpr int kMostBytes = 1 << 20;
+  partition["index"] = name.second;
+  partition["max_bytes"] = kMostBytes;
+  Fields request{{"acks", -1}, {"timeout", Timeouts::kResponse.count()}, {"max_bytes", kMostBytes}};
+  request["topics"][0]["name"] = name.first;
+  request["topics"][0]["partitions"][0] = std::move(partition);
+  return request;
+}
+
+std::string request_bytes(const Api& api, int version, const Fields& request) {
+  const Fields header{{"key", static_cast<int>(api.key)}, {"version", version}, {"client", "ackboard"}};
+  return with_size(encode(kRequestHeader, 0, header) + encode(api.request, version, request));
+}
+
+}  // namespace
+
+Broker::Broker(const TrialContext& context) : TrialContext(context), url_(options.setting("broker")) {
+  if (options.setting("broker").empty()) return;
+  if (url_.scheme != "kafka" || url_.has_bad_port() || !url_.credentials.empty() || url_.host.empty() ||
+      url_.host.find(',') != std::string::npos) {
+    loop.refuse("with --kafka, --broker must be kafka://HOST:PORT: one test broker, without TLS or SASL");
+  } else {
+    url_.host = resolve_allowed("the broker", url_.host, options, loop);
+  }
+}
+
+Broker::~Broker() {
+  if (mock_ <= 0 || !mock_guard_) return;
+  kill_group(mock_);
+  waitpid(mock_, nullptr, 0);
+  mock_guard_->forget(mock_);
+}
+
+std::string Broker::title() const {
+  return "the Kafka broker at " + url_.host + ":" + std::to_string(url_.port.value_or(kDefaultPort));
+}
+
+Task<> Broker::start_mock() {
+  const ProcessGuard& guard = mock_guard_.emplace();
+  const std::string address = guard.folder() + "/address", errors = guard.folder() + "/errors";
+  const FilePointer out(std::fopen(address.c_str(), "w"), std::fclose),
+      error(std::fopen(errors.c_str(), "w"), std::fclose);
+  if (!out || !error) throw std::runtime_error("cannot write " + address);
+  const Launch command{{"python3", "-c", source_file("mock_cluster"), options.setting("kafka")},
+                       {},
+                       fileno(out.get()),
+                       fileno(error.get())};
+  const Launched launched = launch(command, guard);
+  if (launched.fault == 0) mock_ = launched.group;
+  for (const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
+       mock_ > 0 && loop.is_ok() && loop.now() < end;) {
+    co_await loop.sleep(Timeouts::kFastPoll);
+    const std::string line = read_whole_file(address).value_or("");
+    url_ = Url(line);
+    if (line.ends_with('\n')) co_return;
+    if (waitpid(mock_, nullptr, WNOHANG) == mock_) guard.forget(std::exchange(mock_, -1));
+  }
+  loop.fail(
+      TrialEnd::bad_input,
+      "cannot start librdkafka's mock cluster. Install python3 and librdkafka (on Debian: apt-get install "
+      "python3 librdkafka1), or name a running test broker: --broker kafka://127.0.0.1:9092",
+      read_whole_file(errors).value_or(""));
+}
+
+Task<> Broker::negotiate() {
+  const Fields nothing;
+  const Fields response = co_await call(ApiKey::api_versions, nothing);
+  for (const Fields& offer : field_at(response, "apis")) {
+    const Api* const api = find_api(offer.at("key").get<int>());
+    if (api == nullptr) continue;
+    const int version = std::min(api->newest, offer.at("newest").get<int>());
+    if (version >= api->oldest && version >= number_at(offer, "oldest")) versions_[api->key] = version;
+  }
+}
+
+Task<> Broker::open() {
+  if (options.setting("broker").empty()) co_await start_mock();
+  if (loop.is_ok()) co_await negotiate();
+  const PartitionName first(options.setting("kafka"), 0);
+  const Fields latest;
+  Fields request = object_with("creates", 1);
+  request["topics"][0]["name"] = first.first;
+  // A topic that the request creates has no leader at first.
+  for (const Elapsed end = loop.now() + Timeouts::kResponse; loop.is_ok() && loop.now() < end;) {
+    Fields cluster = co_await call(ApiKey::metadata, request);
+    if (cluster["brokers"].size() > 1)
+      co_return loop.refuse(
+          title() + " is one of several in its cluster. Use a single test broker, or remove --broker");
+    node = number_at(cluster["brokers"][0], "node");
+    const Fields partition = co_await call_partition(ApiKey::list_offsets, first, latest);
+    if (number_at(partition, "error") == 0) co_return;
+    co_await loop.sleep(Timeouts::kPoll);
+  }
+  loop.refuse(title() + " has no topic " + first.first + ". Create it first");
+}
+
+Task<Fields> Broker::call(ApiKey key, Fields request) {
+  if (key != ApiKey::api_versions && !versions_.contains(key)) {
+    loop.refuse(title() +
+                " shares no protocol version with Ackboard, which speaks those of Kafka 0.11 to 2.3. Remove "
+                "--broker");
+    co_return Fields();
+  }
+  const Api& api = *find_api(static_cast<int>(key));
+  const auto socket = std::make_shared<tcp::socket>(loop.io());
+  asio::steady_timer timeout(loop.io(), Timeouts::kProgress);
+  timeout.async_wait([socket](ErrorCode cancelled) {
+    if (!cancelled) socket->close(cancelled);
+  });
+  const auto port = static_cast<std::uint16_t>(url_.port.value_or(kDefaultPort));
+  const ErrorCode error = co_await connect_to(*socket, url_.host, port);
+  if (error) {
+    loop.refuse("cannot connect to " + title() + ": " + error.message());
+    co_return Fields();
+  }
+  const std::string bytes = request_bytes(api, versions_[key], request);
+  co_await write_bytes(*socket, bytes);
+  try {
+    std::string buffer;
+    const std::optional<std::string> message = co_await read_message(*socket, buffer);
+    if (!message) throw Malformed();
+    std::string_view rest = *message;
+    decode(kResponseHeader, 0, rest);
+    co_return decode(api.response, versions_[key], rest);
+  } catch (const Malformed&) {
+    loop.refuse(title() + " sent no valid response. Use a listener without TLS or SASL");
+  }
+  co_return Fields();
+}
+
+Task<Fields> Broker::call_partition(ApiKey key, PartitionName name, Fields partition) {
+  const Fields request = request_for(name, std::move(partition));
+  Fields response = co_await call(key, request);
+  Fields result = response["topics"][0]["partitions"][0];
+  if (result.is_null()) result["error"] = kUnknownTopic;
+  result["index"] = name.second;
+  co_return result;
+}
+
+}  // namespace ackboard::trial::kafka

@@ -1,0 +1,64 @@
+// Converts Kafka's messages to JSON and back, up to the versions of Kafka 2.3, which have no tagged fields.
+#pragma once
+
+#include <span>
+#include <stdexcept>
+
+#include "try/core/loop.hpp"
+#include "try/services/provider/fields.hpp"
+
+namespace ackboard::trial::kafka {
+
+enum class ApiKey : std::uint8_t {
+  produce = 0,
+  fetch = 1,
+  list_offsets = 2,
+  metadata = 3,
+  offset_commit = 8,
+  offset_fetch = 9,
+  find_coordinator = 10,
+  join_group = 11,
+  heartbeat = 12,
+  leave_group = 13,
+  sync_group = 14,
+  api_versions = 18,
+  create_topics = 19,
+  init_producer_id = 22,
+};
+
+inline constexpr int kUnknownTopic = 3, kIllegalGeneration = 22, kUnknownMember = 25, kRebalancing = 27,
+                     kTopicNotAuthorized = 29, kUnsupportedVersion = 35;
+
+// A layout lists fields as NAME:TYPE, with @FIRST or @FIRST-LAST if only some versions have the field.
+//   1, 2, 4, 8  an integer of that many bytes; 0 if it is missing, or -1 with the suffix "?"
+//   s, b        a string, or bytes; empty if it is missing, or null with the suffix "?"
+//   [           an array of objects, whose fields follow up to "]"
+struct Api {
+  ApiKey key;
+  int oldest, newest;
+  std::string_view request, response;
+};
+
+inline constexpr std::string_view kRequestHeader = "key:2 version:2 correlation:4 client:s?",
+                                  kResponseHeader = "correlation:4";
+
+std::span<const Api> apis();
+const Api* find_api(int key);  // nullptr if the proxy does not know it
+
+struct Malformed : std::runtime_error {
+  Malformed() : std::runtime_error("malformed Kafka message") {}
+};
+
+// Removes the fields from the front of `bytes`. Throws Malformed.
+Fields decode(std::string_view layout, int version, std::string_view& bytes);
+std::string encode(std::string_view layout, int version, const Fields& fields);
+std::string_view take_bytes(std::string_view& bytes, std::int64_t count);
+
+std::int64_t number_at(const Fields& object, const char* name);  // 0 if it is missing
+Fields object_with(const char* name, Fields value);
+
+// Returns the next message without its size, or nothing at the end of the stream. Throws Malformed.
+Task<std::optional<std::string>> read_message(tcp::socket& socket, std::string& buffer);
+std::string with_size(const std::string& message);
+
+}  // namespace ackboard::trial::kafka

@@ -1,0 +1,84 @@
+#include "try/sources/kafka/record_batch.hpp"
+
+#include <boost/crc.hpp>
+
+namespace ackboard::trial::kafka {
+namespace {
+
+constexpr std::string_view
+    kBatchStart = "offset:8 size:4",
+    kBeforeChecked = "epoch:4? magic:1 crc:4",
+    kChecked = "attributes:2 last_delta:4 time:8 last_time:8 producer:8? epoch:2? sequence:4? count:4";
+
+// Varints use zigzag encoding, which doubles a number that is not negative.
+std::string varint(std::size_t number) {
+  std::string bytes;
+  for (number *= 2; number >= 0x80; number >>= 7U) bytes += static_cast<char>(number | 0x80U);
+  return bytes + static_cast<char>(number);
+}
+
+// Returns 0 for a negative number, which as a length means null.
+std::int64_t take_varint(std::string_view& bytes) {
+  std::uint64_t value = 0;
+  for (unsigned shift = 0; shift < 64; shift += 7) {
+    const std::uint64_t next = static_cast<unsigned char>(take_bytes(bytes, 1).front());
+    value |= (next & 0x7FU) << shift;
+    if (next < 0x80) return value % 2 == 1 ? 0 : static_cast<std::int64_t>(value / 2);
+  }
+  throw Malformed();
+}
+
+std::string with_length(const std::string& text) { return varint(text.size()) + text; }
+std::string_view take_text(std::string_view& bytes) { return take_bytes(bytes, take_varint(bytes)); }
+
+Record decode_record(std::string_view bytes) {
+  take_bytes(bytes, 1);  // attributes
+  take_varint(bytes);    // timestamp delta
+  take_varint(bytes);    // offset delta
+  Record record;
+  record.key = take_text(bytes);
+  record.value = take_text(bytes);
+  for (std::int64_t left = take_varint(bytes); left > 0; --left) {
+    const std::string name(take_text(bytes));
+    record.headers[name] = take_text(bytes);
+  }
+  return record;
+}
+
+}  // namespace
+
+std::string encode_batch(const std::vector<Record>& records, Millis unix_time) {
+  std::string checked = encode(kChecked, 0,
+                               {{"last_delta", records.size() - 1},
+                                {"time", unix_time.count()},
+                                {"last_time", unix_time.count()},
+                                {"count", records.size()}});
+  for (std::size_t index = 0; const Record& record : records) {
+    std::string bytes = std::string(2, '\0') + varint(index++) + with_length(record.key) +
+                        with_length(record.value) + varint(record.headers.size());
+    for (const auto& [name, value] : record.headers) bytes += with_length(name) + with_length(value);
+    checked += with_length(bytes);
+  }
+  boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc32c;
+  crc32c.process_bytes(checked.data(), checked.size());
+  const std::string body = encode(kBeforeChecked, 0, {{"magic", 2}, {"crc", crc32c.checksum()}}) + checked;
+  return encode(kBatchStart, 0, object_with("size", body.size())) + body;
+}
+
+Batch first_batch(std::string_view bytes) {
+  constexpr std::int64_t kMostRecords = 1'000'000, kCodecBits = 7;
+  std::string_view rest = bytes;
+  const Fields start = decode(kBatchStart, 0, rest);
+  std::string_view body = take_bytes(rest, number_at(start, "size"));
+  if (number_at(decode(kBeforeChecked, 0, body), "magic") != 2) throw Malformed();
+  const Fields header = decode(kChecked, 0, body);
+  if (number_at(header, "count") > kMostRecords) throw Malformed();
+  Batch batch{bytes.substr(0, bytes.size() - rest.size()),
+              number_at(start, "offset") + number_at(header, "last_delta") + 1,
+              (number_at(header, "attributes") & kCodecBits) != 0};
+  for (std::int64_t left = number_at(header, "count"); left > 0; --left)
+    batch.records.push_back(batch.is_compressed ? Record{} : decode_record(take_text(body)));
+  return batch;
+}
+
+}  // namespace ackboard::trial::kafka

@@ -1,0 +1,195 @@
+// The event source mapping: it forms batches, and redelivers what an invocation did not finish.
+#include "try/sources/lambda/lambda.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "try/sources/lambda/runtime_api.hpp"
+#include "try/sources/source_files.hpp"
+#include "try/sources/sqs/sqs_proxy.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The Runtime API is local to an environment, so its connections are never cut.
+constexpr std::array kLambdaPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::kill, "at the delivery",
+                   "while {} was being delivered", "Lambda invokes your handler with {}", "{}", true},
+    kSqsPublishPoint, kAwsRequestPoint,
+    InjectionPoint{MomentKind::acknowledged, PointFaults::kill, "before the acknowledgment",
+                   "after it finished {} but before Lambda deleted the message",
+                   "Your handler returns success for {}", "{} succeeded"},
+    InjectionPoint{MomentKind::settled, PointFaults::kill, "after the acknowledgment",
+                   "right after it returned success for {}"}};
+
+class LambdaSource : public Source, private SourceContext {
+ public:
+  explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
+    traits.further.republishes = true;
+    if (!api_.function.error.empty()) loop.refuse(api_.function.error);
+    if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));
+    for (const std::filesystem::path name : {"python_runtime.py", "node_runtime.cjs"}) {
+      if (!(std::ofstream(folder / name) << source_file(name.stem().string()) << std::flush))
+        loop.fail(TrialEnd::harness_fault, "cannot write to " + folder);
+    }
+  }
+
+  void attach(const ConsumerPointer& consumer) override {
+    const std::string port = std::to_string(
+        ports.listen("queue", consumer, [this](const auto& each) { return api_.serve(each); }));
+    const auto serve_aws = [this](const auto& each) { return aws_ ? aws_->serve(each) : refuse_aws(each); };
+    add_aws_variables(*consumer, ports.listen("aws", consumer, serve_aws), aws_region(options));
+    consumer->placeholders["{queue_port}"] = port;
+    auto& variables = consumer->variables;
+    variables["AWS_LAMBDA_RUNTIME_API"] = "127.0.0.1:" + port;
+    variables["_HANDLER"] = options.setting("lambda");
+    variables["AWS_LAMBDA_FUNCTION_NAME"] = variables["AWS_LAMBDA_LOG_STREAM_NAME"] = "ackboard";
+    variables["AWS_LAMBDA_LOG_GROUP_NAME"] = "/aws/lambda/ackboard";
+    variables["AWS_LAMBDA_FUNCTION_VERSION"] = "$LATEST";
+    variables["AWS_LAMBDA_FUNCTION_MEMORY_SIZE"] = "1024";
+    if (!options.setting("start").empty()) return;  // an image has its own folders
+    variables["LAMBDA_TASK_ROOT"] = std::filesystem::current_path();
+    variables["LAMBDA_RUNTIME_DIR"] = folder;
+  }
+
+  Task<bool> deliver(Run& run) override {
+    queue_.clear();
+    for (Job& job : run.jobs) send(job);
+    // The second environment starts ahead, because the timeout of a paused invocation keeps running.
+    if (std::ranges::any_of(run.faults, makes_copy, &TrialFault::action)) {
+      co_await ready_environment(run);
+      spare_ = supervisor.start(run);
+      if (spare_) co_await api_.until_ready(spare_);
+    }
+    co_await drain(run);
+    co_return loop.is_ok() && !run.is_stuck;
+  }
+
+  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
+    send(job);
+    co_await drain(recorder.run_of(job));
+    co_return loop.is_ok();
+  }
+
+  Task<> deliver_duplicate(Job& job, ConsumerPointer /*paused*/, FaultAction /*action*/) override {
+    Run& run = recorder.run_of(job);
+    if (!spare_ || spare_->is_dead || api_.is_busy(spare_)) spare_ = supervisor.start(run);
+    const ConsumerPointer second = spare_;
+    bool is_ready = false;
+    if (second) is_ready = co_await api_.until_ready(second);
+    run.has_lost_replica = !is_ready;
+    if (!is_ready) co_return;
+    const LambdaBatch batch(1, &*std::ranges::find(messages_, &job, &LambdaMessage::job));
+    const std::uint32_t attempts = job.attempts;
+    loop.spawn(api_.invoke(second, batch));
+    while (job.attempts == attempts && !second->is_dead && loop.is_ok())
+      co_await loop.changed(Timeouts::kRetirePoll);
+    const Condition has_ended = [&] { return !api_.is_busy(second); };
+    const Elapsed end = loop.now() + Timeouts::kIdleLimit;
+    for (std::size_t before = 0; !has_ended() && before != run.progress() && loop.now() < end;) {
+      before = run.progress();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, has_ended);
+    }
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    return history.fault_free().trouble.starts_with("the handler timed out")
+               ? "Allow more time with --function Timeout=SECONDS."
+               : "";
+  }
+
+ private:
+  Task<> refuse_aws(ConnectionPointer connection) {
+    loop.refuse(
+        "your handler calls an AWS service. Start a local emulator of it, such as moto, and add --emulator "
+        "http://127.0.0.1:PORT");
+    connection->close();
+    co_return;
+  }
+
+  // A publisher's duplicate has a new message ID. Each ID ends with the job's, so a key that holds it names
+  // the job.
+  void send(Job& job) {
+    constexpr std::size_t kRandomPart = 24;
+    job.is_settled = false;
+    messages_.push_back({&job, random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id),
+                         payload_of(options, job.id)});
+    queue_.push_back(&messages_.back());
+  }
+
+  // A batch can merge the injection points of its jobs, for example into one commit. So messages come singly
+  // until the fault, except that later ones accompany a message that is about to meet an error.
+  [[nodiscard]] bool fills_batch(const Run& run) const {
+    if (run.is_baseline() || !traits.charges_name_jobs) return false;
+    if (!run.is_serial() || run.hits == run.faults.size()) return true;
+    const TrialFault& fault = run.faults[run.hits];
+    const MomentKind point = fault.moment.kind;
+    return run.faults.size() == 1 && fault.moment.job == queue_.front()->job->number &&
+           fault.moment.count == 1 && (is_error(fault.action) || fault.action == FaultAction::cut) &&
+           point != MomentKind::committing && point != MomentKind::committed;
+  }
+
+  Task<ConsumerPointer> ready_environment(Run& run) {
+    for (;;) {
+      const ConsumerPointer environment = co_await supervisor.running(run);
+      bool is_ready = false;
+      if (environment) is_ready = co_await api_.until_ready(environment);
+      if (is_ready) co_return environment;
+      if (environment && environment->is_dead) continue;
+      run.is_stuck = true;
+      if (run.trouble.empty())
+        run.trouble = "the runtime never asked AWS_LAMBDA_RUNTIME_API for an invocation";
+      co_return nullptr;
+    }
+  }
+
+  Task<> drain(Run& run) {
+    constexpr std::uint32_t kQuickReceives = 3, kMostReceives = 6;
+    while (!queue_.empty() && loop.is_ok() && !run.is_stuck) {
+      const LambdaMessage& first = *queue_.front();
+      if (first.receives >= kQuickReceives) co_await loop.sleep(Timeouts::kSlowAttempt);
+      const ConsumerPointer environment = co_await ready_environment(run);
+      if (!environment) co_return;
+      LambdaBatch batch = queue_;
+      batch.resize(fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
+      co_await api_.invoke(environment, batch);
+      while (run.is_duplicating || api_.is_busy(spare_)) co_await loop.changed(Timeouts::kFastPoll);
+      std::erase_if(queue_, [](const LambdaMessage* each) { return each->is_deleted; });
+      run.is_stuck =
+          !first.is_deleted &&
+          (run.is_baseline() || (first.receives > kMostReceives && !waiter.may_wait_for_lease(*first.job)));
+      if (first.is_deleted || run.is_stuck) waiter.learn_lease(*first.job);
+      if (first.is_deleted && run.is_serial()) co_await waiter.until_processed(*batch.back()->job);
+    }
+  }
+
+  RuntimeApi api_;
+  std::optional<SqsQueue> emulator_;
+  std::optional<SqsProxy> aws_;
+  std::deque<LambdaMessage> messages_;  // of all runs
+  LambdaBatch queue_;
+  ConsumerPointer spare_;
+};
+
+}  // namespace
+
+const SourceKind Lambda::kKind{
+    .sender = {"Lambda", "AWS", kLambdaPoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "queue",
+    .board_protocol = "amqp",
+    .accepted = "reported as a success",
+    .not_tested =
+        "FIFO queues, maxReceiveCount, and whether your deployed mapping has ReportBatchItemFailures",
+    .advice_on_loss =
+        "Await the work for every record before the handler returns. Throw after an error, or list each "
+        "failed and "
+        "unprocessed messageId in batchItemFailures and turn on ReportBatchItemFailures. If your batches "
+        "have one record, add --function BatchSize=1.",
+    .payload =
+        R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
+    .make = make_source<LambdaSource>};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,84 @@
+#include "try/sources/lambda/lambda_function.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+
+#include "io/files/whole_file.hpp"
+#include "try/services/provider/fields.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The interpreter for the module's file, or nothing if there is no such file.
+std::string interpreter_for(std::string module) {
+  for (const char* const ending : {".js", ".mjs", ".cjs"}) {
+    if (is_there(module + ending)) return "node";
+  }
+  std::ranges::replace(module, '.', '/');
+  return is_there(module + ".py") || is_there(module + "/__init__.py") ? "python3" : "";
+}
+
+std::string read_function_number(const std::string& name, const std::string& text, std::uint32_t most,
+                                 std::uint32_t& number) {
+  const char* const end = text.data() + text.size();
+  number = 0;
+  if (std::from_chars(text.data(), end, number).ptr == end && number >= 1 && number <= most) return "";
+  return "--function " + name + " must be a number from 1 to " + std::to_string(most);
+}
+
+}  // namespace
+
+LambdaFunction::LambdaFunction(const TrialOptions& options) {
+  for (const auto& [name, value] : options.pairs("function")) {
+    if (name == "Timeout") {
+      error = read_function_number(name, value, 900, timeout_seconds);
+    } else if (name == "BatchSize") {
+      error = read_function_number(name, value, 10'000, batch_size);
+    } else if (name == "ReportBatchItemFailures") {
+      reports_failures = value == "true";
+      if (!reports_failures && value != "false") error = "--function " + name + " must be true or false";
+    } else {
+      error = "--function has no setting " + name + ". It has Timeout, BatchSize and ReportBatchItemFailures";
+    }
+    if (!error.empty()) return;
+  }
+}
+
+// Follows "Success and failure conditions" in AWS's guide: any invalid report fails the whole batch.
+std::set<std::string> LambdaFunction::failures_in(const std::string& response,
+                                                  const std::set<std::string>& batch) const {
+  if (!reports_failures || response.empty()) return {};
+  const Fields body = Fields::parse(response, nullptr, false);
+  const Fields& items = field_at(body, "batchItemFailures");
+  if (body.is_discarded() || !(items.is_null() || items.is_array())) return batch;
+  std::set<std::string> failures;
+  for (const Fields& item : items) failures.insert(text_at(item, "itemIdentifier"));
+  return std::ranges::includes(batch, failures) ? failures : batch;
+}
+
+std::string choose_lambda_runtime(TrialOptions& options) {
+  const std::string handler = options.setting("lambda"), module = handler.substr(0, handler.rfind('.'));
+  std::vector<std::string>& command = options.command;
+  if (handler.empty() || command.size() > 1) return "";
+  if (command.empty()) {
+    if (module == handler || is_there(handler))
+      return "--lambda takes MODULE.HANDLER, such as app.handler for the function handler in app.py";
+    command.push_back(interpreter_for(module));
+    if (command.front().empty())
+      return "there is no Python or JavaScript module " + module +
+             " in this folder. Compile TypeScript first. For another runtime, give its bootstrap command "
+             "after --";
+  }
+  const std::string program = std::filesystem::path(command.front()).filename();
+  if (program.starts_with("python"))
+    command.insert(
+        command.end(),
+        {"-c",
+         R"(import os, runpy; runpy.run_path(os.environ["LAMBDA_RUNTIME_DIR"] + "/python_runtime.py"))"});
+  if (program == "node")
+    command.insert(command.end(), {"-e", R"(require(process.env.LAMBDA_RUNTIME_DIR + "/node_runtime.cjs"))"});
+  return "";
+}
+
+}  // namespace ackboard::trial
