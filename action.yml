@@ -6,7 +6,7 @@ inputs:
     description: Scenario files or folders, one per line
     default: scenarios
   options:
-    description: Extra arguments for `ackboard run`, one per line (an option and its value go on separate lines)
+    description: Extra arguments for `ackboard run` or `ackboard try`, one per line (an option and its value go on separate lines)
     default: ""
   search:
     description: Set to true to also run `ackboard search`, which injects faults at every point. Otherwise only the faults in the files are tested.
@@ -16,6 +16,9 @@ inputs:
     default: ""
   search-baseline:
     description: A JSON report of an earlier search. The search then fails only on regressions, or if it does not finish.
+    default: ""
+  try:
+    description: A settings file. The step then tests your real consumer with `ackboard try` instead of running scenarios. It needs a Linux x86-64 runner.
     default: ""
 runs:
   using: node24

@@ -1,5 +1,6 @@
 # Checks your designs and your real consumer on each pull request. Copy it to .github/workflows/faults.yml and keep the jobs
 # that you need. There is no published release yet, so each job builds Ackboard from a checkout.
+# After a release, one step replaces the build and the trial: {uses: ackboard/ackboard@vX.Y.Z, with: {try: trial.json}}
 name: faults
 on: [pull_request]
 

@@ -9,7 +9,7 @@ const summary = process.env.GITHUB_STEP_SUMMARY;
 
 // Returns the exit status. `markdown` is the file for the summary, if there is one.
 const check = (command, options, markdown) =>
-  run([command, ...words('FILES'), ...options, '--report', 'github=-', ...(markdown ? ['--report', `markdown=${markdown}`] : [])]);
+  run([command, ...words(command === 'try' ? 'TRY' : 'FILES'), ...options, '--report', 'github=-', ...(markdown ? ['--report', `markdown=${markdown}`] : [])]);
 
 // The order of `ackboard --help`, the most serious first. An unknown status comes before all of them.
 const rank = status => [130, 141, 4, 2, 1, 5, 3, 0].indexOf(status);
@@ -42,6 +42,11 @@ function refuse(message) {
 
 function main() {
   const search = words('SEARCH').join(' ').toLowerCase();
+  if (words('TRY').length > 0) {
+    if (words('TRY').length > 1 || !['', 'false'].includes(search))
+      return refuse('The input "try" takes one settings file, and needs a step without "search".');
+    return check('try', words('OPTIONS'), summary);
+  }
   if (search === 'true') return runAndSearch();
   if (search !== 'false' && search !== '') return refuse('The input "search" must be true or false.');
   if (search === '' && words('SEARCH-OPTIONS').length + words('SEARCH-BASELINE').length > 0)

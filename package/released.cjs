@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Runs the released package of the version that this checkout has: `released.cjs run scenarios`. For the GitHub action
-// and the hooks of pre-commit, which need nothing else. ACKBOARD_PACKAGE: another one, such as a file.
+// and the hooks of pre-commit, which need nothing else. ACKBOARD_PACKAGE: other packages, such as files, one per line.
 const {spawnSync} = require('node:child_process');
 const {readFileSync} = require('node:fs');
 const {join} = require('node:path');
@@ -9,10 +9,10 @@ const version = () => /project\(Ackboard VERSION ([\d.]+)/.exec(readFileSync(joi
 
 // Returns the status of the command.
 exports.run = words => {
-  const from = process.env.ACKBOARD_PACKAGE || `ackboard@${version()}`;
+  const packages = (process.env.ACKBOARD_PACKAGE || `ackboard@${version()}`).split('\n').map(each => `--package=${each}`);
   const on_windows = process.platform === 'win32';  // where npx is a script, and only a shell runs those
   const quoted = on_windows ? words.map(word => `"${word}"`) : words;
-  const {status, error} = spawnSync('npx', ['--yes', `--package=${from}`, '--', 'ackboard', ...quoted], {stdio: 'inherit', shell: on_windows});
+  const {status, error} = spawnSync('npx', ['--yes', ...packages, '--', 'ackboard', ...quoted], {stdio: 'inherit', shell: on_windows});
   if (error) console.error(`ackboard: npx could not be started: ${error.message}`);
   return status ?? 4;
 };

@@ -1,4 +1,4 @@
-# Pushing the tag vX.Y.Z builds and tests the packages, then publishes them on npm and as a GitHub release.
+# Pushing the tag vX.Y.Z builds and tests the packages, then publishes them on npm, on PyPI and as a GitHub release.
 # tests/package/release_commands.sh runs the npm commands of this file locally. A path for npm must start with "./":
 # npm reads "packages/NAME" as a GitHub repository.
 name: release
@@ -37,7 +37,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with: {name: packages, path: packages}
       - run: |
-          npm install --global ./packages/ackboard-*.tgz
+          npm install --global --offline ./packages/ackboard-[0-9]*.tgz
           ackboard run scenarios/mini-board.json --format json | node tests/package/check_mini_board.cjs
 
   publish:
@@ -51,12 +51,21 @@ jobs:
         with: {node-version: 24, registry-url: "https://registry.npmjs.org"}
       - run: |
           if [ -n "$NPM_TOKEN" ]; then
-            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-*.tgz
+            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-linux-*.tgz
+            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-[0-9]*.tgz
           else
             echo "::warning::The secret NPM_TOKEN is not set, so the npm package was not published. The action and the hooks need it."
           fi
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      - run: |
+          if [ -n "$TWINE_PASSWORD" ]; then
+            pipx run twine upload --username __token__ packages/*.whl
+          else
+            echo "::warning::The secret PYPI_TOKEN is not set, so the wheel was not published."
+          fi
+        env:
+          TWINE_PASSWORD: ${{ secrets.PYPI_TOKEN }}
 
   release:
     needs: npm

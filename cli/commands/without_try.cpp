@@ -12,6 +12,8 @@ namespace {
 CommandAction declare_missing_try(CLI::App& app) {
   const auto words = std::make_shared<std::vector<std::string>>();
   app.add_option("COMMAND", *words, "The command that starts your consumer, after --")->type_name("");
+  // CLI11 keeps the words after `--` in this command only while a positional argument is still empty.
+  app.add_option("REST")->group("");
   app.allow_extras();
   app.footer("This build of Ackboard is without its `try` command.");
   return [words](Console& console) {

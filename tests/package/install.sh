@@ -24,10 +24,11 @@ status=0
 ((status == 1))
 
 tests/package/release_commands.sh build/packages
+tests/package/registries.sh build/packages
 
-# By npm, with the same bytes as the program for Linux, in an empty folder and without a network.
+# As WebAssembly, with the same bytes as the program for Linux, in an empty folder and without a network.
 mkdir "$folder/npm"
-npm install --silent --offline --prefix "$folder/npm" ./build/packages/ackboard-*.tgz
+npm install --silent --offline --omit=optional --prefix "$folder/npm" ./build/packages/ackboard-[0-9]*.tgz
 for words in "run $board" "run $board --format json" "search $board --variant id-check --faults 1" "catalog broker" "run no.json"; do
   # shellcheck disable=SC2086
   (cd "$folder/static" && "$folder/npm/node_modules/.bin/ackboard" $words >"$folder/by-npm" 2>&1) || true
@@ -53,7 +54,7 @@ diff -r "$folder/npm/imported" "$folder/static/imported"
 cmp "$folder/npm/imported.txt" "$folder/static/imported.txt"
 
 # What a workflow of GitHub and a hook of pre-commit run.
-export ACKBOARD_PACKAGE="$PWD/$(echo build/packages/ackboard-*.tgz)"
+export ACKBOARD_PACKAGE="$PWD/$(echo build/packages/ackboard-[0-9]*.tgz)"
 : >"$folder/summary"
 status=0
 INPUT_FILES=scenarios/mini-board.json INPUT_OPTIONS=$'--set\nvariants.every-delivery.expect=meet' GITHUB_STEP_SUMMARY="$folder/summary" \

@@ -9,19 +9,22 @@ mkdir "$folder/packages"
 cp -- "${1:?usage: release_commands.sh FOLDER}"/ackboard-*.tgz "$folder/packages"
 cd "$folder"
 
-version=$(tar -xOzf packages/ackboard-*.tgz package/package.json | node -p 'JSON.parse(fs.readFileSync(0)).version')
+version=$(tar -xOzf packages/ackboard-[0-9]*.tgz package/package.json | node -p 'JSON.parse(fs.readFileSync(0)).version')
 bash "$root/package/check-tag.sh" "v$version"
 if bash "$root/package/check-tag.sh" "v${version}1" 2>/dev/null; then
   echo "check-tag.sh accepts a wrong tag" >&2
   exit 1
 fi
 
-# Prints the file that the workflow passes to this npm command.
-tarball_of() { compgen -G "$(sed -n "s/^ .* npm $1 \([^ ]*\)\$/\1/p" "$root/.github/workflows/release.yml")"; }
+# Prints the files that the workflow passes to this npm command.
+tarball_of() {
+  sed -n "s/^ .* npm $1 \([^ ]*\)\$/\1/p" "$root/.github/workflows/release.yml" | while read -r pattern; do compgen -G "$pattern"; done
+}
 
-tarball=$(tarball_of 'install --global')
+tarball=$(tarball_of 'install --global --offline')
 npm install --global --offline --no-audit --no-fund --prefix "$folder/global" "$tarball"
 global/bin/ackboard run "$root/scenarios/mini-board.json" --format json | node "$root/tests/package/check_mini_board.cjs"
 
-tarball=$(tarball_of publish)
-npm publish --dry-run --offline "$tarball" | grep -Fx "+ ackboard@$version"
+# The native package comes first, because the other depends on it.
+published=$(tarball_of publish | xargs -n 1 npm publish --dry-run --offline | xargs)
+[[ $published == "+ ackboard-linux-"*"@$version + ackboard@$version" ]]

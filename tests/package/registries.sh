@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# Installs the npm packages and the wheel from FOLDER, offline and outside the checkout, and uses them: registries.sh FOLDER
+set -euo pipefail
+root=$(cd -- "$(dirname -- "$0")/../.." && pwd)
+packages=$(cd -- "${1:?usage: registries.sh FOLDER}" && pwd)
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cp "$root"/examples/{lambda/*.*,webhook_naive.py} "$root/scenarios/mini-board.json" "$folder"
+cd "$folder"
+
+expect() {
+  local status=0
+  "${@:2}" >output 2>&1 || status=$?
+  ((status == $1)) || { cat output && echo "status $status instead of $1: ${*:2}" && exit 1; }
+}
+
+# use PROGRAM STATUS_OF_TRY
+use() {
+  "$1" run mini-board.json --format json | node "$root/tests/package/check_mini_board.cjs"
+  expect 1 "$1" search mini-board.json --variant every-delivery --faults 1
+  expect "$2" "$1" try --webhook /webhook --fault 'kill after the charge of job 1' -- python3 webhook_naive.py
+}
+
+npm install --silent --offline --omit=optional --prefix . "$packages"/ackboard-[0-9]*.tgz
+use node_modules/.bin/ackboard 2
+grep -q 'does not include' output
+
+rm -r node_modules package.json package-lock.json
+npm install --silent --offline --prefix . "$packages"/ackboard-*.tgz
+use node_modules/.bin/ackboard 1
+expect 0 node --test faults.test.cjs
+
+/usr/bin/python3 -m pip install --quiet --no-index --find-links "$packages" --target wheel ackboard
+use wheel/bin/ackboard 1
+PATH=$PWD/wheel/bin:$PATH expect 0 /usr/bin/python3 -m pytest test_faults.py
+
+sed -i 's/Idempotency-Key/Comment/' app.py
+tarballs=("$packages"/ackboard-*.tgz)
+ACKBOARD_PACKAGE=$(printf '%s\n' "${tarballs[@]}") INPUT_TRY=trial.json GITHUB_STEP_SUMMARY=summary npm_config_offline=true \
+  expect 1 node "$root/package/action.cjs"
+grep -q '^::error ' output
+grep -q 'duplicate charge' summary
+echo "the npm packages and the wheel run"
