@@ -22,6 +22,19 @@ bool is_plain_sql(const std::string& script) {
       [&](const char* keyword) { return boost::iequals(first, keyword); });
 }
 
+// psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
+std::string url_for_psql(const std::string& given) {
+  std::istringstream parts(given.substr(std::min(given.size(), given.find("://"))));
+  std::string url;
+  std::getline(parts, url, '?');
+  char separator = '?';
+  for (std::string each; std::getline(parts, each, '&');) {
+    if (each.starts_with("options=") || each.starts_with("user=") || each.starts_with("password="))
+      (url += std::exchange(separator, '&')) += each;
+  }
+  return "postgres" + url;
+}
+
 std::string plain_sql_error(const TrialOptions& options) {
   std::vector<EffectCommand> commands = effect_commands(options);
   for (const char* const option : {"setup", "unfinished"})
@@ -77,9 +90,7 @@ std::string expand_shorthands(TrialOptions& options) {
 
 std::string as_shell_command(const std::string& script, const TrialOptions& options) {
   if (!is_plain_sql(script)) return script;
-  // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
-  const std::string url = options.setting("database"), address = url.substr(0, url.find('?'));
-  const std::string server = "postgres" + address.substr(std::min(address.size(), address.find("://")));
+  const std::string server = url_for_psql(options.setting("database"));
   return "exec psql -XAtqw -d " + ackboard::shell_word(server) + " -c " + ackboard::shell_word(script);
 }
 

@@ -175,7 +175,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
 TEST_CASE("all that is wrong with a command line is told at once") {
   const Said said = ackboard_try("--webhook /a --queue b --write-board /no/such/folder/x.json -- true");
   CHECK(said.status == 2);
-  CHECK(said.out.find("exactly one of --webhook URL, --queue NAME, --sqs NAME, --enqueue COMMAND or a") !=
+  CHECK(said.out.find("exactly one of --webhook URL, --queue NAME, --sqs NAME, --enqueue COMMAND, --kafka") !=
         std::string::npos);
   CHECK(said.out.find("/no/such/folder") != std::string::npos);
   const Said bare = ackboard_try("--payload '{\"order\": 7}' -- python3 worker.py");

@@ -125,6 +125,10 @@ class Lambda(Trials):
     def test_a_timeout_ends_the_invocation(self):
         self.node((1, "The invocation times out"), "stall after the charge", "requestIdKey", "--wait", "1min")
 
+    @needs("curl --version")
+    def test_another_runtime_uses_the_runtime_api(self):
+        self.check(TWICE, "kill after the charge", "--lambda", "any", "--", "sh", "bootstrap.sh")
+
     def test_a_handler_that_cannot_run_is_explained(self):
         self.node((2, "undefined or not exported"), "", "missing")
         self.node((2, "add --emulator"), "", "callsAws")
@@ -165,7 +169,7 @@ class Sql(Trials):
     def setUp(self):
         super().setUp()
         server = subprocess.Popen(["pg_virtualenv", "-t", "-i", "--auth=trust", "sh", "-c",
-                                   "echo postgres://$PGUSER@127.0.0.1:$PGPORT/postgres; cat"],
+                                   "createdb test; echo postgres://$PGUSER@127.0.0.1:$PGPORT/test; cat"],
                                   stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.addCleanup(server.communicate)
         url = next(line.strip() for line in server.stdout if line.startswith("postgres://"))
@@ -180,6 +184,14 @@ class Sql(Trials):
         words = *self.words, "--lambda", "ledger.handler", "--", PYTHON
         self.check((1, "counted twice"), "kill after the commit", *words)
         self.check(PASS, "kill before the commit", *words)
+
+    def test_a_consumer_of_start_is_frozen_with_the_signal_command(self):
+        worker, pid, log = "node sdk/job_worker.js pg-boss", f"{self.folder}/{{name}}", self.folder / "signals"
+        self.check(TWICE, "twin before the charge", *self.words[:2], "--enqueue", f"{worker} add {self.words[1]}",
+                   "--start", f"setsid --fork --wait sh -c 'echo $$ >{pid}; exec {worker} naive'",
+                   "--signal", f"echo {{signal}} >>{log}; kill -s {{signal}} $(cat {pid})",
+                   "--kill", f"kill -9 $(cat {pid})")
+        self.assertEqual(set(log.read_text().split()), {"STOP", "CONT"})
 
     def test_a_celery_task_is_sent_by_name(self):
         self.check((1, "counted twice"), "kill after the commit", *self.words, "--queue", "celery",

@@ -22,7 +22,7 @@ def produce(topic, value):
     errors = []
     producer.produce(topic, value, on_delivery=lambda error, _: errors.append(error))
     producer.flush()
-    if errors != [None] and "ignores-reports" not in traits:
+    if errors[0] is not None and "ignores-reports" not in traits:
         raise OSError(errors)
 
 

@@ -115,7 +115,9 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   [[nodiscard]] std::string hint() const override {
-    if (history.fault_free().jobs.front().attempts == 0)
+    const Run& run = history.fault_free();
+    if (run.exits > 0 || !proxy_.other_topic.empty()) return "";
+    if (run.jobs.front().attempts == 0)
       return "Ackboard needs a client without TLS or SASL, with the classic group protocol.";
     return "Your consumer needs a group.id, and must commit the offset that follows each record. If it "
            "commits "
