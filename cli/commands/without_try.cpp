@@ -12,11 +12,13 @@ namespace {
 CommandAction declare_missing_try(CLI::App& app) {
   const auto words = std::make_shared<std::vector<std::string>>();
   app.add_option("COMMAND", *words, "The command that starts your consumer, after --")->type_name("");
+  // CLI11 keeps the words after `--` in this command only while a positional argument is still empty.
+  app.add_option("REST")->group("");
   app.allow_extras();
   app.footer("This build of Ackboard is without its `try` command.");
   return [words](Console& console) {
     return report_bad_input(
-        "this build does not include `ackboard try`. Use a Linux package, or build from source with "
+        "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional dependencies), or build from source with "
         "Boost.Asio, OpenSSL and g++, which `./dev setup try` installs",
         "", Format::text, console);
   };

@@ -77,8 +77,9 @@ enum class FaultAction : std::uint8_t {
   race,
   cross_race,
   related_race,
-  sigterm,   // the consumer is asked to stop, and killed after a grace period
-  next_day,  // like `kill`, but the new process has a clock that is one day ahead
+  sigterm,    // the consumer is asked to stop, and killed after a grace period
+  next_day,   // like `kill`, but the new process has a clock that is one day ahead
+  slow_kill,  // the work takes so long that a timer may commit the offset; then the consumer is killed
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -149,6 +150,7 @@ struct FurtherFaults {
   bool has_replica = false;
   bool provider_stalls = false;
   bool works_in_child = false;
+  bool commits_on_timer = false;   // the client library may acknowledge a job in the background
   bool charges_fail_late = false;  // a gateway returns an error although the charge was made
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
   bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver

@@ -154,7 +154,8 @@ class Runner {
 
   void check_clock(Run& run, const Consumer& consumer) {
     if (run.is_baseline()) {
-      const std::string why = why_clock_stays(consumer.group);
+      const std::string why = consumer.is_external() ? "Ackboard cannot shift the clock with --start"
+                                                     : why_clock_stays(consumer.group);
       history_.traits.further.shifts_clock = why.empty();
       if (!why.empty()) history_.traits.gaps.insert("date-based keys and expiring records (" + why + ")");
     } else if (run.is_next_day && !consumer.is_dead && !has_shifted_clock(consumer.group)) {

@@ -16,7 +16,10 @@ Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
   const auto noise = static_cast<std::uint64_t>(200'000 + Elapsed(window).count() / 200);
   Activity before = activity_of(consumer->group);
   if (!before.is_alive && consumer->is_stopping) co_return;
-  if (!before.is_known) co_return co_await loop.sleep(blind);
+  if (!before.is_known || consumer->is_external()) {
+    while (!is_done() && loop.since(since) < blind) co_await loop.changed(Timeouts::kFastPoll);
+    co_return;
+  }
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
        step = Timeouts::kCpuSample) {
     const auto left = std::chrono::ceil<Millis>(since + window - loop.now());

@@ -24,6 +24,7 @@ class Supervisor : private TrialContext {
   // Sends SIGTERM. The caller must kill the consumer later, which ends until_stopped().
   void terminate(Consumer& consumer);
   Task<> until_stopped(ConsumerPointer consumer);
+  void send_signal(const Consumer& consumer, int signal);  // to its process group, or with --signal
   Task<> until_gone(ConsumerPointer consumer);
   Task<> watch_exits();
 
