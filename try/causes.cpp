@@ -163,7 +163,8 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
   if (answer.auto_ack)
     return {"The broker deletes each message on delivery.",
             "Turn off automatic acknowledgments (auto-ack). " + of_source};
-  const bool is_crash = seen.has(FaultAction::kill) || seen.has(FaultAction::kill_child);
+  const bool is_crash =
+      seen.has(FaultAction::kill) || seen.has(FaultAction::slow_kill) || seen.has(FaultAction::kill_child);
   if (answer.uses_celery && !is_crash && (seen.has(is_error) || seen.has(FaultAction::cut)) &&
       !seen.ends_at(MomentKind::delivered))
     return {"Celery does not retry a task that raises an error.",
@@ -192,7 +193,8 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
                              seen.ends_at(MomentKind::committing);
     return {"An error does not lead to a redelivery.",
             is_database ? "Treat only a unique violation (23505) as a duplicate. After any other database "
-                          "error, roll back and let the payment be redelivered."
+                          "error, roll back and let the payment be redelivered. " +
+                              of_source
                         : of_source};
   }
   if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)

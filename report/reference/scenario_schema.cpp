@@ -285,7 +285,10 @@ Json scenario_schema() {
            "`ackboard check FILE` checks more, such as whether the parts fit together."},
           {"type", "object"},
           {"properties", file_properties()},
-          {"required", {"version", "name", "board"}},
+          // A file of settings for `try` needs no board.
+          {"anyOf",
+           {{{"required", {"version", "name", "board"}}},
+            {{"required", Json::array({"try"})}, {"not", {{"required", Json::array({"board"})}}}}}},
           {"additionalProperties", false},
           {"definitions", definitions_of_schema()}};
 }

@@ -205,13 +205,13 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][r
   options.settings["effects"] = "cat " + folder.file("books");
   SECTION("which the answer says where there was only one") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 15);
+    CHECK(names_of(answer, Outcome::holds).size() == 27);
     CHECK(answer.not_tested.at(0).find("(add --replicas 2)") != std::string::npos);
   }
   options.replicas = 2;
   SECTION("and two book a payment twice") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 15);
+    CHECK(names_of(answer, Outcome::holds).size() == 12);
     CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
     CHECK_FALSE(design_of(answer).has_value());  // its books are in a file
   }
@@ -246,7 +246,7 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   options.environment = {{"BOOKS", books.file("")}};
   options.settings["effects"] = "ls " + books.file("");
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 15);
+  CHECK(names_of(answer, Outcome::holds).size() == 25);
   REQUIRE(answer.pairs.size() == 1);
   CHECK(answer.pairs.front().name ==
         "kill after the charge of job 1, then busy before the 2nd charge of job 1");
@@ -264,7 +264,7 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
   options.environment = {{"BOOKS", books.file("")}};
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 15);
+  CHECK(names_of(answer, Outcome::holds).size() == 25);
   REQUIRE(answer.crowd.has_value());
   CHECK(answer.crowd->was_overtaken);
   CHECK(answer.crowd->found == "payments are never charged");
@@ -330,7 +330,7 @@ TEST_CASE("a request that names what the provider has made is of that payment", 
   NEEDS("node --version");
   const TrialAnswer answer = run_trial(webhook_trial({"node", guest_program("endpoint.js"), "two_steps"}));
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
-  CHECK(answer.notes.back().starts_with("Runs with many payments at once found no failure"));
+  CHECK(std::ranges::count(names_of(answer, Outcome::holds), "race before the 2nd charge") == 1);
 }
 
 TEST_CASE("timeouts and timers of a guest are waited for", "[real]") {

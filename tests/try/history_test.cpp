@@ -193,7 +193,7 @@ TEST_CASE("history: an error after the charge is planned only for a consumer tha
 
 TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill of that copy") {
   const TrialAnswer answer = SavedTrial("webhook-trusts-first-copy").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 15);
+  CHECK(names_of(answer, Outcome::holds).size() == 25);
   CHECK(answer.pairs.at(0).name == "twin before the charge of job 1, then kill before the charge of job 1");
   CHECK(answer.pairs.at(0).found == "payment 1 never charged");
 }
@@ -245,14 +245,14 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
 
 TEST_CASE("history: state that payments share fails only when one is overtaken") {
   const TrialAnswer answer = SavedTrial("webhook-shared-state").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 15);
+  CHECK(names_of(answer, Outcome::holds).size() == 25);
   CHECK(answer.crowd.value().was_overtaken);
   CHECK(answer.crowd.value().found == "payments are never charged");
 }
 
 TEST_CASE("history: an in-memory lock fails only with a second process") {
   const TrialAnswer answer = SavedTrial("webhook-memory-lock").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 15);
+  CHECK(names_of(answer, Outcome::holds).size() == 12);
   CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
 }
 

@@ -264,7 +264,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
   CHECK(answer.rows.at(0).found == "payment 1 still waits for its retry");
-  CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in retry_with_new_key.retry"));
+  CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in $QUEUE.retry"));
 }
 
 TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][long][real]") {

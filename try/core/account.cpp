@@ -121,13 +121,14 @@ bool is_account_operation(const std::string& operation) {
 }
 
 std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job) {
-  // A payment's number can be the account's balance after it.
-  if (run.account && effect.kind == Effect::Kind::state && job.states.contains(effect.name) &&
-      std::abs(number_in(effect.value).value_or(0)) > 1 &&
-      number_in(job.states.at(effect.name)).value_or(0) != 0)
-    return 1;
-  if (!run.account || belongs_to_payment(history, effect, serial_twin_of(history, run)))
-    return times_of(effect, history.baseline, run, job);
+  if (!run.account) return times_of(effect, history.baseline, run, job);
+  if (belongs_to_payment(history, effect, serial_twin_of(history, run))) {
+    // A payment's amount can be the account's balance after it.
+    const bool has_amount = effect.kind == Effect::Kind::state && job.states.contains(effect.name) &&
+                            std::abs(number_in(effect.value).value_or(0)) > 1 &&
+                            number_in(job.states.at(effect.name)).value_or(0) != 0;
+    return has_amount ? 1 : times_of(effect, history.baseline, run, job);
+  }
   const std::optional<double> right = account_number(history, effect, serial_twin_of(history, run));
   const double actual = account_number(history, effect, run).value_or(0);
   if (job.number > 1 || !right || is_about(actual, *right)) return 1;

@@ -128,7 +128,8 @@ std::vector<Finding> findings_in(const History& history, const Run& run) {
       if (count == 1 ||
           (count > 1 && effect.kind == Effect::Kind::mail && !repeats_finished_job(history, run)))
         continue;
-      if (run.account && effect.kind == Effect::Kind::state && run.account->states.contains(effect.name)) {
+      if (run.account && effect.kind == Effect::Kind::state && run.has_race() &&
+          run.account->states.contains(effect.name) && number_in(effect.value)) {
         findings.push_back({Harm::wrong_state,
                             "the customer's " + effect.name + " is wrong",
                             count,

@@ -155,6 +155,8 @@ struct FurtherFaults {
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
   bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver
   bool overtakes = false, batches = false;  // the source implements overtake(), and follows delivery_groups()
+  bool races_within = true, races_across = true;  // another job can reach the paused process, or a second one
+  bool gets_sigterm = true;
   bool relates = false, shifts_clock = false;
 };
 

@@ -168,7 +168,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       "further kinds of fault, which follow when these failures are fixed");
   gap(is_whole && traits.further.shifts_clock && !has_tried(FaultAction::next_day),
       "a redelivery on the next day");
-  gap(is_whole, has_tried(FaultAction::race)
+  gap(is_whole, has_tried(FaultAction::race) || has_tried(FaultAction::cross_race)
                     ? "races that need three payments, or a pause where Ackboard sees no request"
                     : "races between payments, except by chance");
   gap(is_whole && !traits.further.relates,

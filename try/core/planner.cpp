@@ -101,13 +101,13 @@ struct Planner {
   void add_races() {
     const Traits& traits = history.traits;
     if (!traits.further.overtakes || !traits.charges_name_jobs) return;
-    const bool has_two =
-        (source.has_queue ? options.replicas != 1 : traits.further.has_replica) && !traits.replica_fails;
+    const bool has_two = (source.has_queue ? options.replicas != 1 : traits.further.has_replica) &&
+                         !traits.replica_fails && traits.further.races_across;
     const bool relates = std::ranges::any_of(finished_runs(history), [&](const Run& run) {
       return run.starts_with(FaultAction::related) && gap_of(options, history, run).empty();
     });
     for (const Moment& moment : moments_of_first_job(can_have_race)) {
-      add_alone({FaultAction::race, moment}, 2);
+      if (traits.further.races_within) add_alone({FaultAction::race, moment}, 2);
       if (has_two) add_alone({FaultAction::cross_race, moment}, 2, true);
       if (relates || (traits.further.relates && !options.fault.empty()))
         add_alone({FaultAction::related_race, moment}, 2, has_two);
@@ -115,6 +115,7 @@ struct Planner {
   }
 
   void add_deployments() {
+    if (!history.traits.further.gets_sigterm) return;
     // SIGTERM kills a process that does not handle it, so --skip kill covers it.
     for (const Moment& moment : moments_of_first_job(can_have_sigterm)) {
       if (!is_skipped(options, fault_name({{FaultAction::kill, moment}}, source)))

@@ -33,8 +33,15 @@ class Recorder {
 
   Run& run_of(const Job& job) { return history.runs[job.run]; }
 
-  Job* job_named_in(std::string_view text) { return named_in(text, jobs_); }
-  Job* account_named_in(std::string_view text) { return named_in(text, accounts_); }
+  // A text that names only a shared account belongs to the job in progress.
+  Job* job_named_in(std::string_view text) {
+    Job* const named = job_or_account_in(text);
+    return named != nullptr && accounts_.contains(named->id) ? run_of(*named).current() : named;
+  }
+  Job* job_or_account_in(std::string_view text) {
+    Job* const job = named_in(text, jobs_);
+    return job != nullptr ? job : named_in(text, accounts_);
+  }
 
   void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
              Crossing crossing = {}) const {

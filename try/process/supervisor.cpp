@@ -238,10 +238,9 @@ bool Supervisor::record_output(const EffectCommand& command, const std::string& 
   bool names_job = false;
   std::istringstream lines(output);
   for (std::string line; std::getline(lines, line);) {
-    Job* job = recorder.job_named_in(line);
+    Job* const job = recorder.job_or_account_in(line);
     if (job != nullptr && job->account != 0)
       boost::replace_all(line, std::to_string(job->account), std::to_string(job->id));
-    if (job == nullptr) job = recorder.account_named_in(line);
     names_job = names_job || job != nullptr;
     if (job == nullptr || job->run < closed_runs || record_line(command, line, *job)) continue;
     loop.fail(TrialEnd::guest_failed,

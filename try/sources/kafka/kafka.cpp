@@ -40,6 +40,8 @@ class KafkaSource : public Source, private SourceContext {
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
     traits.further.republishes = traits.further.commits_on_timer = true;
+    traits.further.overtakes = traits.further.batches = true;
+    traits.further.races_across = false;
     if (!is_topic_name(proxy_.input.first))
       loop.refuse(
           "--kafka takes the name of one topic, such as payments. Give an address with --broker "
@@ -67,9 +69,9 @@ class KafkaSource : public Source, private SourceContext {
     co_await until_fetching(run);
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    for (std::size_t next = 0; next < run.jobs.size();) {
-      std::vector<Job*> jobs;
-      while (next < run.jobs.size() && (jobs.empty() || !run.is_serial())) jobs.push_back(&run.jobs[next++]);
+    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
+    for (const std::vector<Job*>& jobs : groups) {
+      if (run.starts_with(FaultAction::batch)) co_await until_consumed(run);
       co_await produce(run, jobs);
     }
     co_await until_consumed(run);
@@ -104,6 +106,15 @@ class KafkaSource : public Source, private SourceContext {
     loop.spawn(waiter.retire(paused));
   }
 
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
+    for (LogEntry* const entry : proxy_.log_of(recorder.run_of(job)).uncommitted())
+      entry->released_to = paused;
+    loop.notify();
+    const Elapsed end = loop.now() + Timeouts::kSlowPoll;
+    while (job.attempts == 0 && loop.now() < end) co_await loop.changed();
+    co_return paused;
+  }
+
   Task<> until_commit_timer(Job& job) override {
     const Elapsed end = loop.now() + commit_patience();
     while (!job.is_settled && loop.is_ok() && loop.now() < end) co_await loop.changed();
@@ -128,7 +139,7 @@ class KafkaSource : public Source, private SourceContext {
   [[nodiscard]] std::string batch_of(const std::vector<Job*>& jobs) const {
     std::vector<kafka::Record> records;
     for (const Job* const job : jobs) {
-      records.push_back({id_text(job->id), payload_of(options, job->id)});
+      records.push_back({id_text(job->id), payload_of(options, *job)});
       for (const auto& header : headers_.items())
         records.back().headers[header.key()] = fill_template(plain_text(header.value()), job->id);
     }
@@ -232,7 +243,7 @@ class KafkaSource : public Source, private SourceContext {
     } else if ((*next)->released_to == consumer) {
       if (silence > Timeouts::kLease) mark_stuck(run, "it stopped fetching before " + (*next)->job->name());
     } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
-      bool is_due = next == open.begin() || !run.is_serial();
+      bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated;
       if (!is_due && silence >= patience_before_next(run)) is_due = co_await is_idle(run, consumer);
       if (is_due) co_await release(run, **next, consumer);
     }
@@ -284,7 +295,9 @@ const SourceKind Kafka::kKind{
     .board_part = "topic",
     .board_protocol = "amqp",
     .accepted = "committed",
-    .not_tested = "payments on several partitions, a group without committed offsets, and broker failures",
+    .not_tested =
+        "payments on several partitions and so races between two processes, a group without committed "
+        "offsets, and broker failures",
     .advice_on_loss =
         "Commit an offset only after the record's work has succeeded: turn off enable.auto.commit, or in "
         "librdkafka "
@@ -293,6 +306,7 @@ const SourceKind Kafka::kKind{
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<KafkaSource>,
-    .before_duplicate = ", revokes its partitions in a rebalance"};
+    .before_duplicate = ", revokes its partitions in a rebalance",
+    .retry_window = "Kafka keeps a record for 7 days by default."};
 
 }  // namespace ackboard::trial

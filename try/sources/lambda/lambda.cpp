@@ -28,7 +28,10 @@ constexpr std::array kLambdaPoints{
 class LambdaSource : public Source, private SourceContext {
  public:
   explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
-    traits.further.republishes = true;
+    traits.further.republishes = traits.further.overtakes = true;
+    traits.further.batches = api_.function.batch_size > 1;
+    // An environment has one invocation at a time, and a deployment lets it finish.
+    traits.further.races_within = traits.further.gets_sigterm = false;
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
     if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));
     for (const std::filesystem::path name : {"python_runtime.py", "node_runtime.cjs"}) {
@@ -57,9 +60,13 @@ class LambdaSource : public Source, private SourceContext {
 
   Task<bool> deliver(Run& run) override {
     queue_.clear();
-    for (Job& job : run.jobs) send(job);
+    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
+    for (const std::vector<Job*>& jobs : groups) {
+      if (run.starts_with(FaultAction::batch)) co_await drain(run);
+      for (Job* const job : jobs) send(*job);
+    }
     // The second environment starts ahead, because the timeout of a paused invocation keeps running.
-    if (std::ranges::any_of(run.faults, makes_copy, &TrialFault::action)) {
+    if (run.has_two_processes || std::ranges::any_of(run.faults, makes_copy, &TrialFault::action)) {
       co_await ready_environment(run);
       spare_ = supervisor.start(run);
       if (spare_) co_await api_.until_ready(spare_);
@@ -95,6 +102,15 @@ class LambdaSource : public Source, private SourceContext {
     }
   }
 
+  Task<ConsumerPointer> overtake(Job& job, ConsumerPointer /*paused*/) override {
+    if (!spare_ || spare_->is_dead || queue_.empty() || job.attempts > 0) co_return nullptr;
+    const LambdaBatch batch(1, queue_.back());
+    loop.spawn(api_.invoke(spare_, batch));
+    while (job.attempts == 0 && !spare_->is_dead && loop.is_ok())
+      co_await loop.changed(Timeouts::kRetirePoll);
+    co_return spare_;
+  }
+
   [[nodiscard]] std::string hint() const override {
     return history.fault_free().trouble.starts_with("the handler timed out")
                ? "Allow more time with --function Timeout=SECONDS."
@@ -116,14 +132,14 @@ class LambdaSource : public Source, private SourceContext {
     constexpr std::size_t kRandomPart = 24;
     job.is_settled = false;
     messages_.push_back({&job, random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id),
-                         payload_of(options, job.id)});
+                         payload_of(options, job)});
     queue_.push_back(&messages_.back());
   }
 
   // A batch can merge the injection points of its jobs, for example into one commit. So messages come singly
   // until the fault, except that later ones accompany a message that is about to meet an error.
   [[nodiscard]] bool fills_batch(const Run& run) const {
-    if (run.is_baseline() || !traits.charges_name_jobs) return false;
+    if (run.is_baseline() || run.account || !traits.charges_name_jobs) return false;
     if (!run.is_serial() || run.hits == run.faults.size()) return true;
     const TrialFault& fault = run.faults[run.hits];
     const MomentKind point = fault.moment.kind;
@@ -192,6 +208,7 @@ const SourceKind Lambda::kKind{
         "have one record, add --function BatchSize=1.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
-    .make = make_source<LambdaSource>};
+    .make = make_source<LambdaSource>,
+    .retry_window = kSqsRetryWindow};
 
 }  // namespace ackboard::trial

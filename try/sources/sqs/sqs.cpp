@@ -219,6 +219,6 @@ const SourceKind Sqs::kKind{
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<SqsSource>,
     .before_duplicate = ", ends its visibility timeout",
-    .retry_window = "SQS can redeliver a message for 4 days by default, and for at most 14."};
+    .retry_window = kSqsRetryWindow};
 
 }  // namespace ackboard::trial

@@ -24,6 +24,8 @@ inline constexpr InjectionPoint kSqsEntryPoint{
     "entry for {}",
     false,
     "SQS responds with status 200, and lists the entries under Failed."};
+inline constexpr std::string_view kSqsRetryWindow =
+    "SQS can redeliver a message for 4 days by default, and for at most 14.";
 inline constexpr InjectionPoint kAwsRequestPoint{
     MomentKind::aws_requested,
     PointFaults::none,

@@ -165,7 +165,7 @@ Task<> SqsQueue::delete_all() {
 }
 
 void SqsQueue::update(Job& job) {
-  job.is_settled = true;
+  if (!std::exchange(job.is_settled, true)) job.settled_at = loop.now();
   job.is_out = false;
   for (const auto& [id, message] : messages) {
     if (message.job != &job) continue;

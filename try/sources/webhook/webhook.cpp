@@ -214,6 +214,10 @@ class WebhookSender : public Source, private SourceContext {
     if (const ConsumerPointer second = supervisor.start(run)) {
       second->is_retired = true;
       connection = co_await connect(second);
+      // It may listen for a moment before it finds another of its ports in use.
+      if (connection) connection->close();
+      co_await waiter.until_idle(second, Timeouts::kBetweenJobs, Timeouts::kIdleLimit);
+      if (second->is_dead) connection = nullptr;
     }
     traits.replica_fails = !connection;
     if (connection) replica_ = connection->consumer;
