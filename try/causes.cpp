@@ -192,10 +192,9 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
     const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
                              seen.ends_at(MomentKind::committing);
     return {"An error does not lead to a redelivery.",
-            is_database ? "Treat only a unique violation (23505) as a duplicate. After any other database "
-                          "error, roll back and let the payment be redelivered. " +
-                              of_source
-                        : of_source};
+            is_database
+                ? of_source + " Of all database errors, only a unique violation (23505) means a duplicate."
+                : of_source};
   }
   if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)
     return {"The payment is marked as done before its mail is sent.",
@@ -206,6 +205,10 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
             "Write the message to an outbox in the same transaction as the effect, and publish it from "
             "there. Alternatively, publish it again on every redelivery."};
   if (!seen.row.was_redelivered) return {"The message is acknowledged before the work is done.", of_source};
+  if (seen.harm == Harm::missing_charge && answer.has_keys)
+    return {"The redelivery is skipped, although the provider was not called.",
+            "Mark a payment as done only after the provider has responded, and resume an unfinished one with "
+            "the same idempotency key."};
   const bool is_sql_or_remote = answer.store == TrialAnswer::Store::sql || !seen.is_in_store();
   return {"The redelivery is skipped, although the work was not finished.",
           is_sql_or_remote ? of_source : kAtomicRecord.at(static_cast<std::size_t>(answer.store))};

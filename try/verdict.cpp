@@ -8,6 +8,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/account.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -18,18 +19,18 @@ bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
   return answer.crowd && &row == &*answer.crowd;
 }
 
-// Whether the consumer calls several of the provider's paths, which need not all be charges.
-bool has_several_operations(const TrialAnswer& answer) {
+// Whether the consumer's requests to the provider need not all be charges.
+bool has_other_operations(const TrialAnswer& answer) {
   std::set<std::string> operations;
   for (const Sight& sight : answer.sights) {
     if (sight.kind == MomentKind::requested) operations.insert(sight.operation);
   }
-  return operations.size() > 1;
+  return operations.size() > 1 || std::ranges::any_of(operations, is_account_operation);
 }
 
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
-  const bool is_charge = !has_several_operations(answer);
+  const bool is_charge = !has_other_operations(answer);
   const std::array<std::pair<Harm, std::string_view>, 10> phrases{{
       {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
       {Harm::duplicate_effect, "a duplicate effect"},
@@ -138,7 +139,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
   std::vector<std::string> counted_effects;
   if (answer.counts_charges)
-    counted_effects.emplace_back(has_several_operations(answer) ? "operation at the provider" : "charge");
+    counted_effects.emplace_back(has_other_operations(answer) ? "operation at the provider" : "charge");
   if (answer.counts_rows) counted_effects.emplace_back("counted effect");
   std::string harms =
       counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);

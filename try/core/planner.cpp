@@ -250,8 +250,7 @@ struct Planner {
       if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
         known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
     }
-    if (!plan.schedules.empty()) return plan;
-    if (wanted.empty()) return {{}, "--skip leaves no fault to inject"};
+    if (!plan.schedules.empty() || wanted.empty()) return plan;
     plan.nearest = nearest_name(wanted, std::vector<std::string_view>(names.begin(), names.end()));
     plan.error = "there is no fault \"" + wanted + "\".";
     if (!known.empty())
