@@ -48,4 +48,20 @@ std::string report_file_conflict(const std::vector<ReportTarget>& targets,
   return {};
 }
 
+ExitStatus status_of_unwritable(const std::string& file) {
+  std::error_code error;
+  const bool is_no_file = is_there(file) && !std::filesystem::is_regular_file(file, error);
+  return is_no_file || why_unwritable(file, FileKind::own).empty() ? ExitStatus::bad_input
+                                                                   : ExitStatus::internal_fault;
+}
+
+ExitStatus status_of_unwritable(const std::vector<ReportTarget>& targets) {
+  ExitStatus status = ExitStatus::all_met;
+  for (const ReportTarget& target : targets) {
+    if (!why_reports_are_unwritable({target}).empty())
+      status = worse(status, status_of_unwritable(target.file));
+  }
+  return status;
+}
+
 }  // namespace ackboard

@@ -61,7 +61,7 @@ ExitStatus Gate::refusal() {
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
   refuse(unwritable.front());
-  return ExitStatus::internal_fault;
+  return status_of_unwritable(arguments_.reports);
 }
 
 void Gate::check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check) {

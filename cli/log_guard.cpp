@@ -26,7 +26,7 @@ std::string_view LogGuard::replacement_for(char byte) {
   }
   const bool is_letter = byte >= 'a' && byte <= 'z';
   hashes_ = byte == '#' ? std::min(hashes + 1, 2) : (hashes == 2 && is_letter ? 2 : 0);
-  if (byte == ':' && line == Line::one_colon) return " :";
+  if (byte == ':' && line == Line::one_colon && !is_open_) return " :";
   if (byte == '[' && hashes == 2) return "\\u005b";
   return {};
 }
@@ -40,7 +40,7 @@ bool LogGuard::pass_on(std::string_view text) {
 std::streamsize LogGuard::xsputn(const char* text, std::streamsize size) {
   const std::string_view all(text, static_cast<std::size_t>(size));
   std::size_t written = 0;
-  for (std::size_t at = 0; !is_open_ && at < all.size(); ++at) {
+  for (std::size_t at = 0; at < all.size(); ++at) {
     const std::string_view replacement = replacement_for(all[at]);
     if (replacement.empty()) continue;
     if (!pass_on(all.substr(written, at - written)) || !pass_on(replacement)) return 0;

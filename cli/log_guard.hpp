@@ -22,7 +22,7 @@ class LogGuard : public std::streambuf {
   LogGuard(const LogGuard&) = delete;
   LogGuard& operator=(const LogGuard&) = delete;
 
-  // Writes workflow commands of our own to `stream`, past its guard if it has one.
+  // Writes workflow commands of our own to `stream`, whose guard then alters only "##[".
   static void write_commands(std::ostream& stream, std::string_view commands);
 
  protected:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ostream>
+#include <sstream>
 
 #include "cli/log_guard.hpp"
 
@@ -24,13 +25,15 @@ std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
                                        std::ostream& out) {
   std::vector<std::string> faults;
   for (const ReportTarget& target : targets) {
-    const std::string text = text_in(target.format->id);
+    std::string text = text_in(target.format->id);
+    if (target.format->id == ReportKind::github) {
+      std::ostringstream guarded;  // a CI job may print the file
+      const LogGuard guard(guarded);
+      LogGuard::write_commands(target.file == "-" ? out : guarded, text);
+      text = guarded.str();
+    }
     if (target.file == "-") {
-      if (target.format->id == ReportKind::github) {
-        LogGuard::write_commands(out, text);
-      } else {
-        out << text;
-      }
+      out << text;
       continue;
     }
     std::string fault = write_whole_file(target.file, text, target.format->kind);

@@ -58,6 +58,10 @@ class SearchCheck {
       return status;
     if (!gate_.is_single_file())
       return report_bad_input("--out needs a single scenario file", "", arguments_.format, console_);
+    if (const std::string& out = *arguments_.out; status_of_unwritable(out) == ExitStatus::internal_fault) {
+      report_bad_input("--out " + why_unwritable(out, FileKind::own), "", arguments_.format, console_);
+      return ExitStatus::internal_fault;
+    }
     if (report_file_conflict(arguments_.reports, {*arguments_.out}).empty()) return ExitStatus::all_met;
     return report_bad_input("--out and --report write to the same file; give each its own", "",
                             arguments_.format, console_);

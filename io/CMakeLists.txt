@@ -5,4 +5,5 @@ target_compile_definitions(ackboard_io PRIVATE ACKBOARD_VERSION="${PROJECT_VERSI
 # Only the command imports infrastructure files, so nothing else needs LibYAML.
 if(TARGET yaml::yaml)
   ackboard_library(import SOURCES import/*.cpp LINK ackboard_io yaml::yaml)
+  ackboard_embed(ackboard_import template_key_files import/template_keys.json)
 endif()

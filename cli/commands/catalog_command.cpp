@@ -11,6 +11,7 @@
 #include "io/text/layout.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 #include "report/reference/scenario_schema.hpp"
 
@@ -27,7 +28,7 @@ struct CatalogArguments {
 std::vector<std::string> entries_using(const std::string& word) {
   std::vector<std::string> names;
   const auto uses = [&word](const CatalogParam& param) {
-    return param.name == word ||
+    return param.name == word || param.name == stored_key(word, KeyScope::worker) ||
            (param.type == "choice" && param.form.find(in_quotes(word)) != std::string::npos);
   };
   for (const CatalogGroup& group : catalog()) {

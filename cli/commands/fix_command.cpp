@@ -5,6 +5,7 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/commands/search_command.hpp"
+#include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
 #include "io/files/whole_file.hpp"
@@ -68,6 +69,9 @@ ExitStatus fix_file(const FixArguments& arguments, const std::string& path, Cons
   const ScenarioFile file = read_scenario_file(path, arguments.read, console);
   if (!file.scenario) return report_problems(file, file.problems, arguments.format, console);
   std::string refusal = arguments.out ? refusal_of_out(*arguments.out) : "";
+  if (!refusal.empty() && !is_there(*arguments.out))
+    return worse(report_bad_input(refusal, "", arguments.format, console),
+                 status_of_unwritable(*arguments.out));
   // The diff shows what --set changes, so the file has to be valid by itself.
   const bool sets_other_member =
       std::any_of(arguments.read.set.begin(), arguments.read.set.end(), [](const auto& each) {

@@ -1,15 +1,21 @@
 // ackboard import: writes scenarios from infrastructure files, and checks that they still agree.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <ostream>
+#include <set>
 #include <system_error>
+#include <utility>
 
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
+#include "io/text/shell_words.hpp"
+#include "io/text/spelling.hpp"
+#include "io/text/usual_terms.hpp"
 #include "report/import/import_report.hpp"
 
 namespace ackboard {
@@ -22,6 +28,8 @@ constexpr const char* kImportFooter =
     "gets a scenario, QUEUE.json. Its handler, its handling time and every value that FILE\n"
     "does not determine are \"open\", and it is inconclusive until you state them. No secret\n"
     "is copied, and an existing file is never overwritten.\n\n"
+    "A folder is searched for such files, also in cdk.out and .serverless. For Terraform,\n"
+    "CDK and Serverless Framework source, it prints the commands that produce one.\n\n"
     "Exit status: 0 if scenarios were written, 3 if there is no such queue. With --check:\n"
     "0 if the values agree, 1 if they have drifted apart, 3 if one cannot be compared.\n"
     "See ackboard --help for the others.\n\n"
@@ -37,125 +45,226 @@ struct ImportArguments {
   Format format = Format::text;
 };
 
-// Returns false after reporting an --ignore that names nothing that is compared.
-bool knows_ignored(const std::vector<Drift>& drifts, const ImportArguments& arguments, Console& console) {
-  std::vector<std::string_view> paths;
-  for (const Drift& drift : drifts) paths.insert(paths.end(), drift.paths.begin(), drift.paths.end());
-  for (const std::string& path : arguments.ignored) {
-    if (std::find(paths.begin(), paths.end(), path) != paths.end()) continue;
-    report_bad_input("--ignore " + in_quotes(path) + " names nothing that --check compares",
-                     nearest_name(path, paths), arguments.format, console);
-    return false;
-  }
-  return true;
-}
+namespace fs = std::filesystem;
 
-ExitStatus check_scenarios(const Import& imported, const ImportArguments& arguments, Console& console) {
-  const GivenFiles given = files_of(arguments.checked);
-  if (!given.empty.empty()) {
-    return report_bad_input("there are no scenario files in the folder " + in_quotes(given.empty.front()), "",
-                            arguments.format, console);
-  }
-  ExitStatus status = ExitStatus::all_met;
-  std::vector<Drift> drifts;
-  for (const std::string& path : given.files) {
-    const ScenarioFile file = read_scenario_file(path, {}, console);
-    // The arguments may be swapped, so no line of this file is shown either.
-    if (!file.scenario) return report_error({file.problems, file.file, file.name}, arguments.format, console);
-    drifts.push_back(find_drift(imported, file, arguments.ignored));
-    status = worse(status, status_of(drifts.back()));
-  }
-  // After a drift, the ignored part may be the one that is gone.
-  if (status != ExitStatus::goal_missed && !knows_ignored(drifts, arguments, console))
-    return ExitStatus::bad_input;
-  if (arguments.format == Format::json) {
-    write_json(console.out, drift_json(imported, drifts, status));
-  } else {
-    console.out << drift_text(imported, drifts, console.out_style);
-  }
-  return status;
-}
+// Ends the command with an error.
+struct ImportRefusal {
+  ackboard::InputError error;
+  ExitStatus status = ExitStatus::bad_input;
+};
 
-// Keeps the queues that --queue names. Returns false after reporting an unknown name.
-bool choose_queues(Import& imported, const ImportArguments& arguments, Console& console) {
-  std::vector<std::string_view> names;
-  names.reserve(imported.queues.size());
-  for (const ImportedQueue& queue : imported.queues) names.emplace_back(queue.name);
-  const std::vector<std::string>& chosen = arguments.queues;
-  for (const std::string& name : chosen) {
-    if (std::find(names.begin(), names.end(), name) != names.end()) continue;
-    report_bad_input("there is no queue " + in_quotes(name) + " with an active Lambda consumer" +
-                         (names.empty() ? "" : "; expected " + choice_text(names)),
-                     nearest_name(name, names), arguments.format, console);
-    return false;
-  }
-  std::erase_if(imported.queues, [&chosen](const ImportedQueue& queue) {
-    return !chosen.empty() && std::find(chosen.begin(), chosen.end(), queue.name) == chosen.end();
-  });
-  return true;
+[[noreturn]] void refuse_import(const std::string& why, const std::string& nearest = {}) {
+  throw ImportRefusal{argument_error(why, nearest)};
 }
 
 std::string valid_scenario_text(const Import& imported, const ImportedQueue& queue) {
   std::string text = scenario_text(imported.file, queue);
   const ReadResult read = read_scenario(text, {});
-  if (!read.scenario) {
-    reject(queue.resource.place, queue.resource.id,
-           "Ackboard cannot simulate this queue: " + read.problems.front().path + ": " +
-               read.problems.front().message);
-  }
-  return text;
+  if (read.scenario) return text;
+  const Problem problem{queue.resource.place, queue.resource.id,
+                        "Ackboard cannot simulate this queue: " + read.problems.front().path + ": " +
+                            read.problems.front().message,
+                        ""};
+  throw ImportRefusal{{{problem}, imported.file, imported.file}};
 }
 
-ExitStatus write_scenarios(Import& imported, const ImportArguments& arguments, Console& console) {
-  namespace fs = std::filesystem;
-  const auto refuse = [&](const std::string& why) {
-    return report_bad_input(why, "", arguments.format, console);
-  };
-  if (!choose_queues(imported, arguments, console)) return ExitStatus::bad_input;
-  const bool is_one_file = arguments.out.ends_with(".json") || arguments.out.ends_with(".jsonc");
-  if (is_one_file && imported.queues.size() > 1)
-    return refuse("there are several queues; give --out a folder, or choose one with --queue " +
-                  imported.queues[0].name);
-  std::vector<std::string> files, texts;
-  std::error_code failed;
-  for (const ImportedQueue& queue : imported.queues) {
-    texts.push_back(valid_scenario_text(imported, queue));
-    files.push_back(is_one_file ? arguments.out
-                                : (fs::path(arguments.out) / (queue.name + ".json")).string());
-    if (!fs::exists(fs::symlink_status(files.back(), failed))) continue;
-    return refuse(
-        in_quotes(files.back()) +
-        " already exists, so nothing was written; compare it with --check, or use --out or --queue");
+// A mapping whose own file does not define its queue may read any queue of another file.
+void add_outside_readers(Import& imported, const Import& other) {
+  for (const ImportedQueue& outside : other.queues) {
+    for (const ImportedQueue& queue : imported.queues) {
+      if (&imported == &other || !outside.queue.is_foreign || queue.queue.is_foreign) continue;
+      for (const ImportedConsumer& each : outside.consumers)
+        imported.possible_readers.push_back(
+            {{each.mapping.id, each.mapping.place, "it reads a queue of another stack"},
+             queue.resource.id,
+             other.file});
+    }
   }
-  for (std::size_t at = 0; at < files.size(); ++at) {
-    if (const fs::path folder = fs::path(files[at]).parent_path(); !folder.empty() && !is_there(folder))
-      fs::create_directories(folder, failed);
-    const std::string problem = write_whole_file(files[at], texts[at], FileKind::scenario);
-    if (problem.empty()) continue;
-    refuse(problem);
-    return ExitStatus::internal_fault;
-  }
-  const ExitStatus status = files.empty() ? ExitStatus::inconclusive : ExitStatus::all_met;
-  if (arguments.format == Format::json) {
-    write_json(console.out, import_json(imported, files, status));
-  } else {
-    console.out << import_text(imported, files, console.out_style);
-  }
-  return status;
 }
 
-ExitStatus import_file(const ImportArguments& arguments, Console& console) {
-  const Input input = read_input(arguments.file, console);
-  if (!input.text)
-    return report_bad_input(in_quotes(input.name) + " cannot be read: " + input.fault, "", arguments.format,
-                            console);
+class ImportRun {
+ public:
+  ImportRun(const ImportArguments& arguments, Console& console) : arguments_(arguments), console_(console) {}
+
+  ExitStatus run() {
+    std::error_code failed;
+    result_.is_check = !arguments_.checked.empty();
+    if (arguments_.file != "-" && fs::is_directory(arguments_.file, failed)) {
+      read_folder();
+    } else {
+      read_file();
+    }
+    if (!result_.files.empty() && result_.is_check) check_scenarios();
+    if (!result_.files.empty() && !result_.is_check) write_scenarios();
+    if (arguments_.format == Format::json) {
+      write_json(console_.out, import_json(result_));
+    } else {
+      console_.out << import_text(result_, console_.out_style) << std::flush;
+      for (const ackboard::InputError& error : result_.errors) report_error(error, Format::text, console_);
+    }
+    return result_.status();
+  }
+
+ private:
+  void read_file() {
+    const Input input = read_input(arguments_.file, console_);
+    if (!input.text) refuse_import(in_quotes(input.name) + " cannot be read: " + input.fault);
+    try {
+      result_.files.push_back(
+          {import_queues(input.name, read_infrastructure(*input.text, arguments_.parameters))});
+    } catch (const InputError& error) {
+      Problem problem = error.problem;
+      if (const auto source = source_project_of(arguments_.file, *input.text))
+        problem = {{},
+                   "",
+                   "This is " + source->tool + " source code. Run: " + source->command +
+                       " && ackboard import " + file_word(source->folder),
+                   ""};
+      // The line of the error is not shown, because it may hold a secret.
+      throw ImportRefusal{{{problem}, arguments_.file, input.name}};
+    }
+  }
+
+  void read_folder() {
+    ProjectFolder found = scan_project_folder(result_.folder = arguments_.file);
+    if (!found.error.empty()) refuse_import(in_quotes(result_.folder) + " cannot be read: " + found.error);
+    result_.sources = std::move(found.sources);
+    std::set<std::string> declared;
+    for (const std::string& file : found.files) {
+      const Input input = read_input(file, console_);
+      try {
+        if (!input.text) throw InputError{unreadable(input)};
+        result_.files.push_back(
+            {import_queues(file, read_infrastructure(*input.text, arguments_.parameters, &declared))});
+      } catch (const InputError& error) {
+        if (!error.is_other_format) result_.errors.push_back({{error.problem}, file, file});
+      }
+    }
+    const std::vector<std::string_view> names(declared.begin(), declared.end());
+    for (const auto& [name, value] : arguments_.parameters) {
+      if (!name.starts_with("AWS::") && !declared.contains(name) && result_.errors.empty())
+        refuse_import("no template has the parameter " + in_quotes(name), nearest_name(name, names));
+    }
+  }
+
+  // The subfolder for a queue whose name occurs in several files: the path of its file, without hidden names.
+  [[nodiscard]] fs::path subfolder_of(const ImportedFile& file) const {
+    std::string name = fs::path(file.imported.file)
+                           .lexically_proximate(fs::path(result_.folder).lexically_normal())
+                           .string();
+    std::replace_if(name.begin(), name.end(), is_word_separator, '-');
+    return name.substr(std::min(name.find_first_not_of('-'), name.size()));
+  }
+
+  // A scenario must agree with every file that has its queue, unless its subfolder names one file.
+  void check_scenario(const ScenarioFile& scenario, const std::vector<std::string>& ignored) {
+    std::vector<std::pair<ImportedFile*, Drift>> all;
+    all.reserve(result_.files.size());
+    for (ImportedFile& file : result_.files)
+      all.emplace_back(&file, find_drift(file.imported, scenario, ignored));
+    const auto prefer = [&all](const auto& fits) {
+      const bool any = std::any_of(all.begin(), all.end(), fits);
+      std::erase_if(all, [&](const auto& each) { return any && !fits(each); });
+      return any;
+    };
+    prefer([&](const auto& each) {
+      return subfolder_of(*each.first) == fs::path(scenario.file).parent_path().filename();
+    });
+    prefer([](const auto& each) { return !each.first->imported.queues.empty(); });
+    if (!prefer([](const auto& each) { return !each.second.queues.empty(); })) all.resize(1);
+    for (auto& [file, drift] : all) {
+      compared_.insert(drift.paths.begin(), drift.paths.end());
+      file->drifts.push_back(std::move(drift));
+    }
+  }
+
+  void check_scenarios() {
+    const GivenFiles given = files_of(arguments_.checked);
+    if (!given.empty.empty())
+      refuse_import("there are no scenario files in the folder " + in_quotes(given.empty.front()));
+    for (ImportedFile& file : result_.files) {
+      for (const ImportedFile& other : result_.files) add_outside_readers(file.imported, other.imported);
+    }
+    std::vector<std::string> ignored = arguments_.ignored;
+    for (std::string& path : ignored) path = stored_key(path, KeyScope::worker);
+    for (const std::string& path : given.files) {
+      const ScenarioFile file = read_scenario_file(path, {}, console_);
+      // The arguments may be swapped, so no line of this file is shown either.
+      if (!file.scenario) throw ImportRefusal{{file.problems, file.file, file.name}};
+      check_scenario(file, ignored);
+    }
+    // After a drift, the ignored part may be the one that is gone.
+    if (result_.status() == ExitStatus::goal_missed || !result_.errors.empty()) return;
+    const std::vector<std::string_view> paths(compared_.begin(), compared_.end());
+    for (const std::string& path : ignored) {
+      if (!compared_.contains(path))
+        refuse_import("--ignore " + in_quotes(path) + " names nothing that --check compares",
+                      nearest_name(path, paths));
+    }
+  }
+
+  // Keeps the queues that --queue names, and returns their names.
+  std::vector<std::string> choose_queues() {
+    const std::set<std::string> chosen(arguments_.queues.begin(), arguments_.queues.end());
+    std::set<std::string> unknown = chosen;
+    std::vector<std::string> all, kept;
+    for (ImportedFile& file : result_.files) {
+      std::erase_if(file.imported.queues, [&](const ImportedQueue& queue) {
+        add_once(all, queue.name);
+        for (const std::string& name : {queue.name, queue.full_name}) unknown.erase(name);
+        return !chosen.empty() && !chosen.contains(queue.name) && !chosen.contains(queue.full_name);
+      });
+      for (const ImportedQueue& queue : file.imported.queues) kept.push_back(queue.name);
+    }
+    if (unknown.empty()) return kept;
+    const std::vector<std::string_view> names(all.begin(), all.end());
+    refuse_import("there is no queue " + in_quotes(*unknown.begin()) + " with an active Lambda consumer" +
+                      (names.empty() ? "" : "; expected " + choice_text(names)),
+                  nearest_name(*unknown.begin(), names));
+  }
+
+  void write_scenarios() {
+    const std::vector<std::string> names = choose_queues();
+    const bool is_one_file = arguments_.out.ends_with(".json") || arguments_.out.ends_with(".jsonc");
+    if (is_one_file && names.size() > 1)
+      refuse_import("there are several queues; give --out a folder, or choose one with --queue " +
+                    names.front());
+    std::map<std::string, int> uses;
+    for (const std::string& name : names) ++uses[lower_case(name)];
+    std::map<fs::path, std::string> texts;
+    std::error_code failed;
+    for (ImportedFile& file : result_.files) {
+      for (const ImportedQueue& queue : file.imported.queues) {
+        fs::path path = arguments_.out;
+        if (uses[lower_case(queue.name)] > 1) path /= subfolder_of(file);
+        if (!is_one_file) path /= queue.name + ".json";
+        if (!texts.try_emplace(path, valid_scenario_text(file.imported, queue)).second ||
+            fs::exists(fs::symlink_status(path, failed)))
+          refuse_import(
+              in_quotes(path.string()) +
+              " already exists, so nothing was written; compare it with --check, or use --out or --queue");
+        file.written.push_back(path.string());
+      }
+    }
+    for (const auto& [path, text] : texts) {
+      if (path.has_parent_path()) fs::create_directories(path.parent_path(), failed);
+      const std::string problem = write_whole_file(path, text, FileKind::scenario);
+      if (!problem.empty()) throw ImportRefusal{argument_error(problem), ExitStatus::internal_fault};
+    }
+  }
+
+  const ImportArguments& arguments_;
+  Console& console_;
+  ImportResult result_;
+  std::set<std::string> compared_;  // the paths that --ignore can name
+};
+
+ExitStatus import_files(const ImportArguments& arguments, Console& console) {
   try {
-    Import imported = import_queues(input.name, read_infrastructure(*input.text, arguments.parameters));
-    return arguments.checked.empty() ? write_scenarios(imported, arguments, console)
-                                     : check_scenarios(imported, arguments, console);
-  } catch (const InputError& error) {
-    // The line of the error is not shown, because it may hold a secret.
-    return report_error({{error.problem}, arguments.file, input.name}, arguments.format, console);
+    return ImportRun(arguments, console).run();
+  } catch (const ImportRefusal& refusal) {
+    report_error(refusal.error, arguments.format, console);
+    return refusal.status;
   }
 }
 
@@ -176,7 +285,7 @@ CommandAction declare_import(CLI::App& app) {
         ->check(not_empty("the value is empty"))
         ->type_name(form);
   };
-  app.add_option("FILE", arguments->file, "An infrastructure file; - is standard input")
+  app.add_option("FILE", arguments->file, "An infrastructure file or a folder; - is standard input")
       ->required()
       ->type_name("");
   CLI::Option* out = app.add_option("--out", arguments->out, "Write into this folder, or to this .json file")
@@ -200,7 +309,7 @@ CommandAction declare_import(CLI::App& app) {
       ->needs(check);
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(kImportFooter);
-  return [arguments](Console& console) { return import_file(*arguments, console); };
+  return [arguments](Console& console) { return import_files(*arguments, console); };
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kRunFooter =
     "Simulates each variant with the faults in the file, and checks its goals. A variant\n"
-    "with \"expect\": \"miss\" is expected to fail, and counts as a failure only if it does not.\n\n"
+    "with \"expect\": \"fail\" is expected to fail, and counts as a failure only if it does not.\n\n"
     "A variant is inconclusive if it violates no goal but was not really tested: for\n"
     "example, one of its faults was never triggered, or it has no goals.\n\n"
     "A fix is suggested only if a simulation with that change confirms it.\n\n"

@@ -66,7 +66,7 @@ constexpr const char* kSearchFooter =
     "The search also tries races. A pass gives its margins: how long each fault may last.\n\n"
     "On long traffic it searches the first jobs in depth and chosen jobs of the rest, in a\n"
     "counted amount of work. --shard and --max-schedules imply --all-jobs.\n\n"
-    "Without --variant, variants that are expected to fail (\"expect\": \"miss\", also under\n"
+    "Without --variant, variants that are expected to fail (\"expect\": \"fail\", also under\n"
     "\"search\") are skipped. The variants of a file share --max-schedules, and all files\n"
     "share --budget. The progress within a --budget depends on the machine.\n"
     "--out and --shard need a single file.\n\n"

@@ -8,6 +8,7 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
+#include "io/text/usual_terms.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/html/sweep_html.hpp"
 #include "report/json/sweep_json.hpp"
@@ -49,6 +50,7 @@ ExitStatus sweep_file(SweepArguments& arguments, Console& console) {
     return refuse("--seed would override every value of --vary seed");
   Input input = read_input(arguments.plan.file, console);
   if (!input.text) return refuse(in_quotes(input.name) + " cannot be read: " + input.fault);
+  arguments.plan.minimize = stored_key(arguments.plan.minimize, KeyScope::goals);
   arguments.plan.text = std::move(*input.text);
   return sweep_and_report(arguments, console);
 }
@@ -95,7 +97,7 @@ ExitStatus write_sweep(const SweepResult& result, const SweepArguments& argument
   };
   const std::vector<std::string> errors = write_reports(arguments.reports, text_in, console.out);
   for (const std::string& error : errors) console.error << "ackboard: " << printable(error) << '\n';
-  return errors.empty() ? result.status : worse(result.status, ExitStatus::bad_input);
+  return errors.empty() ? result.status : worse(result.status, ExitStatus::internal_fault);
 }
 
 // Returns false if a signal stopped the sweep.
@@ -120,7 +122,7 @@ ExitStatus sweep_and_report(const SweepArguments& arguments, Console& console) {
       !conflict.empty())
     return refuse(conflict);
   if (const auto errors = why_reports_are_unwritable(arguments.reports); !errors.empty())
-    return refuse(errors.front());
+    return worse(refuse(errors.front()), status_of_unwritable(arguments.reports));
   const Sweep sweep(arguments.plan, scenario_of_text);
   if (sweep.error()) return report_error(*sweep.error(), arguments.format, console);
   SweepRows rows = arguments.known;

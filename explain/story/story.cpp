@@ -253,7 +253,7 @@ const char* words_of(Crossing crossing) {
     case Crossing::request:
       return later("the request of {1}");
     case Crossing::answer:
-      return later("the answer of {1}");
+      return later("the response for {1}");
   }
   return "";
 }
@@ -277,8 +277,8 @@ std::string crossing_words(const Board& board, const FaultPoint& point) {
                                    : say(phrase_at(board, link.server, words_of(what)), {job, point.number});
   const bool has_comma = crossing.find(',') != std::string::npos;
   if (point.question == Question::connection)
-    return has_comma ? say("disconnect with {1}, on {2}", {crossing, link.name})
-                     : say("disconnect with {1} on {2}", {crossing, link.name});
+    return has_comma ? say("disconnect during {1}, on {2}", {crossing, link.name})
+                     : say("disconnect during {1} on {2}", {crossing, link.name});
   return has_comma ? say("lose {1}, on {2}", {crossing, link.name})
                    : say("lose {1} on {2}", {crossing, link.name});
 }
@@ -314,11 +314,11 @@ std::string handled_words(const Board& board, const FaultPoint& point) {
   };
   switch (Handled{point.what}) {
     case Handled::publish:
-      return say("crash {1} just after it took in the publish of {2}", {part, subject(point, true)});
+      return say("crash {1} just after it received the publish of {2}", {part, subject(point, true)});
     case Handled::confirm:
-      return say("crash {1} just after it had the confirm of {2}", {part, subject(point, true)});
+      return say("crash {1} just after it received the confirm of {2}", {part, subject(point, true)});
     case Handled::acknowledgment:
-      return of_job(later("crash {1} just after it took in the acknowledgment of {2}"));
+      return of_job(later("crash {1} just after it received the acknowledgment of {2}"));
     case Handled::lease_end:
       return of_job(later("crash {1} just after the lease of {2} ended"));
     case Handled::connection_loss:
@@ -326,14 +326,14 @@ std::string handled_words(const Board& board, const FaultPoint& point) {
     case Handled::subscription:
       return of_connection(later("crash {1} just after the subscription over {2}"));
     case Handled::dispatch:
-      return of_job(later("crash {1} just after it handed out {2}"));
+      return of_job(later("crash {1} just after it delivered {2}"));
     case Handled::delivery:
       return of_job(later("crash {1} just after it received {2}"));
     case Handled::request:
-      return say("crash {1} just after it was asked by step {2} of {3}",
+      return say("crash {1} just after it received the request from step {2} of {3}",
                  {part, step_that_asked(board, point), subject(point, false)});
     case Handled::work:
-      return say("crash {1} just after it did what step {2} of {3} asked",
+      return say("crash {1} just after it processed the request from step {2} of {3}",
                  {part, step_that_asked(board, point), subject(point, false)});
     case Handled::reconnection:
       break;
@@ -346,8 +346,8 @@ std::string failure_words(const Board& board, const FaultPoint& point) {
   if (part.role != Role::called)
     return say("let step {1} of {2} fail at {3}",
                {step_name(board.parts[point.place], point), subject(point, false), part.name});
-  return say(point.after ? later("let {1} answer {2} with an error after its work")
-                         : later("let {1} answer {2} with an error"),
+  return say(point.after ? later("let {1} process {2} and then return an error")
+                         : later("let {1} return an error for {2}"),
              {part.name, subject(point, false)});
 }
 
@@ -400,7 +400,7 @@ std::string fault_words(const Board& board, const Injection& fault) {
     case Question::working:
       return say("slow {1} at {2}", {board.parts[point.place].name, subject(point, false)});
     case Question::asking_again:
-      return say("ask for job {1} again after {2}", {job_number(point.job), exact_text(fault.amount)});
+      return say("let the client retry job {1} after {2}", {job_number(point.job), exact_text(fault.amount)});
     case Question::event_handled:
     case Question::travelling:
     case Question::routing:

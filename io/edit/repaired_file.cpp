@@ -6,6 +6,7 @@
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/edit/text_edit.hpp"
+#include "io/scenario/standard_words.hpp"
 
 namespace ackboard {
 namespace {
@@ -50,13 +51,18 @@ std::string repaired_file(const std::string& text, const Variant& repaired, std:
     set_member(*search, "expect", {});
     if (search->members.empty()) set_member(wanted, "search", {});
   }
-  const Node before = parse_document(text).root.value_or(Node{});
+  const Node written = parse_document(text).root.value_or(Node{});
+  Node before = written;
+  WrittenKeys keys;
+  std::vector<Problem> none;  // the file is valid
+  keys.standardize(before, none);
   Node after = before;
   if (seed != scenario.seed) object_at(after, "seed") = value_from_text(std::to_string(seed));
   Node& patch = scenario.states_variants ? *after.find("variants")->find(repaired.name) : after;
   record_difference(patch, scenario.states_variants ? &before : nullptr, filed.document, wanted);
   if (filed.expect_miss && passes_run) set_member(patch, "expect", {});
-  std::string edited = edited_text(text, before, after);
+  keys.restore(after);
+  std::string edited = edited_text(text, written, after);
   if (!is_same_value(only_variant(edited, repaired.name).variants.front().document, wanted))
     throw std::logic_error("the repaired file differs from the design that was searched");
   return edited;

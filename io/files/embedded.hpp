@@ -13,6 +13,7 @@ struct EmbeddedFile {
 
 // scenarios/designs: boards to copy, by name.
 std::span<const EmbeddedFile> design_files();
+std::span<const EmbeddedFile> template_key_files();  // io/import/template_keys.json
 // cli/starter.json alone: a scenario with comments, to begin with.
 std::span<const EmbeddedFile> starter_files();
 // levels/data/census.json alone.

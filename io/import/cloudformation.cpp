@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "io/import/infrastructure.hpp"
+#include "io/import/template_keys.hpp"
 #include "io/import/template_values.hpp"
-#include "io/text/nearest.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -50,7 +50,13 @@ class TemplateReader {
     if (resources.kind != Node::Kind::object)
       reject(resources.place, "Resources", "Expected an object of resources.");
     found_.format = "cloudformation";
+    found_.is_from_cdk = child(child(&root_, "Parameters"), "BootstrapVersion") != nullptr;
     note_macros();
+    strays_ = stray_keys(root_);
+    for (StrayKey& stray : strays_) {
+      if (!macro_caveat_.empty()) stray.harm = StrayKey::Harm::none;  // a macro can give any key a meaning
+      if (stray.harm == StrayKey::Harm::hidden_consumer) throw InputError{stray.problem};
+    }
     for (const Member& resource : resources.members) index(resource);
     for (const Member& resource : resources.members) {
       const std::string type = values_.type_of(resource.name);
@@ -149,10 +155,8 @@ class TemplateReader {
   Property property(const Block& block, const std::string& name) {
     Property found = as_property(inner(block, name));
     if (found.state != Property::State::absent || block.value.object == nullptr) return found;
-    const std::string_view wanted[] = {name};
     for (const Member& member : block.value.object->members) {
-      const bool is_as_long = member.name.size() + 1 >= name.size() && member.name.size() <= name.size() + 1;
-      if (member.name == name || !is_as_long || nearest_name(member.name, wanted).empty()) continue;
+      if (!is_misspelling(member.name, name)) continue;
       return {Property::State::unresolved, "", found.path, member.place,
               member.name + " looks like a misspelling of " + name};
     }
@@ -186,6 +190,7 @@ class TemplateReader {
     const std::string type = values_.type_of(resource.name);
     const bool is_queue = type == "AWS::SQS::Queue";
     if (!is_queue && !is_function_type(type)) return;
+    if (child(child(&resource.value, "Metadata"), "aws:cdk:path") != nullptr) found_.is_from_cdk = true;
     auto& by_name = is_queue ? queues_ : functions_;
     by_name["${" + resource.name + "}"] = &resource;
     std::vector<std::string> ignored;
@@ -214,6 +219,7 @@ class TemplateReader {
     if (redrive.value.kind == Evaluated::Kind::object) {
       queue.redrive = presence(properties, "RedrivePolicy");
       queue.max_receives = property(redrive, "maxReceiveCount");
+      queue.dead_letter_arn = property(redrive, "deadLetterTargetArn").text;
       // Another spelling of the key must not be taken for its absence.
       for (const Member& member : redrive.value.object->members) {
         if (member.name == "maxReceiveCount" || member.name == "deadLetterTargetArn" ||
@@ -224,6 +230,8 @@ class TemplateReader {
     } else {
       read_redrive_text(as_property(checked_not_list(redrive)), queue);
     }
+    if (const Member* dead_letters = look_up(queues_, parse_arn(queue.dead_letter_arn).name))
+      queue.dead_letter_retention = property(properties_of(*dead_letters), "MessageRetentionPeriod");
     return queue;
   }
 
@@ -324,9 +332,23 @@ class TemplateReader {
     reports.text = "false";
     for (const Evaluated& item : types.value.items) {
       if (!item.unknown.empty()) return as_property({types.path, types.place, item});
-      if (item.text == "ReportBatchItemFailures") reports.text = "true";
+      if (item.text != "ReportBatchItemFailures")
+        reject(types.place, types.path, "This list has an unknown item.", "ReportBatchItemFailures");
+      reports.text = "true";
     }
     return reports;
+  }
+
+  void report_strays(Mapping& mapping) const {
+    const std::set<std::string> read{"", mapping.id, mapping.queue.id, mapping.function.id,
+                                     split_text(mapping.queue.dead_letter_retention.path, ".").front()};
+    for (const auto& [resource, problem, harm] : strays_) {
+      if (!read.contains(resource)) continue;
+      if (harm != StrayKey::Harm::none) throw InputError{problem};
+      mapping.caveats.push_back(problem.path + " (line " + std::to_string(problem.place.line) +
+                                "): " + problem.message +
+                                (problem.nearest.empty() ? "" : " Did you mean " + problem.nearest + "?"));
+    }
   }
 
   // A SAM event has the same names for these as AWS::Lambda::EventSourceMapping.
@@ -335,7 +357,14 @@ class TemplateReader {
       found_.skipped.push_back({mapping.id, mapping.place, "a condition is false, so it is not deployed"});
       return;
     }
+    report_strays(mapping);
     mapping.enabled = property(properties, "Enabled");
+    if (properties.path == mapping.id + ".SqsSubscription") {
+      if (mapping.enabled.text == "false")
+        mapping.caveats.push_back(mapping.enabled.path +
+                                  ": SAM ignores this, and always enables the mapping.");
+      mapping.enabled = {};
+    }
     mapping.batch = property(properties, "BatchSize");
     mapping.window = property(properties, "MaximumBatchingWindowInSeconds");
     mapping.reports_failures = reports_failures(properties);
@@ -402,6 +431,15 @@ class TemplateReader {
     }
   }
 
+  // SAM makes a FIFO queue if the event refers to a FIFO topic of the same template.
+  void inherit_fifo(Queue& queue, const Block& event) {
+    const std::string topic = property(inner(event, "Properties"), "Topic").text;
+    for (const Member& resource : child(&root_, "Resources")->members) {
+      if (topic == "${" + resource.name + "}" || topic == "${" + resource.name + ".TopicArn}")
+        queue.fifo = property(properties_of(resource), "FifoTopic");
+    }
+  }
+
   void read_event(const Member& function, const std::string& name, const Block& event, bool is_sns) {
     Block properties = checked(inner(event, "Properties"));
     properties.path = event.path;
@@ -421,6 +459,7 @@ class TemplateReader {
     if (makes_queue) {
       const std::string id = mapping.name + "Queue";
       mapping.queue = read_queue({id, id, event.place}, {id, event.place, {}});
+      inherit_fifo(mapping.queue, event);
     } else {
       is_deployed = attach_queue(mapping, properties, is_sns ? "QueueArn" : "Queue");
     }
@@ -430,6 +469,7 @@ class TemplateReader {
   const Node& root_;
   TemplateValues values_;
   std::map<std::string, const Member*> queues_, functions_;
+  std::vector<StrayKey> strays_;
   std::string macro_caveat_;
   Infrastructure found_;
 };

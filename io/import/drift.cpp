@@ -113,7 +113,7 @@ class BoardComparison {
 
   void compare_queue(const ImportedQueue& queue, const PartDraft& broker,
                      std::vector<const PartDraft*> consumers) {
-    drift_.queues.push_back(queue.name);
+    drift_.queues.push_back(queue.full_name);
     for (const Field& field : queue.fields) compare_field(field, broker);
     compare_with_product(queue, broker);
     add_possible_readers(queue);
@@ -167,13 +167,15 @@ class BoardComparison {
 
   void add_possible_readers(const ImportedQueue& queue) {
     for (const PossibleReader& reader : imported_.possible_readers) {
-      const auto is_it = [&reader](const ImportedConsumer& each) { return each.mapping.id == reader.id; };
+      const auto is_it = [&reader](const ImportedConsumer& each) {
+        return reader.file.empty() && each.mapping.id == reader.id;
+      };
       const bool may_read = reader.queue.empty() || reader.queue == queue.resource.id;
       if (!may_read || std::any_of(queue.consumers.begin(), queue.consumers.end(), is_it)) continue;
       drift_.paths.insert(reader.id);
       add({Mismatch::unverified, reader.id, board_.find(queue.name)->place, "", "",
-           location_text(imported_.file, reader.place) + " may add a consumer of " + queue.name + " (" +
-               reader.reason + ")"});
+           location_text(reader.file.empty() ? imported_.file : reader.file, reader.place) +
+               " may add a consumer of " + queue.name + " (" + reader.reason + ")"});
     }
   }
 
@@ -215,11 +217,18 @@ class BoardComparison {
 };
 
 // Nothing if the document has no complete board, as where each variant supplies a part of it.
-std::optional<Drift> drift_of_board(const Import& imported, const Node& document,
+std::optional<Drift> drift_of_board(Import imported, const Node& document,
                                     const std::vector<std::string>& ignored) {
   std::vector<Problem> problems;
   const std::optional<BoardDraft> draft = read_board_draft({document, {}, problems});
   if (!draft) return std::nullopt;
+  const auto use_name_of_scenario = [&document](ImportedPart& part) {
+    if (node_at(document, "board").find(part.full_name) != nullptr) part.name = part.full_name;
+  };
+  for (ImportedQueue& queue : imported.queues) {
+    use_name_of_scenario(queue);
+    std::for_each(queue.consumers.begin(), queue.consumers.end(), use_name_of_scenario);
+  }
   return BoardComparison(imported, document, *draft, ignored).compare();
 }
 

@@ -28,7 +28,7 @@ struct Difference {
 
 struct Drift {
   std::string file;                 // of the scenario
-  std::vector<std::string> queues;  // the names of the imported queues that it models
+  std::vector<std::string> queues;  // the full names of the imported queues that it models
   std::size_t compared = 0;         // values
   std::vector<Difference> differences{};
   std::set<std::string> paths{};  // that --ignore can name

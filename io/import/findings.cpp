@@ -12,7 +12,7 @@ namespace {
 using Sentences = std::vector<std::string>;
 
 constexpr std::int64_t kLargestSmallBatch = 10, kAdvisedReceives = 5, kAdvisedTimeouts = 6;
-constexpr std::int64_t kLongestLambdaSeconds = 900;
+constexpr std::int64_t kLongestLambdaSeconds = 900, kHighestMaxConcurrency = 1000;
 
 std::string seconds_text(std::int64_t seconds) { return exact_text(Duration(std::chrono::seconds(seconds))); }
 
@@ -67,6 +67,8 @@ Sentences batch_findings(const QueueNumbers& queue, const ConsumerNumbers& own) 
         "Lambda allows more than 10 messages in a batch only with a batching window of at least 1 s.");
   }
   if (own.max_concurrency == 1) found.emplace_back("Lambda requires a maximum concurrency of at least 2.");
+  if (own.max_concurrency > kHighestMaxConcurrency && own.max_concurrency != kNoLimit)
+    found.emplace_back("Lambda allows a maximum concurrency of at most 1,000.");
   return found;
 }
 
@@ -134,6 +136,13 @@ Sentences omissions_of(const std::string& file, const ImportedQueue& queue) {
     all.push_back(property.path + " (" + location_text(file, property.place) + "): " + consequence + doubt);
   };
   leave_out(queue.queue.delay, queue.numbers.delay != 0, "the scenario delivers without a delay.");
+  if (const auto kept = queue.numbers.dead_letter_retention;
+      queue.numbers.has_redrive == true && kept != queue.numbers.retention) {
+    all.push_back(
+        (kept ? "The dead-letter queue keeps a message for " + seconds_text(*kept)
+              : "The retention of the dead-letter queue is unknown") +
+        ". The scenario uses the source queue's retention, so its result for a redrive can be wrong.");
+  }
   if (queue.numbers.is_fifo == true) {
     leave_out(queue.queue.deduplication_scope, queue.queue.deduplication_scope.text != "queue",
               "the scenario deduplicates across all message groups.");

@@ -96,6 +96,8 @@ void add_queue_fields(ImportedQueue& imported) {
              number_in(queue.delay, kDelayRule),
              std::nullopt};
   if (numbers.has_redrive == true) numbers.max_receives = number_in(queue.max_receives, kReceivesRule);
+  if (numbers.has_redrive == true && !queue.dead_letter_retention.path.empty())
+    numbers.dead_letter_retention = number_in(queue.dead_letter_retention, kRetentionRule);
   imported.fields = {
       {"product", choice_json(numbers.is_fifo, "\"sqs-fifo\"", "\"sqs-standard\""), queue.fifo},
       {"lease", seconds_json(numbers.visibility), queue.visibility,
@@ -147,7 +149,29 @@ template <class Part>
 void name_parts(std::vector<Part>& parts, NamePool pool, const std::string& suffix) {
   std::multimap<std::string, Part*> by_id;
   for (Part& part : parts) by_id.emplace(part.resource.id, &part);
-  for (const auto& [id, part] : by_id) part->name = pool.take(part->resource.name, suffix);
+  for (const auto& [id, part] : by_id) part->name = part->full_name = pool.take(part->resource.name, suffix);
+}
+
+std::string without_cdk_hash(const std::string& name) {
+  constexpr std::size_t kHashLength = 8;
+  if (name.size() <= kHashLength) return name;
+  const std::size_t end = name.size() - kHashLength;
+  return name.find_first_not_of("0123456789ABCDEF", end) == std::string::npos ? name.substr(0, end) : name;
+}
+
+// Removes the hash from each name that is unique without it.
+void use_readable_names(std::vector<ImportedQueue>& queues) {
+  std::map<std::string, std::set<std::string>> owners{{"producers", {""}}};
+  std::vector<ImportedPart*> parts;
+  for (ImportedQueue& queue : queues) {
+    parts.push_back(&queue);
+    for (ImportedConsumer& consumer : queue.consumers) parts.push_back(&consumer);
+  }
+  for (const ImportedPart* part : parts) owners[lower_case(without_cdk_hash(part->name))].insert(part->name);
+  for (ImportedPart* part : parts) {
+    const std::string readable = without_cdk_hash(part->name);
+    if (owners[lower_case(readable)].size() == 1) part->name = readable;
+  }
 }
 
 }  // namespace
@@ -197,6 +221,7 @@ Import import_queues(std::string file, Infrastructure infrastructure) {
     own.take(queue.name, "");
     name_parts(queue.consumers, own, "function");
   }
+  if (infrastructure.is_from_cdk) use_readable_names(result.queues);
   return result;
 }
 

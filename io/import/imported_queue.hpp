@@ -22,6 +22,7 @@ struct ImportedPart {
   std::string name;  // in the scenario: letters, digits, "-" and "_"
   Resource resource;
   std::vector<Field> fields{};
+  std::string full_name{};  // the name with the hash that CDK appends, as version 0.2.0 imported it
 };
 
 // The numbers of a queue, with AWS's defaults filled in. One that is missing is unresolved.
@@ -29,6 +30,7 @@ struct QueueNumbers {
   std::optional<bool> is_fifo, has_redrive;
   std::optional<std::int64_t> visibility, retention, delay;  // in seconds
   std::optional<std::int64_t> max_receives;                  // missing also without a redrive policy
+  std::optional<std::int64_t> dead_letter_retention{};
 };
 
 // The numbers of a mapping and its function, with AWS's defaults filled in. One that is missing is

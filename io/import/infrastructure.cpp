@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/document/syntax.hpp"
 #include "io/import/yaml_reader.hpp"
+#include "io/text/nearest.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -12,20 +14,14 @@ namespace {
 Node read_json(std::string_view text) {
   ParsedDocument parsed = parse_value(text);
   for (Problem& problem : parsed.problems) {
+    if (!parsed.root && problem.message.find('"') != std::string::npos &&
+        !problem.message.starts_with("The text ends"))
+      problem.message = "This is not valid JSON. The text is not shown, because it may hold a secret.";
     // A plan may hold numbers beyond 64 bits in resources that are of no interest here.
     if (!parsed.root || problem.message.find("appears twice") != std::string::npos)
       throw InputError{std::move(problem)};
   }
   return std::move(parsed.root).value_or(Node{});
-}
-
-bool looks_like_hcl(std::string_view text) {
-  for (const std::string& line : split_text(text, "\n")) {
-    for (const char* start : {"resource \"", "module \"", "provider \"", "variable \"", "terraform {"}) {
-      if (line.starts_with(start)) return true;
-    }
-  }
-  return false;
 }
 
 constexpr const char* kUseShow = "import the output of `terraform show -json` instead.";
@@ -36,7 +32,6 @@ Node read_root(std::string_view text) {
   TextCursor cursor(text);
   cursor.skip_blank();
   if (cursor.peek() == '{' || cursor.peek() == '[') return read_json(text);
-  if (looks_like_hcl(text)) reject({}, "", std::string("This is Terraform source code; ") + kUseShow);
   return read_yaml(text);
 }
 
@@ -53,8 +48,20 @@ void reject(Place place, std::string path, std::string message, std::string near
   throw InputError{{place, std::move(path), std::move(message), std::move(nearest)}};
 }
 
-Infrastructure read_infrastructure(std::string_view text, const Parameters& parameters) {
-  const Node root = read_root(text);
+Infrastructure read_infrastructure(std::string_view text, Parameters parameters,
+                                   std::set<std::string>* declared) {
+  Node root = read_root(text);
+  // `aws cloudformation get-template` wraps JSON as an object, and YAML as a string.
+  if (const Node* body = child(&root, "TemplateBody"))
+    root = body->kind == Node::Kind::string ? read_root(body->text) : Node(*body);
+  if (declared != nullptr) {
+    const Node& own = node_at(root, "Parameters");
+    for (const Member& parameter : own.members) declared->insert(parameter.name);
+    std::erase_if(parameters, [&](const auto& each) {
+      return each.first.starts_with("AWS::") ? child(&root, "Resources") == nullptr
+                                             : own.find(each.first) == nullptr;
+    });
+  }
   if (child(&root, "Resources") != nullptr) return read_cloudformation(root, parameters);
   if (child(&root, "format_version") != nullptr || child(&root, "planned_values") != nullptr) {
     if (!parameters.empty())
@@ -63,12 +70,19 @@ Infrastructure read_infrastructure(std::string_view text, const Parameters& para
   }
   if (child(&root, "terraform_version") != nullptr)
     reject({}, "", std::string("This is Terraform's own state file; ") + kUseShow);
-  if (child(&root, "service") != nullptr && child(&root, "provider") != nullptr)
-    reject({}, "",
-           "This is a Serverless Framework file; import the template that `serverless package` writes.");
-  reject(root.place, "",
-         "Expected a CloudFormation or SAM template, which has \"Resources\", or the output of "
-         "`terraform show -json`.");
+  constexpr std::string_view kResources[] = {"Resources"};
+  for (const Member& member : root.members) {
+    const bool has_resource =
+        std::any_of(member.value.members.begin(), member.value.members.end(),
+                    [](const Member& each) { return text_at(each.value, "Type").starts_with("AWS::"); });
+    if (has_resource && !nearest_name(member.name, kResources).empty())
+      reject(member.place, member.name, "This key is unknown.", "Resources");
+  }
+  throw InputError{{root.place, "",
+                    "Expected a CloudFormation or SAM template, which has \"Resources\", or the output of "
+                    "`terraform show -json`.",
+                    ""},
+                   true};
 }
 
 const Node* child(const Node* object, std::string_view name) {
@@ -122,6 +136,7 @@ void read_redrive_text(const Property& policy, Queue& queue) {
   }
   // An unresolved policy may still be readable, with a placeholder only in the ARN of its dead-letter queue.
   queue.redrive = {Property::State::stated, "true", policy.path, policy.place, ""};
+  queue.dead_letter_arn = scalar_text(child(&*parsed.root, "deadLetterTargetArn"));
   const std::string count = scalar_text(child(&*parsed.root, "maxReceiveCount"));
   if (policy.is_unresolved() && count.find("${") != std::string::npos) return;
   queue.max_receives.state = count.empty() ? Property::State::absent : Property::State::stated;
@@ -132,6 +147,7 @@ void read_redrive_text(const Property& policy, Queue& queue) {
 Queue foreign_queue(const Resource& resource, const Property& link) {
   Queue queue;
   static_cast<Resource&>(queue) = resource;
+  queue.is_foreign = true;
   queue.fifo = queue.visibility = queue.retention = queue.redrive = queue.max_receives =
       queue.deduplicates_content = unresolved_through(link);
   // The name of a FIFO queue must end in ".fifo". A placeholder at the end could hide that.

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,7 @@ namespace ackboard::infra {
 // The readers throw this at the first error. Its message never repeats a value of the file.
 struct InputError {
   Problem problem;
+  bool is_other_format = false;  // the text is well-formed, but no template, plan or state
 };
 [[noreturn]] void reject(Place place, std::string path, std::string message, std::string nearest = {});
 
@@ -41,6 +43,9 @@ struct Resource {
 struct Queue : Resource {
   Property fifo, visibility, retention, delay, redrive, max_receives, deduplicates_content,
       deduplication_scope;
+  bool is_foreign = false;         // the file does not define it
+  std::string dead_letter_arn;     // for following the link only
+  Property dead_letter_retention;  // its path is empty if the dead-letter queue is not identified
 };
 
 struct Function : Resource {
@@ -64,11 +69,13 @@ struct Skipped {
 
 // A resource that may read a queue, although no scenario has it as a consumer of that queue.
 struct PossibleReader : Skipped {
-  std::string queue;  // its ID; empty if it may be any queue
+  std::string queue;   // its ID; empty if it may be any queue
+  std::string file{};  // empty if the reader is in the queue's own file
 };
 
 struct Infrastructure {
   std::string format;  // "cloudformation", "terraform-plan" or "terraform-state"
+  bool is_from_cdk = false;
   std::vector<Mapping> mappings;
   std::vector<Resource> queues;  // all that the file defines
   std::vector<Skipped> skipped;
@@ -77,8 +84,10 @@ struct Infrastructure {
 
 using Parameters = std::map<std::string, std::string>;
 
-// Recognizes the format of the text and reads it.
-Infrastructure read_infrastructure(std::string_view text, const Parameters& parameters);
+// Recognizes the format of the text and reads it. If `declared` is given, it collects the names of the
+// template's parameters, and a parameter that the template lacks is no error.
+Infrastructure read_infrastructure(std::string_view text, Parameters parameters,
+                                   std::set<std::string>* declared = nullptr);
 Infrastructure read_cloudformation(const Node& root, const Parameters& parameters);
 Infrastructure read_terraform(const Node& root);
 
@@ -105,7 +114,7 @@ struct FunctionName {
 };
 FunctionName parse_function_name(std::string_view text);
 
-// Sets `redrive` and `max_receives` from a redrive policy that is JSON in a string.
+// Sets `redrive`, `max_receives` and `dead_letter_arn` from a redrive policy that is JSON in a string.
 void read_redrive_text(const Property& policy, Queue& queue);
 
 // A queue or function that the file does not define. `link` is the mapping's property that points to it, and

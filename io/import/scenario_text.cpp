@@ -5,6 +5,7 @@
 #include "io/import/imported_queue.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -36,8 +37,8 @@ std::vector<Row> rows_of(const std::string& file, const ImportedPart& part, std:
   for (const Field& field : part.fields) {
     // "tries" already says that there is no redrive policy, and `check` would call this one pointless.
     if (field.parameter == "dead_letter_queue" && field.json == "false") continue;
-    first.push_back(
-        {field.parameter, field.json.empty() ? "\"open\"" : field.json, source_text(file, field)});
+    first.push_back({usual_key(field.parameter, KeyScope::worker),
+                     field.json.empty() ? "\"open\"" : field.json, source_text(file, field)});
   }
   return first;
 }
@@ -99,8 +100,9 @@ std::string scenario_text(const std::string& file, const ImportedQueue& queue) {
          "// Keep the names of the queue and the functions: `ackboard import --check` finds them by name.\n" +
          comment_list("At the time of the import, the numbers alone showed:", findings_of(queue)) +
          comment_list("Not modeled:", omissions_of(file, queue)) + "{\n  \"version\": 1,\n  \"name\": \"" +
-         queue.name + "\",\n  \"board\": {\n" + part_text("producers", {{"kind", "\"users\"", ""}, traffic}) +
-         ",\n" + parts + "\n  },\n  \"links\": [\n" + links +
+         queue.name + "\",\n  \"board\": {\n" +
+         part_text("producers", {{"kind", "\"producer\"", ""}, traffic}) + ",\n" + parts +
+         "\n  },\n  \"links\": [\n" + links +
          "\n  ],\n  \"goals\": {\"duplicates\": \"none\", \"lost_writes\": \"none\"}\n}\n";
 }
 

@@ -341,7 +341,7 @@ Evaluated TemplateValues::find_in_map(const Node& argument) {
 
 Evaluated TemplateValues::choose(const Node& argument) {
   const SharedList<Node>& arguments = arguments_of(argument, 3, 3, "Fn::If");
-  const std::string name = scalar_text(&arguments[0]);
+  const std::string& name = arguments[0].text;
   const Evaluated holds = condition(name, arguments[0].place);
   if (holds.unknown.empty()) {
     Evaluated value = evaluate(&arguments[holds.text == "true" ? 1 : 2]);
@@ -371,6 +371,11 @@ Evaluated TemplateValues::compare(const Node& argument) {
     if (!each->unknown.empty()) return unknown_at(argument.place, each->unknown);
     if (each->kind == Shape::list || each->kind == Shape::object)
       return unknown_at(argument.place, "Ackboard compares only strings and numbers");
+  }
+  // Some versions of the AWS CLI turn an unquoted y or n into a boolean, and others do not.
+  for (const char* pair : {"y=true", "true=y", "n=false", "false=n"}) {
+    if (lower_case(left.text + "=" + right.text) == pair)
+      return unknown_at(argument.place, "AWS's tools disagree on whether y and n are booleans");
   }
   return truth(left.text == right.text);
 }

@@ -1,8 +1,10 @@
 // Finds the queues, functions and event source mappings of a Terraform plan or state.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/import/infrastructure.hpp"
 #include "io/import/terraform_graph.hpp"
 
@@ -131,6 +133,19 @@ class TerraformReader {
     if (child(&root, "planned_values") == nullptr && child(&root, "resource_changes") != nullptr)
       reject(root.place, "",
              "This plan has no \"planned_values\"; import all that `terraform show -json` prints.");
+    if (const Node* complete = child(&root, "complete"); scalar_text(complete) == "false") {
+      found_.skipped.push_back(
+          {"complete", complete->place, "the plan has -target or deferred changes, so it omits resources"});
+      found_.possible_readers.push_back({found_.skipped.back(), ""});
+    }
+    for (const Node& resource : node_at(root, "resource_changes").items) {
+      if (text_at(resource, "type") != "aws_sqs_queue_redrive_policy") continue;
+      const Node& change = node_at(resource, "change");
+      for (const Node& action : node_at(change, "actions").items) {
+        if (action.text == "delete") detached_.insert(text_at(node_at(change, "before"), "queue_url"));
+      }
+    }
+    detached_.erase("");
   }
 
   Infrastructure read() {
@@ -215,6 +230,12 @@ class TerraformReader {
     const auto separate = policies_.find(&instance);
     const Instance& owner = separate == policies_.end() ? instance : *separate->second;
     Property policy = computed_attribute_of(owner, "redrive_policy");
+    // The queue's planned value is the old one, but destroying the policy's resource clears it.
+    if (&owner == &instance && detached_.contains(link_text(instance, "id"))) {
+      const bool may_return = is_configured(instance, "redrive_policy") || stray_policy_ != nullptr;
+      policy = {may_return ? Property::State::unresolved : Property::State::absent, "", policy.path,
+                policy.place, "the plan destroys its aws_sqs_queue_redrive_policy"};
+    }
     if (policy.state == Property::State::absent && stray_policy_ != nullptr &&
         link_text(instance, "arn").empty()) {
       policy.state = Property::State::unresolved;
@@ -224,6 +245,11 @@ class TerraformReader {
     // A policy that names a new dead-letter queue is unknown as a whole, but there is one.
     if (is_unknown(owner, "redrive_policy") && is_configured(owner, "redrive_policy"))
       queue.redrive = {Property::State::stated, "true", policy.path, policy.place, ""};
+    const std::string& arn = queue.dead_letter_arn;
+    const Target dead_letters = arn.empty() ? followed(owner, "redrive_policy", {"aws_sqs_queue"})
+                                            : named(queues_, parse_arn(arn).name, arn);
+    if (dead_letters.instance != nullptr)
+      queue.dead_letter_retention = attribute_of(*dead_letters.instance, "message_retention_seconds");
     return queue;
   }
 
@@ -323,6 +349,7 @@ class TerraformReader {
   ByName queues_, functions_;
   std::map<const Instance*, const Instance*> policies_;  // the aws_sqs_queue_redrive_policy of a queue
   const Instance* stray_policy_ = nullptr;               // a policy whose queue the plan does not identify
+  std::set<std::string> detached_;  // the URLs of the queues whose policy the plan destroys
   Infrastructure found_;
 };
 

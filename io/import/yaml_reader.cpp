@@ -75,6 +75,12 @@ class YamlEvents {
       cursor.pass(parser_.problem_offset);
       place = cursor.place();
     }
+    const std::vector<std::string> lines = split_text(text_, "\n");
+    const std::string line = place.line <= lines.size() ? lines[place.line - 1] : "";
+    if (line.find('\t') < line.find_first_not_of(" \t"))
+      reject(place, "", "This line is indented with a tab, which YAML does not allow; use spaces.");
+    if (line.find("\u00A0") <= line.find_first_not_of(' ') && line.find("\u00A0") != std::string::npos)
+      reject(place, "", "This line is indented with a no-break space; use plain spaces.");
     std::string message = std::string("This is not valid YAML: ") + parser_.problem;
     if (parser_.context != nullptr)
       message += std::string(" ") + parser_.context + " that starts at " +
@@ -86,14 +92,18 @@ class YamlEvents {
   yaml_parser_t parser_{};
 };
 
+// CloudFormation reads YAML 1.1, which has more words for true and false than YAML 1.2.
 Node yaml_scalar(const YamlEvent& event) {
   static const std::set<std::string_view> nulls{"", "~", "null", "Null", "NULL"},
-      trues{"true", "True", "TRUE"}, falses{"false", "False", "FALSE"};
+      trues{"true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON"},
+      falses{"false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF"};
   if (event.is_plain && nulls.contains(event.text)) return {};
   if (!event.is_plain || !(trues.contains(event.text) || falses.contains(event.text)))
     return string_node(event.text);
   Node node = empty_node(Node::Kind::boolean);
   node.boolean = trues.contains(event.text);
+  // "No" may also be the name of a condition, or a key.
+  node.text = event.text.size() <= 3 ? event.text : scalar_text(&node);
   return node;
 }
 
@@ -181,7 +191,7 @@ class YamlReader {
         if (value.kind != Node::Kind::array) merged.push_back(std::move(value));
         continue;
       }
-      const std::string name = scalar_text(&key);
+      const std::string& name = key.text;
       if (const auto [first, is_new] = keys.try_emplace(name, event.place); !is_new)
         reject(event.place, "",
                "The key " + in_quotes(name) + " appears twice in this mapping, first at " +
@@ -206,6 +216,17 @@ class YamlReader {
 
 }  // namespace
 
-Node read_yaml(std::string_view text) { return YamlReader(text).read(); }
+Node read_yaml(std::string_view text) {
+  // LibYAML rejects a tab even on a line that is otherwise blank or a comment.
+  std::string cleaned;
+  for (std::string& line : split_text(text, "\n")) {
+    const std::size_t start = std::min(line.find_first_not_of(" \t\r"), line.size());
+    if (start == line.size() || line[start] == '#')
+      std::replace(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(start), '\t', ' ');
+    cleaned += line + '\n';
+  }
+  cleaned.pop_back();
+  return YamlReader(cleaned).read();
+}
 
 }  // namespace ackboard::infra

@@ -282,7 +282,9 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
     if (auto problem = set_text(document, path, text)) problems.push_back(std::move(*problem));
   }
   add_more_faults(document);
-  if (!settings.empty()) standardize_words(document);
+  if (settings.empty()) return document;
+  standardize_words(document);
+  WrittenKeys().standardize(document, problems);
   return document;
 }
 

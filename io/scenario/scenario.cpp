@@ -29,12 +29,17 @@ constexpr std::size_t kMostProblems = 20'000;  // after which no further variant
 
 class ScenarioReader {
  public:
-  ScenarioReader(Node root, const ReadOptions& options) : root_(std::move(root)), options_(options) {}
+  ScenarioReader(Node root, ReadOptions options) : root_(std::move(root)), options_(std::move(options)) {
+    for (Setting& setting : options_.set) setting.first = stored_path(root_, setting.first);
+  }
 
   ReadResult read(std::vector<Problem> parsing) {
     problems_.add_of_text(std::move(parsing));
     std::vector<Problem> of_file;
+    WrittenKeys keys;
+    keys.standardize(root_, of_file);
     change_file(of_file);
+    if (!options_.set.empty()) keys.standardize(root_, of_file);
     standardize_words(root_);
     const Spot document{root_, {}, of_file};
     document.refuse_others(scenario_members());
@@ -61,6 +66,8 @@ class ScenarioReader {
 
     ReadResult result{std::nullopt, problems_.merged()};
     cut_to_error_limit(result.problems);
+    keys.restore(result.problems);
+    keys.restore(scenario.notes);
     if (result.problems.empty()) result.scenario = std::move(scenario);
     return result;
   }
@@ -264,7 +271,7 @@ class ScenarioReader {
   }
 
   Node root_;
-  const ReadOptions& options_;
+  ReadOptions options_;
   ProblemList problems_;
   NoteCollector notes_;
   KnownLists lists_;

@@ -7,6 +7,8 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -90,6 +92,19 @@ std::vector<Problem> vain_removals(const Node& target, const Node& patch, const 
   return found;
 }
 
+// A price has cents, so three digits after the point were probably meant as thousands.
+std::string ambiguity_of_price(const std::string& text) {
+  for (std::size_t point = text.find('.', 1); point != std::string::npos; point = text.find('.', point + 1)) {
+    const std::size_t start = text.find_last_not_of("0123456789", point - 1) + 1;
+    const std::size_t end = std::min(text.find_first_not_of("0123456789", point + 1), text.size());
+    if (start == point || point - start > 3 || text[start] == '0' || end != point + 4) continue;
+    std::string number = text.substr(start, end - start);
+    return "is ambiguous: the point is read as a decimal point; for thousands, write " +
+           number.erase(point - start, 1);
+  }
+  return {};
+}
+
 std::string why_pointless(const Goal& goal) {
   if (goal.is_never_met()) return say("can never be met: no possible value satisfies it");
   if (goal.is_always_met()) return say("is always met: every possible value satisfies it");
@@ -125,6 +140,10 @@ void NoteCollector::add_params(const Board& board, std::size_t element, std::spa
                                const Node& object, const std::string& path, decltype(PartKind::lacks) lacks) {
   for (const ParamSpec& spec : specs) {
     const Node* value = object.find(spec.name);
+    if (value != nullptr && spec.type == ParamType::money && !ambiguity_of_price(value->text).empty()) {
+      add_value(*value, path + '.' + std::string(spec.name), ambiguity_of_price(value->text));
+      continue;
+    }
     if (value == nullptr || (spec.in_vain == nullptr && lacks == nullptr)) continue;
     Sentence why = spec.in_vain == nullptr ? Sentence{} : spec.in_vain(board, element);
     if (why.empty() && lacks != nullptr) why = lacks(board, element, spec.name);
@@ -137,7 +156,10 @@ void NoteCollector::add_goals(const Variant& variant) {
   for (const Goal& goal : variant.goals) {
     if (goal.is_implied) continue;
     const Node* value = goals->find(goal.measure->name);
-    add_value(*value, "goals." + std::string(goal.measure->name), why_pointless(goal));
+    std::string why = why_pointless(goal);
+    if (why.empty() && quantity_of(goal.measure->unit) == Quantity::money)
+      why = ambiguity_of_price(value->text);
+    add_value(*value, "goals." + std::string(goal.measure->name), std::move(why));
   }
 }
 

@@ -1,12 +1,18 @@
 #include "io/scenario/standard_words.hpp"
 
+#include <algorithm>
+#include <functional>
 #include <map>
 #include <span>
 #include <vector>
 
+#include "io/document/node_edit.hpp"
+#include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/spelling.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
@@ -92,7 +98,95 @@ void standardize_board(Node& document) {
   if (Node* const search = document.find("search")) standardize_object(*search, words.variant);
 }
 
+using ScopeVisitor = std::function<void(Node& object, KeyScope scope, const std::string& path)>;
+using KindsOfParts = std::map<std::string, std::string>;
+
+// A part that the file's own board lacks has the kind that the first variant gives it.
+KindsOfParts kinds_of_parts(const Node& scenario) {
+  KindsOfParts kinds;
+  const auto add = [&kinds](const Node& owner) {
+    for (const Member& part : node_at(owner, "board").members) {
+      if (part.value.find("kind") != nullptr) kinds.try_emplace(part.name, text_at(part.value, "kind"));
+    }
+  };
+  add(scenario);
+  for (const Member& variant : node_at(scenario, "variants").members) add(variant.value);
+  return kinds;
+}
+
+// `owner` is the scenario, a variant, or the "search" of either.
+void visit_scopes(Node& owner, const std::string& path, const KindsOfParts& kinds,
+                  const ScopeVisitor& visit) {
+  for (Member& part : members_at(owner, "board")) {
+    std::string kind = text_at(part.value, "kind");
+    if (kind.empty() && kinds.contains(part.name)) kind = kinds.at(part.name);
+    visit(part.value, is_spelling_of(kind, "worker") ? KeyScope::worker : KeyScope::part,
+          longer_path(longer_path(path, "board"), part.name));
+  }
+  if (Node* goals = owner.find("goals")) visit(*goals, KeyScope::goals, longer_path(path, "goals"));
+  if (Node* expect = owner.find("expect")) visit(*expect, KeyScope::expect, longer_path(path, "expect"));
+  if (Node* search = owner.find("search")) visit_scopes(*search, longer_path(path, "search"), kinds, visit);
+  for (Member& variant : members_at(owner, "variants"))
+    visit_scopes(variant.value, longer_path("variants", variant.name), kinds, visit);
+}
+
 }  // namespace
+
+void WrittenKeys::standardize(Node& scenario, std::vector<Problem>& problems) {
+  visit_scopes(
+      scenario, "", kinds_of_parts(scenario), [&](Node& object, KeyScope scope, const std::string& path) {
+        for (std::size_t at = object.members.size(); at-- > 0;) {
+          const std::string written = object.members[at].name, stored = stored_key(written, scope);
+          if (stored == written || written.find('.') != std::string::npos) continue;
+          const Place place = object.members[at].place;
+          if (object.find(stored) == nullptr) {
+            usual_[place] = written;
+            object.members.own()[at].name = stored;
+            continue;
+          }
+          problems.push_back({place, longer_path(path, written),
+                              "This is another name for `" + stored + "`, which is set too; remove one.",
+                              ""});
+          set_member(object, written, {});
+        }
+      });
+}
+
+void WrittenKeys::restore(Node& scenario) const {
+  if (usual_.empty()) return;
+  visit_scopes(scenario, "", kinds_of_parts(scenario),
+               [this](Node& object, KeyScope scope, const std::string&) {
+                 for (Member& member : object.members.own()) {
+                   if (member.place == Place{} || usual_.contains(member.place))
+                     member.name = usual_key(member.name, scope);
+                 }
+               });
+}
+
+void WrittenKeys::restore(std::vector<Problem>& problems) const {
+  for (const UsualKey& key : kUsualKeys) {
+    if (std::none_of(usual_.begin(), usual_.end(),
+                     [&key](const auto& each) { return each.second == key.usual; }))
+      continue;
+    const std::string end = "." + std::string(key.stored);
+    for (Problem& problem : problems) {
+      if (!problem.path.ends_with(end) || problem.path.ends_with("board" + end)) continue;
+      problem.path = usual_key(problem.path, key.scope);
+      problem.message = with_usual_key(problem.message, key, '"');
+    }
+  }
+}
+
+std::string stored_path(const Node& scenario, const std::string& path) {
+  // A document that has only this path shows in which scope it ends.
+  Node probe = empty_node(Node::Kind::object);
+  if (set_path(probe, path, {})) return path;
+  std::string stored = path;
+  visit_scopes(probe, "", kinds_of_parts(scenario), [&](Node&, KeyScope scope, const std::string& owner) {
+    if (owner == path.substr(0, path.rfind('.'))) stored = stored_key(path, scope);
+  });
+  return stored;
+}
 
 void standardize_words(Node& scenario) {
   standardize_board(scenario);
@@ -104,7 +198,9 @@ void standardize_words(Node& scenario) {
 
 ParsedDocument parse_scenario_document(std::string_view text) {
   ParsedDocument document = parse_document(text);
-  if (document.root) standardize_words(*document.root);
+  if (!document.root) return document;
+  standardize_words(*document.root);
+  WrittenKeys().standardize(*document.root, document.problems);
   return document;
 }
 

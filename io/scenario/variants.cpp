@@ -10,6 +10,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -33,7 +34,7 @@ void check_version(const Spot& document) {
 
 const MeasureKind* read_measure_name(const Spot& spot) {
   if (!spot.expect(Node::Kind::string, "the name of a measure")) return nullptr;
-  const MeasureKind* measure = find_measure_kind(spot.node.text);
+  const MeasureKind* measure = find_measure_kind(stored_key(spot.node.text, KeyScope::goals));
   if (measure == nullptr) spot.complain_no_such("measure", names_of(measure_kinds()));
   return measure;
 }
@@ -168,12 +169,11 @@ VariantPatch unchanged(const std::string& label) {
 }  // namespace
 
 void read_expectation(const Spot& owner, VariantHead& head) {
-  static constexpr std::string_view kExpectations[] = {"meet", "miss"};
+  static constexpr std::string_view kExpectations[] = {"pass", "fail", "meet", "miss"};
   static constexpr std::string_view kMiss[] = {"miss"};
   const std::optional<Spot> expect = owner.find("expect");
   if (!expect) return;
-  const std::string form =
-      choice_text(kExpectations) + ", or the goal that must fail: {\"miss\": \"duplicates\"}";
+  const std::string form = R"("pass" or "fail", or the goal that must fail: {"fail": "duplicates"})";
   if (expect->node.kind != Node::Kind::object) {
     if (!expect->expect(Node::Kind::string, form)) return;
     head.expect_miss = expect->node.text == "miss";
@@ -183,7 +183,7 @@ void read_expectation(const Spot& owner, VariantHead& head) {
   }
   expect->refuse_others(kMiss);
   const std::optional<Spot> missed = expect->find("miss");
-  if (!missed) return expect->complain("\"miss\" is missing; expected " + form + '.');
+  if (!missed) return expect->complain("\"fail\" is missing; expected " + form + '.');
   head.expect_miss = true;
   const bool is_list = missed->node.kind == Node::Kind::array;
   if (is_list && missed->node.items.empty()) missed->complain("Expected at least one measure.");

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "io/text/spelling.hpp"
+#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -186,6 +187,11 @@ std::string nearest_name(std::string_view wrong, std::span<const std::string_vie
     if (distance >= least) continue;
     least = distance;
     nearest = candidate;
+  }
+  for (const UsualKey& key : kUsualKeys) {
+    if (is_known || key.usual == wrong || std::count(candidates.begin(), candidates.end(), key.stored) == 0)
+      continue;
+    if (cost(name, simplified(key.usual)) < std::min(least, kPrefixCost)) return std::string(key.usual);
   }
   return std::string(nearest);
 }

@@ -1,8 +1,10 @@
 #include "io/text/spelling.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -77,7 +79,7 @@ std::optional<std::string_view> standard_word(std::string_view text,
   const std::string plain = lower_case(with_plain_spaces(text));
   for (const std::string_view word : words) {
     if (has_same_parts(plain, word)) return word;
-    for (const OtherSpelling& other : kOtherSpellings) {
+    for (const OtherSpelling& other : other_spellings()) {
       if (other.word == word && has_same_parts(plain, other.spelling)) return word;
     }
   }
@@ -90,6 +92,13 @@ std::optional<std::string> after_word(std::string_view text, std::string_view wo
   return plain.substr(word.size() + 1);
 }
 
-std::span<const OtherSpelling> other_spellings() { return kOtherSpellings; }
+std::span<const OtherSpelling> other_spellings() {
+  static const std::vector<OtherSpelling> all = [] {
+    std::vector<OtherSpelling> spellings(std::begin(kOtherSpellings), std::end(kOtherSpellings));
+    for (const UsualKey& word : kUsualWords) spellings.push_back({word.usual, word.stored});
+    return spellings;
+  }();
+  return all;
+}
 
 }  // namespace ackboard

@@ -237,7 +237,9 @@ Amount sum_of_terms(Quantity quantity, std::string_view text, std::string_view r
     const std::optional<AmountTerm> term = take_term(quantity, rest);
     if (!term)
       return amount_error(text, later("{1} is not {2}; expected {3}."), say(row.noun), say(row.expected));
-    const UnitRow* const unit = find_unit(quantity, term->unit);
+    // After hours, "M" cannot mean months.
+    const bool is_minutes = term->unit == "M" && previous != nullptr && previous->name == "h";
+    const UnitRow* const unit = find_unit(quantity, is_minutes ? "min" : term->unit);
     if (unit == nullptr && !term->unit.empty()) return wrong_unit(quantity, text, *term);
     if (unit == nullptr && previous == nullptr) return no_unit(quantity, text, *term, typical);
     if (unit == nullptr || (previous != nullptr && unit->scale >= previous->scale)) {
@@ -258,7 +260,8 @@ Amount sum_of_terms(Quantity quantity, std::string_view text, std::string_view r
 Amount parse_amount(Quantity quantity, std::string_view text, std::int64_t typical) {
   const std::string plain = with_plain_spaces(text);
   if (std::optional<Amount> error = separator_error(quantity, text, plain)) return std::move(*error);
-  const std::string standard = in_standard_notation(quantity, plain);
+  std::string standard = in_standard_notation(quantity, plain);
+  if (standard.starts_with('.')) standard.insert(0, 1, '0');
   const bool is_negative = standard.starts_with('-');
   Amount amount =
       sum_of_terms(quantity, text, std::string_view(standard).substr(is_negative ? 1 : 0), typical);

@@ -8,10 +8,21 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
+#include "report/json/problems_json.hpp"
 #include "report/text/result_text.hpp"
 
 namespace ackboard::infra {
 namespace {
+
+ExitStatus status_of(const Drift& drift) {
+  if (drift.agreement() == Drift::Agreement::agrees) return ExitStatus::all_met;
+  return drift.agreement() == Drift::Agreement::drifts ? ExitStatus::goal_missed : ExitStatus::inconclusive;
+}
+
+const std::string& title_of(const ImportedPart& part) {
+  return part.name == part.full_name ? part.resource.id : part.name;  // without CDK's hash
+}
 
 std::string path_of_field(const ImportedPart& part, const std::string& parameter) {
   return "board." + part.name + "." + parameter;
@@ -36,7 +47,7 @@ std::vector<std::string> open_entries(const std::string& file, const ImportedQue
       if (!field.json.empty()) continue;
       const std::string reason = source_text(file, field);
       if (by_reason.back().first != reason) by_reason.emplace_back(reason, std::vector<std::string>());
-      by_reason.back().second.push_back(path_of_field(*part, field.parameter));
+      by_reason.back().second.push_back(path_of_field(*part, usual_key(field.parameter, KeyScope::worker)));
     }
   }
   std::vector<std::string> entries;
@@ -101,13 +112,14 @@ std::vector<std::string> entries_of_kind(const Drift& drift, Difference::Kind ki
   std::vector<std::string> entries;
   for (const Difference& each : drift.differences) {
     if (each.kind == kind)
-      entries.push_back(location_text(drift.file, each.place) + " " + each.path + ": " + each.message + ".");
+      entries.push_back(location_text(drift.file, each.place) + " " + usual_key(each.path, KeyScope::worker) +
+                        ": " + each.message + ".");
   }
   return entries;
 }
 
 bool models(const Drift& drift, const ImportedQueue& queue) {
-  return std::find(drift.queues.begin(), drift.queues.end(), queue.name) != drift.queues.end();
+  return std::find(drift.queues.begin(), drift.queues.end(), queue.full_name) != drift.queues.end();
 }
 
 std::vector<std::string> omissions_in(const Import& imported, const Drift& drift) {
@@ -151,23 +163,16 @@ std::string one_drift_text(const Import& imported, const Drift& drift, const Sty
          titled_list("Not modeled, so not compared:", omissions_in(imported, drift), style);
 }
 
-}  // namespace
-
-std::string import_text(const Import& imported, const std::vector<std::string>& written, const Style& style) {
-  if (written.empty()) {
-    return verdict_paragraph(ExitStatus::inconclusive,
-                             "found no SQS queue with an active Lambda consumer in " + imported.file + ".",
-                             style) +
-           skipped_text(imported, style);
-  }
+std::string written_text(const Import& imported, const std::vector<std::string>& written,
+                         const Style& style) {
   std::string text;
   for (std::size_t at = 0; at < written.size(); ++at) {
     const ImportedQueue& queue = imported.queues[at];
     std::vector<std::string> functions;
     functions.reserve(queue.consumers.size());
-    for (const ImportedConsumer& consumer : queue.consumers) functions.push_back(consumer.resource.id);
+    for (const ImportedConsumer& consumer : queue.consumers) functions.push_back(title_of(consumer));
     const std::string title =
-        "Wrote " + written[at] + ": " + queue.resource.id + ", read by " + listed(functions) + ".";
+        "Wrote " + written[at] + ": " + title_of(queue) + ", read by " + listed(functions) + ".";
     if (at > 0) text += "\n";
     text += inked(style, Ink::bold, paragraph("", printable(title), style.columns));
     text += titled_list("The numbers alone show:", findings_of(queue), style);
@@ -175,13 +180,10 @@ std::string import_text(const Import& imported, const std::vector<std::string>& 
                         open_entries(imported.file, queue), style);
     text += titled_list("Not modeled:", omissions_of(imported.file, queue), style);
   }
-  text += skipped_text(imported, style);
-  const std::string command = "ackboard search " + file_word(written.front());
-  return text + "\nReplace each \"open\", then run: " +
-         (printable(command) == command ? command : "ackboard search FILE") + "\n";
+  return text + skipped_text(imported, style);
 }
 
-Json import_json(const Import& imported, const std::vector<std::string>& written, ExitStatus status) {
+Json written_json(const Import& imported, const std::vector<std::string>& written, ExitStatus status) {
   Json scenarios = Json::array();
   for (std::size_t at = 0; at < written.size(); ++at)
     scenarios.push_back(queue_json(imported.file, imported.queues[at], written[at]));
@@ -228,9 +230,70 @@ Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitSt
   return report;
 }
 
-ExitStatus status_of(const Drift& drift) {
-  if (drift.agreement() == Drift::Agreement::agrees) return ExitStatus::all_met;
-  return drift.agreement() == Drift::Agreement::drifts ? ExitStatus::goal_missed : ExitStatus::inconclusive;
+Json imported_file_json(const ImportedFile& file, bool is_check) {
+  const ExitStatus status = ImportResult{is_check, "", {file}, {}, {}}.status();
+  return is_check ? drift_json(file.imported, file.drifts, status)
+                  : written_json(file.imported, file.written, status);
+}
+
+// A command stays on one line, so that it can be copied.
+std::string sources_text(const std::vector<SourceProject>& sources, const Style& style) {
+  if (sources.empty()) return {};
+  std::string text =
+      "\n" +
+      paragraph("", "Source code is not imported. Run these commands, then import again:", style.columns);
+  for (const SourceProject& source : sources) {
+    text += "\n" + paragraph("  ", printable(source.tool + ": " + listed(source.files)), style.columns);
+    text += "    " + printable(source.command) + "\n";
+  }
+  return text;
+}
+
+}  // namespace
+
+ExitStatus ImportResult::status() const {
+  if (files.empty() || !errors.empty()) return ExitStatus::bad_input;
+  ExitStatus status = is_check ? ExitStatus::all_met : ExitStatus::inconclusive;
+  for (const ImportedFile& file : files) {
+    if (!file.written.empty()) status = ExitStatus::all_met;
+    for (const Drift& drift : file.drifts) status = worse(status, status_of(drift));
+  }
+  return status;
+}
+
+std::string import_text(const ImportResult& result, const Style& style) {
+  std::string text, rest, command;
+  for (const ImportedFile& file : result.files) {
+    std::string& section = file.written.empty() && file.drifts.empty() ? rest : text;
+    if (&section == &text && !text.empty()) text += "\n";
+    section += result.is_check ? drift_text(file.imported, file.drifts, style)
+                               : written_text(file.imported, file.written, style);
+    if (command.empty() && !file.written.empty())
+      command = "ackboard search " + file_word(file.written.front());
+  }
+  if (text.empty()) {
+    const std::string what = result.files.empty() ? "readable template, plan or state"
+                                                  : "SQS queue with an active Lambda consumer";
+    const std::string& where = result.folder.empty() ? result.files.front().imported.file : result.folder;
+    text = verdict_paragraph(result.status(), "found no " + what + " in " + where + ".", style);
+  }
+  text += rest + sources_text(result.sources, style);
+  if (command.empty()) return text;
+  return text + "\nReplace each \"open\", then run: " +
+         (printable(command) == command ? command : "ackboard search FILE") + "\n";
+}
+
+Json import_json(const ImportResult& result) {
+  if (result.folder.empty()) return imported_file_json(result.files.front(), result.is_check);
+  Json files = Json::array(), sources = Json::array();
+  for (const ImportedFile& file : result.files) files.push_back(imported_file_json(file, result.is_check));
+  for (const ackboard::InputError& error : result.errors)
+    files.push_back(problems_json(error.file, error.problems));
+  for (const SourceProject& source : result.sources)
+    sources.push_back({{"tool", source.tool}, {"files", source.files}, {"command", source.command}});
+  return {{"schema_version", kSchemaVersion}, {"engine", kEngine},
+          {"folder", result.folder},          {"status", static_cast<int>(result.status())},
+          {"files", std::move(files)},        {"sources", std::move(sources)}};
 }
 
 }  // namespace ackboard::infra

@@ -6,18 +6,31 @@
 
 #include "io/import/drift.hpp"
 #include "io/import/imported_queue.hpp"
+#include "io/import/project_folder.hpp"
 #include "io/json/json.hpp"
 #include "io/text/layout.hpp"
 #include "verdict/exit_status.hpp"
 
 namespace ackboard::infra {
 
-// `written` has the scenario file of each queue.
-std::string import_text(const Import& imported, const std::vector<std::string>& written, const Style& style);
-Json import_json(const Import& imported, const std::vector<std::string>& written, ExitStatus status);
+struct ImportedFile {
+  Import imported;
+  std::vector<std::string> written{};  // the scenario file of each queue
+  std::vector<Drift> drifts{};         // one for each scenario that --check compared with this file
+};
 
-ExitStatus status_of(const Drift& drift);
-std::string drift_text(const Import& imported, const std::vector<Drift>& drifts, const Style& style);
-Json drift_json(const Import& imported, const std::vector<Drift>& drifts, ExitStatus status);
+struct ImportResult {
+  bool is_check = false;
+  std::string folder;  // empty if a single file was given
+  std::vector<ImportedFile> files;
+  std::vector<SourceProject> sources;
+  std::vector<ackboard::InputError> errors;  // one for each file of the folder that is invalid
+
+  [[nodiscard]] ExitStatus status() const;
+};
+
+// The text leaves out `errors`, which belong on standard error.
+std::string import_text(const ImportResult& result, const Style& style);
+Json import_json(const ImportResult& result);
 
 }  // namespace ackboard::infra

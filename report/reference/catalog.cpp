@@ -4,7 +4,9 @@
 #include <span>
 
 #include "io/scenario/board_reader.hpp"
+#include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/fault.hpp"
@@ -118,6 +120,8 @@ CatalogEntry entry_of(const PartKind& kind) {
       kind.meaning,
       {{"role", role_name(kind.role)}, {"price", price_text(kind)}, {"can crash", yes_or_no(kind.can_crash)}},
       catalog_params(kind.params())};
+  if (kind.name == "users") entry.facts.push_back({"alias", "write this kind as `producer`"});
+  if (kind.name == "worker") entry.facts.push_back({"alias", "write `workers` as `concurrency`"});
   if (!kind.simplification.empty())
     entry.facts.push_back({"simplified", std::string(kind.simplification), "simplification"});
   return entry;
@@ -171,8 +175,8 @@ CatalogGroup link_group() {
           "Links",
           "an element of \"links\"",
           {link},
-          "A link goes from users to a broker; from a broker to a consumer; from a consumer to a database, "
-          "service, payment provider or broker; or from a relay to a database or broker."};
+          "A link goes from a producer to a broker; from a broker to a consumer; from a consumer to a "
+          "database, cache, service, payment provider or broker; or from a relay to a database or broker."};
 }
 
 // What it sets other than by default.
@@ -193,7 +197,7 @@ std::string values_of(const PartKind& kind, const ParamSpec& product, std::size_
 CatalogGroup product_group() {
   CatalogGroup group{"product",
                      "Products",
-                     "the \"product\" of a broker, payment provider or service",
+                     "the \"product\" of a broker, worker, cache, payment provider or service",
                      {},
                      "A product changes the defaults of a part. Parameters that you set take precedence."};
   for (const PartKind* kind : part_kinds()) {
@@ -234,8 +238,8 @@ std::vector<CatalogGroup> catalog() {
   return {
       group_of("part", "Parts", "the \"kind\" of a part in \"board\"", part_kinds(),
                "A *consumer* is a part that runs a handler. A *called part* is a provider or service that a "
-               "handler calls. A broker is a *connection*, *lease* or *offset broker*, according to its "
-               "`redelivery`."),
+               "handler calls. A broker is a *connection*, *lease*, *offset* or *webhook broker*, according "
+               "to its `redelivery`."),
       product_group(),
       group_of("fault", "Faults", "the \"kind\" of a fault in \"faults\"", fault_kinds(),
                "*Selectors* (`job`, `every`, `delivery`, `message`, `request`, `nth`, `from`, `to`, "
@@ -258,7 +262,9 @@ std::vector<CatalogGroup> catalog() {
 std::vector<CatalogGroup> catalog_named(std::string_view name) {
   std::vector<CatalogGroup> groups = catalog();
   for (CatalogGroup& group : groups) {
-    std::erase_if(group.entries, [&](const CatalogEntry& entry) { return entry.name != name; });
+    std::erase_if(group.entries, [&](const CatalogEntry& entry) {
+      return !is_spelling_of(stored_key(name, KeyScope::goals), entry.name);
+    });
   }
   std::erase_if(groups, [](const CatalogGroup& group) { return group.entries.empty(); });
   return groups;
@@ -270,6 +276,14 @@ std::vector<std::string_view> catalog_names() {
     for (const CatalogEntry& entry : group.entries) names.push_back(entry.name);
   }
   return names;
+}
+
+std::string in_usual_terms(std::string text) {
+  for (const UsualKey& key : kUsualKeys) {
+    if (key.scope != KeyScope::worker) text = with_usual_key(std::move(text), key, '`');
+  }
+  for (const UsualKey& word : kUsualWords) text = with_usual_key(std::move(text), word, '"');
+  return text;
 }
 
 std::string label_of(const CatalogFact& fact) {

@@ -1,9 +1,11 @@
 // The catalog as the page docs/reference.md.
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <map>
 
 #include "io/text/say.hpp"
+#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 
 namespace ackboard {
@@ -136,6 +138,19 @@ std::string contents_line(const CatalogGroup& group) {
   return text + "\n";
 }
 
+std::string aliases_section() {
+  std::string text =
+      "\n## Aliases\n\nA file and `--set` may use either name. JSON reports use the stored name.\n\n"
+      "| Usual name | Stored name | Where |\n| --- | --- | --- |\n";
+  constexpr std::array kScopes{"a part", "a `worker`", "a measure", "a key of `expect`"};
+  for (const UsualKey& key : kUsualKeys)
+    text += "| " + code(key.usual) + " | " + code(key.stored) + " |" +
+            cell(kScopes.at(static_cast<std::size_t>(key.scope))) + "\n";
+  for (const UsualKey& word : kUsualWords)
+    text += "| " + code(word.usual) + " | " + code(word.stored) + " | a value |\n";
+  return text;
+}
+
 // How to write a value of each type that the tables name. Empty if they name none.
 std::string types_section(const std::vector<CatalogGroup>& groups) {
   std::map<std::string_view, std::string_view> forms;
@@ -164,7 +179,8 @@ std::string catalog_markdown(const std::vector<CatalogGroup>& groups) {
   }
   const std::string types = types_section(groups);
   if (!types.empty()) contents += "- " + heading_link("Types", "Types") + "\n";
-  return std::string(kHead) + "\n" + contents + sections + types;
+  contents += "- " + heading_link("Aliases", "Aliases") + "\n";
+  return std::string(kHead) + "\n" + contents + in_usual_terms(sections) + types + aliases_section();
 }
 
 }  // namespace ackboard

@@ -11,6 +11,7 @@
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/variants.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 #include "report/reference/value_schema.hpp"
 #include "sim/fault.hpp"
@@ -107,19 +108,23 @@ Json changed_goals_schema() {
 Json measure_name_schema() {
   Json measures = Json::array();
   for (const MeasureKind* measure : measure_kinds()) measures.push_back(measure->name);
+  for (const UsualKey& key : kUsualKeys) {
+    if (key.scope == KeyScope::goals) measures.push_back(key.usual);
+  }
   return {{"anyOf", {{{"enum", std::move(measures)}}, {{"type", "string"}, {"pattern", " of "}}}}};
 }
 
 Json expect_schema() {
-  constexpr std::string_view kExpectWords[] = {"meet", "miss"};
+  constexpr std::string_view kExpectWords[] = {"pass", "fail", "meet", "miss"};
   const Json measure = measure_name_schema();
   const Json miss = {{"anyOf", {measure, {{"type", "array"}, {"items", measure}, {"minItems", 1}}}}};
   const Json what = {{"type", "object"},
-                     {"properties", {{"miss", miss}}},
-                     {"required", Json::array({"miss"})},
+                     {"properties", {{"fail", miss}, {"miss", miss}}},
+                     {"minProperties", 1},
+                     {"maxProperties", 1},
                      {"additionalProperties", false}};
   return {{"description",
-           "\"miss\" for a variant that is expected to fail, or the goal that it must fail: {\"miss\": "
+           "\"fail\" for a variant that is expected to fail, or the goal that it must fail: {\"fail\": "
            "\"duplicates\"}."},
           {"anyOf", Json::array({choice_schema(kExpectWords), what})}};
 }
@@ -249,6 +254,14 @@ void allow_open_values(Json& definitions) {
   }
 }
 
+void add_usual_keys(Json& definitions, const std::string& name, KeyScope scope) {
+  Json& properties = definitions[name]["properties"];
+  for (const UsualKey& key : kUsualKeys) {
+    const std::string stored(key.stored), usual = usual_key(stored, scope);
+    if (usual != stored && properties.contains(stored)) properties[usual] = Json(properties[stored]);
+  }
+}
+
 Json link_schema() {
   Json schema = kind_schema("kind", "link", "Joins two parts.", link_params());
   schema["properties"].erase("kind");
@@ -272,6 +285,11 @@ Json definitions_of_schema() {
   definitions["changed_part"] = changed_part_schema();
   definitions["changed_goals"] = changed_goals_schema();
   definitions["variant"] = variant_schema();
+  for (const PartKind* kind : part_kinds())
+    add_usual_keys(definitions, "part_" + std::string(kind->name), KeyScope::part);
+  for (const char* name : {"part_worker", "changed_part"})
+    add_usual_keys(definitions, name, KeyScope::worker);
+  for (const char* name : {"goals", "changed_goals"}) add_usual_keys(definitions, name, KeyScope::goals);
   return definitions;
 }
 

@@ -83,12 +83,12 @@ std::string words_pattern(std::span<const std::string_view> words) {
 
 std::string amount_pattern(Quantity quantity) {
   const std::string digits = "[0-9]+(\\.[0-9]+)?";
-  const std::string number = digits + any_spaces();
+  const std::string number = "(" + digits + "|\\.[0-9]+)" + any_spaces();
   const std::string units = units_pattern(quantity);
   switch (quantity) {
     case Quantity::duration:
       return one_of_patterns(
-          {"(" + number + units + any_spaces() + ")+",
+          {"(" + number + "(" + units + "|[hH]" + any_spaces() + number + "M)" + any_spaces() + ")+",
            "[pP](" + digits + "[wWdD])*([tT](" + digits + "[hHmMsS])+|" + digits + "[wWdD])",
            "[0-9]+:[0-5][0-9]:[0-5][0-9](\\.[0-9]+)?"});
     case Quantity::money:

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
+#include <utility>
 
 #include "io/text/unit_text.hpp"
 #include "report/text/result_text.hpp"
@@ -22,15 +23,13 @@ struct FaultWord {
 constexpr FaultWord kFaultWords[] = {
     {"ack", "the handler's step that sends the <ack>"},
     {"acknowledgment", "the consumer's <ack> itself, in transit or arriving at the broker"},
-    {"answer", "the response of a database or an external service"},
     {"check", "the handler's step that looks up the deduplication key"},
     {"confirm", "the broker's reply to a publish"},
     {"dispatch", "the broker sends a message to a consumer"},
     {"effect", "the handler's step that does the job's work, such as a charge or a database write"},
     {"lease_end", "the <lease> of a delivery expires"},
     {"record", "the handler's step that inserts the deduplication key"},
-    {"repeat", "a client submits the same job again"},
-    {"work", "a database or service has processed a request, but has not responded yet"},
+    {"processing", "a database or service has processed a request, but has not responded yet"},
 };
 
 struct FaultGroup {
@@ -44,8 +43,22 @@ std::string spaced(std::string text) {
   return text;
 }
 
+// JSON reports keep the stored name of a fault.
+std::string usual_fault_name(std::string name) {
+  constexpr std::pair<std::string_view, std::string_view> kPhrases[] = {{" answer", " response"},
+                                                                        {" the work", " processing"},
+                                                                        {" work", " processing"},
+                                                                        {" with ", " during "},
+                                                                        {"repeat", "client retry"}};
+  for (const auto& [stored, usual] : kPhrases) {
+    if (const std::size_t at = name.find(stored); at != std::string::npos)
+      name.replace(at, stored.size(), usual);
+  }
+  return name;
+}
+
 std::string fault_cell(const FaultGroup& group, std::size_t at) {
-  return (at == 0 ? "" : "+ ") + spaced(group.faults[at].kind);
+  return (at == 0 ? "" : "+ ") + spaced(usual_fault_name(group.faults[at].kind));
 }
 
 std::string groups_as_list(const std::vector<FaultGroup>& groups, const Style& style) {
@@ -96,7 +109,7 @@ void define_fault_words(const std::vector<FaultGroup>& groups, const ProductTerm
   for (const FaultWord& entry : kFaultWords) {
     for (const FaultGroup& group : groups) {
       for (const FaultPlace& fault : group.faults) {
-        if (fault.kind.substr(fault.kind.rfind(' ') + 1) != entry.word) continue;
+        if (!usual_fault_name(fault.kind).ends_with(' ' + std::string(entry.word))) continue;
         add_once(definitions, spaced(std::string(entry.word)) + ": " + in_terms(entry.meaning, terms) + ".");
       }
     }

@@ -61,7 +61,7 @@ TEST_CASE("the reference describes each parameter of an entry, or links to an en
     for (const CatalogEntry& entry : group.entries) {
       for (const CatalogParam& param : entry.params) {
         CAPTURE(entry.name, param.name);
-        const std::string name = "`" + std::string(param.name) + "`";
+        const std::string name = in_usual_terms("`" + std::string(param.name) + "`");
         std::string section = section_of(entry.name);
         if (!contains(section, "\n| " + name + " |")) {
           const std::size_t link = section.rfind("](#", section.rfind(name));

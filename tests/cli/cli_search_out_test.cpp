@@ -128,15 +128,15 @@ TEST_CASE("goals that fewer jobs miss anyhow are not in the counterexample") {
 }
 
 TEST_CASE("where --out cannot write is told before the search") {
-  const auto refusal = [](const std::string& out) {
+  const auto refusal = [](const std::string& out, int status = 2) {
     const Answer answer = ackboard_says({"search", mini_board(), "--faults", "8", "--out", out});
-    CHECK(answer.status == 2);
+    CHECK(answer.status == status);
     CHECK(answer.out.empty());
     return answer.error;
   };
   CHECK(says(refusal("-"), "--out needs a file name, because the result goes to standard output."));
   CHECK(says(refusal(""), "--out needs a file name."));
-  CHECK(says(refusal("/no/such/folder/broken.json"), "cannot be written: No such file or directory."));
+  CHECK(says(refusal("/no/such/folder/broken.json", 4), "cannot be written: No such file or directory."));
 }
 
 TEST_CASE("fewer jobs are no counterexample of too many") {

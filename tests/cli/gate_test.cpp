@@ -90,7 +90,7 @@ TEST_CASE("who is told that a payment failed that was made pays again") {
   const Settings told = with(kSlowLease, {"links.0.protocol=http1", "board.shop.publishes=1",
                                           R"(faults=[{"kind":"lose","what":"confirm","every":1}])"});
   CHECK(status("mine", told) == 1);
-  CHECK(says(run("mine", told).out, "Told wrong is 100, expected none."));
+  CHECK(says(run("mine", told).out, "False failures is 100, expected none."));
   CHECK(status("mine", with(told, {"goals.told_wrong=any"})) == 0);
 }
 
@@ -295,7 +295,7 @@ TEST_CASE("a search that nobody told to mind duplicates proves nothing where one
   };
   const Answer open = search_says(R"("call")", "");
   CHECK(open.status == 3);
-  CHECK(says(open.out, "no goal on duplicates, and this fault causes one: lose the answer of job 1"));
+  CHECK(says(open.out, "no goal on duplicates, and this fault causes one: lose the response for job 1"));
   CHECK(search_says(R"("call")", R"(, "duplicates": "any")").status == 0);
   CHECK(search_says(R"({"step": "call", "key": "business_id"})", "").status == 0);
 }

@@ -404,7 +404,7 @@ TEST_CASE("a check fails on drift, and not on the user's own edits") {
       {sam("VisibilityTimeout: 60, RedrivePolicy: {maxReceiveCount: 5}"), "board.Q.dead_letter_queue"},
       {sam("VisibilityTimeout: 60", "Timeout: 4"), "board.F.timeout"},
       {sam("VisibilityTimeout: 60", "", "BatchSize: 1"), "board.F.batch"},
-      {sam("VisibilityTimeout: 60", "", "ScalingConfig: {MaximumConcurrency: 2}"), "board.F.workers"},
+      {sam("VisibilityTimeout: 60", "", "ScalingConfig: {MaximumConcurrency: 2}"), "board.F.concurrency"},
       {sam("VisibilityTimeout: 60", "", "Enabled: false"), "the mapping is disabled"},
       {infrastructure + second, "board.G"}};
   for (const auto& [changed, said] : drifts) {
@@ -415,7 +415,7 @@ TEST_CASE("a check fails on drift, and not on the user's own edits") {
   CHECK(check(Imported(infrastructure + second).files, infrastructure).status == 1);
   CHECK(check(replaced(edited, R"("now": {}, )", ""), infrastructure).status ==
         1);  // no variant runs the real values
-  CHECK(check(replaced(fresh, "\"workers\"", R"("replicas": 2, "workers")"), infrastructure).status == 1);
+  CHECK(check(replaced(fresh, "\"concurrency\"", R"("replicas": 2, "workers")"), infrastructure).status == 1);
   CHECK(check(file_text(mini_board()), infrastructure).status == 1);
   const std::string unresolved = sam("VisibilityTimeout: !ImportValue x");
   CHECK(check(edited, unresolved).status == 3);
@@ -483,6 +483,114 @@ TEST_CASE("a check is inconclusive beside a Terraform resource that may read the
   CHECK(check(fresh, state_with(pipe_from("q"))).status == 3);
   CHECK(check(fresh, state_with(pipe_from("q")), {"--ignore", "aws_pipes_pipe.p"}).status == 0);
   CHECK(check(fresh, state_with(unknown_source)).status == 3);
+}
+
+TEST_CASE("a misplaced or misspelled key never gives a default") {
+  const std::pair<std::string, const char*> cases[] = {
+      {replaced(sam(""), "Type: SQS,", "Type: SQS, BatchSize: 4,"),
+       "belongs in the Properties of an SQS event"},
+      {replaced(sam("VisibilityTimeout: 9"), "Properties", "properties"), R"("nearest": "Properties")"},
+      {replaced(sam(""), "Events", "Event"), R"("nearest": "Events")"},
+      {replaced(sam(""), "Type: SQS", "Type: sqs"), R"("nearest": "SQS")"},
+      {replaced(sam(""), "Resources", "resources"), R"("nearest": "Resources")"},
+      {sam("", "\u00A0Timeout: 20"), "no-break space"},
+      {sam("VisibilityTimeoutSeconds: 9"), R"("nearest": "VisibilityTimeout")"},
+      {sam("RedrivPolicy: {maxReceiveCount: 3}"), R"("nearest": "RedrivePolicy")"},
+      {sam("maxReceiveCount: 3"), "in the RedrivePolicy"},
+      {sam("", "VpcConfig: {Timeout: 20}"), "Properties of a function"},
+      {sam("", "", "MaximumConcurrency: 2"), "in ScalingConfig"},
+      {sam("", "", "FunctionResponseTypes: [ReportBatchItemFailure]"), "unknown item"},
+      {sam("", "", "", "Globals: {Timeout: 20}"), "Globals.Function"},
+      {sam("", "", "", "M: {Type: 'AWS::Lambda::EventSourceMapping'}"), "under Resources"},
+      {"Resources:\n\tQ: 1", "indented with a tab"},
+      {"resource aws_sqs_queue jobs {\n}", "Terraform source code"}};
+  for (const auto& [text, reason] : cases) {
+    const Imported imported(text);
+    CHECK(imported.status == 2);
+    CHECK_THAT(imported.out, Contains(reason));
+  }
+  const Imported harmless(sam("NextYearsFeature: 1", "Runtme: x, Environment: {Variables: {Timeout: 1}}"));
+  CHECK(harmless.status == 0);
+  CHECK_THAT(harmless.files, Contains("Q.NextYearsFeature") && Contains("Did you mean Runtime?"));
+  CHECK_THAT(Imported(R"({"format_version": hunter2})").out,
+             Contains("not valid JSON") && !Contains("hunter2"));
+}
+
+TEST_CASE("an import reads a template as AWS does") {
+  const auto lease_for = [](const std::string& value) {
+    return Imported(sam("VisibilityTimeout: !If [C, 5, 50]", "", "",
+                        "\t\nConditions: {C: !Equals [" + value + ", 'true']}"))["Q.lease"];
+  };
+  CHECK(lease_for("yes") == "5 s");
+  CHECK(lease_for("'yes'") == "50 s");
+  CHECK(lease_for("y") == "open");
+  CHECK(Imported(nlohmann::json{{"TemplateBody", sam("VisibilityTimeout: 9")}}.dump())["Q.lease"] == "9 s");
+  const auto subscribed = [](const std::string& subscription) {
+    return replaced(sam("", "", "", "  T: {Type: 'AWS::SNS::Topic', Properties: {FifoTopic: true}}"),
+                    "SQS, Properties: {Queue: !GetAtt Q.Arn",
+                    "SNS, Properties: {Topic: !Ref T, SqsSubscription: " + subscription);
+  };
+  CHECK(Imported(subscribed("true"))["FEQueue.product"] == "sqs-fifo");
+  CHECK(Imported(subscribed("{QueueArn: !GetAtt Q.Arn, Enabled: false}"))["Q.F.batch"] == "10");
+  const Imported limits(sam("RedrivePolicy: {deadLetterTargetArn: !GetAtt D.Arn}", "",
+                            "ScalingConfig: {MaximumConcurrency: 5000}",
+                            "  D: {Type: 'AWS::SQS::Queue', Properties: {MessageRetentionPeriod: 60}}"));
+  CHECK_THAT(limits.out, Contains("keeps a message for 1 min") && Contains("at most 1,000"));
+}
+
+TEST_CASE("a check does not pass a targeted plan, or one that destroys a redrive policy") {
+  const auto text_of = [](const std::string& name) {
+    return file_text(source_path("tests/data/import/" + name));
+  };
+  CHECK(check(Imported(text_of("targeted-plan.json")).files, text_of("targeted-plan.json")).status == 3);
+  const Imported state(text_of("redrive-state.json"));
+  CHECK(check(state.files, text_of("redrive-state.json")).status == 0);
+  CHECK(check(state.files, text_of("redrive-deleted-plan.json")).status == 1);
+}
+
+TEST_CASE("CDK's resources get readable names, and a scenario with the full names still agrees") {
+  const std::string plain =
+      replaced(replaced(sam(""), "  Q:", "  Orders0A1B2C3D:"), "Q.Arn", "Orders0A1B2C3D.Arn");
+  const std::string cdk = plain + "Parameters: {BootstrapVersion: {Type: String}}";
+  const Imported full(plain), readable(cdk, {"--queue", "Orders0A1B2C3D"});
+  CHECK(full["Orders0A1B2C3D.lease"] == "30 s");
+  CHECK(readable["Orders.lease"] == "30 s");
+  CHECK(check(full.files, cdk).status == 0);
+  CHECK(check(readable.files, cdk).status == 0);
+}
+
+TEST_CASE("an import of a folder names the commands for source code, and reads their output") {
+  const TemporaryFolder folder;
+  const auto write = [&folder](const std::string& name, const std::string& text) {
+    std::filesystem::create_directories((folder.path() / name).parent_path());
+    std::ofstream(folder.file(name)) << text;
+  };
+  const auto import_with = [&folder](const char* option) {
+    return ackboard_says({"import", folder.path().string(), option, folder.file("out")});
+  };
+  write("app/cdk.json", "{}");
+  write("mail/serverless.yml", "service: mail\nprovider:\n  name: aws");
+  write("my infra/main.tf", "module \"q\" {\n  source = \"./child\"\n}");
+  write("my infra/child/main.tf", "");
+  write("node_modules/other/template.yaml", sam(""));
+  const Answer sources = import_with("--out");
+  CHECK(sources.status == 2);
+  CHECK_THAT(sources.out, Contains("npx cdk synth") && Contains("npx serverless package") &&
+                              Contains("my infra/' && terraform init") && !Contains("child"));
+
+  write("app/cdk.out/App.template.json", sam("VisibilityTimeout: 40"));
+  write("mail/.serverless/stack.json", sam("VisibilityTimeout: 50"));
+  const Answer written = import_with("--out");
+  CHECK(written.status == 0);
+  CHECK_THAT(written.out, !Contains("npx") && Contains("terraform init"));
+  CHECK_THAT(file_text(folder.file("out/app-cdk-out-App-template-json/Q.json")), Contains("40 s"));
+  CHECK(import_with("--check").status == 0);
+  write("other.yaml", replaced(sam(""), "!GetAtt Q.Arn", "!ImportValue shared"));
+  CHECK(import_with("--check").status == 3);
+  write("mail/.serverless/stack.json", sam("VisibilityTimeout: 40"));
+  CHECK(import_with("--check").status == 1);
+  write("other.yaml", sam("Timeout: 1"));
+  CHECK(import_with("--check").status == 2);
 }
 
 }  // namespace ackboard::testing::cli_import_test

@@ -1,8 +1,11 @@
 // Scenario files as editors, shells and word processors save them.
 #include <cstddef>
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "io/document/document.hpp"
 #include "io/text/encoding.hpp"
@@ -126,6 +129,89 @@ TEST_CASE("a page that cannot be written is status 4, and refusing to replace a 
   CHECK(ackboard_says({"page", mini_board(), "--out", folder.file("notes/site")}).status == 4);
   CHECK(ackboard_says({"page", mini_board(), "--single", folder.file("notes")}).status == 2);
   CHECK(file_text(folder.file("notes")) == "mine");
+}
+
+TEST_CASE("the same mistake in an output file has the same status in every command") {
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("notes")) << "mine";
+  const std::vector<std::vector<std::string>> commands{{"run", "--report=json="},
+                                                       {"search", "--report=json="},
+                                                       {"sweep", "--vary=seed=1", "--report=json="},
+                                                       {"search", "--out="},
+                                                       {"fix", "--out="},
+                                                       {"page", "--single="}};
+  for (const auto& [file, status] : {std::pair{"notes", 2}, {".", 2}, {"missing/out.json", 4}}) {
+    for (std::vector<std::string> command : commands) {
+      command.back() += folder.file(file);
+      command.insert(command.begin() + 1, mini_board());
+      CAPTURE(command);
+      CHECK(ackboard_says(command).status == status);
+    }
+  }
+  if (!std::filesystem::exists("/dev/full")) SKIP_TEST("there is no /dev/full");
+  CHECK(ackboard_says({"sweep", mini_board(), "--vary=seed=1", "--report=json=/dev/full"}).status == 4);
+}
+
+TEST_CASE("amounts are read as people type them, and an ambiguous price gets a note") {
+  const auto run_with = [](const std::string& setting) {
+    return ackboard_says({"run", mini_board(), "--set", setting});
+  };
+  CHECK(says(run_with("goals.completion_time=< .5 s").out, "under 500 ms"));
+  CHECK(says(run_with("goals.completion_time=< 1H30M").out, "under 90 min"));
+  CHECK(run_with("until=30M").status == 2);
+  CHECK(says(ackboard_says({"sweep", mini_board(), "--vary=links.0.rtt=.5s..2s:.5s"}).out, "of 8 rows"));
+  for (const char* setting : {"goals.monthly_cost=< 1.200 $", "board.broker.price=$1.200"})
+    CHECK(says(run_with(setting).error, "for thousands, write 1200"));
+  CHECK_FALSE(says(run_with("goals.monthly_cost=< 0.125 $").error, "ambiguous"));
+}
+
+TEST_CASE("a label in an annotation is no command for the CI runner") {
+  const TemporaryFolder folder;
+  const Answer answer = shell_says("\"$ACKBOARD\" run '" + mini_board() +
+                                   R"(' --set 'variants={"v": {"label": "##[error]"}}')" +
+                                   " --report github=- --report 'github=" + folder.file("notes") + "'");
+  for (const std::string& text : {answer.out, file_text(folder.file("notes"))}) {
+    CHECK(contains(text, "::error file="));
+    CHECK_FALSE(contains(text, "##["));
+  }
+}
+
+namespace {
+
+constexpr const char* kUsualTerms = R"({"version": 1, "name": "usual",
+  "board": {"shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker", "max_attempts": 1},
+            "worker": {"kind": "worker", "concurrency": 2, "handler": "id_check"}},
+  "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+            {"from": "queue", "to": "worker", "protocol": "amqp"}],
+  "faults": [{"kind": "crash", "part": "worker", "before": "effect", "job": 1, "delivery": 1}],
+  "goals": {"duplicates": "none", "partially_applied": "none"}})";
+
+}  // namespace
+
+TEST_CASE("a usual term and its stored name are one setting") {
+  const auto run_with = [](const std::string& setting) {
+    return ackboard_says({"run", "-", "--set", setting}, kUsualTerms);
+  };
+  CHECK(run_with("seed=1").status == 1);
+  for (const char* setting :
+       {"board.queue.tries=2", "board.queue.max_attempts=2",
+        R"(variants={"v": {"board": {"queue": {"tries": 2}, "worker": {"concurrency": 3}}}})",
+        R"(variants={"v": {"expect": {"fail": "applied"}}})"})
+    CHECK(run_with(setting).status == 0);
+  CHECK(
+      says(run_with(R"(board.queue={"kind": "broker", "tries": 2, "max_attempts": 3})").error, "remove one"));
+  CHECK(says(run_with("board.queue.max_attempts=0").error, "board.queue.max_attempts:"));
+  CHECK(says(run_with("board.queue.max_atempts=2").error, "did you mean \"max_attempts\""));
+}
+
+TEST_CASE("a repair keeps the usual terms of its file") {
+  const TemporaryFolder folder;
+  CHECK(ackboard_says({"fix", "-", "--faults=1", "--out", folder.file("fixed.json")}, kUsualTerms).status ==
+        0);
+  const std::string fixed = file_text(folder.file("fixed.json"));
+  for (const char* word : {"producer", "max_attempts", "concurrency"}) CHECK(contains(fixed, word));
+  CHECK_FALSE(contains(fixed, "tries"));
+  CHECK(ackboard_says({"run", "-"}, fixed).status == 0);
 }
 
 }  // namespace ackboard::testing::saved_files_test

@@ -73,7 +73,7 @@ TEST_CASE("a webhook sender gets a 2xx or retries") {
             "sender-never-retries",
             R"({"board": {"events": {"jobs": 1}, "endpoint": {"handler": ["ack", "effect"]}}, )"
             R"("faults": [{"kind": "crash", "part": "endpoint", "before": "effect", "job": 1}]})")) ==
-        "Job 1 was lost: the handler answered 2xx at 0.001 s before step `effect`, endpoint crashed at 0.001 "
+        "Job 1 was lost: the handler returned 2xx at 0.001 s before step `effect`, endpoint crashed at 0.001 "
         "s after step `ack` and before step `effect`, and the sender had no reason to retry.");
   CHECK(first_told(
             incident("sender-never-retries",
@@ -101,26 +101,26 @@ TEST_CASE("a claim that outlives its handler loses the job") {
   CHECK(
       first_in("claim-in-progress", "busy-200") ==
       "Job 1 was lost: endpoint 1 crashed at 0.002 s after step `claim` and before step `effect`, the crash "
-      "left its claim in db for 5 min, and endpoint 2 answered 2xx to a copy at 60.004 s and skipped it.");
+      "left its claim in db for 5 min, and endpoint 2 returned 2xx to a copy at 60.004 s and skipped it.");
   CHECK(first_in("marker-released-on-error", "kept") ==
         "Job 1 was lost: endpoint raised an error at 0.0115 s, so the sender got a 5xx at 0.012 s, the "
-        "failed handler left its claim in redis for 7 d, and endpoint answered 2xx to a copy at 60.0135 s "
+        "failed handler left its claim in redis for 7 d, and endpoint returned 2xx to a copy at 60.0135 s "
         "and skipped it.");
   CHECK(first_in("marker-released-on-error", "released-crash") ==
         "Job 1 was lost: endpoint crashed at 0.002 s after step `claim` and before step `effect`, the crash "
-        "left its claim in redis for 7 d, and endpoint answered 2xx to a copy at 60.004 s and skipped it.");
+        "left its claim in redis for 7 d, and endpoint returned 2xx to a copy at 60.004 s and skipped it.");
   CHECK(first_told(incident(
             "marker-released-on-error",
             R"({"board": {"endpoint": {"workers": 2, "handler": [{"step": "claim", "release": )"
             R"("on_failure"}, {"step": "effect", "name": "credit", "takes": "2 min"}, "ack"]}}})")) ==
         "Job 1 was lost: the sender timed out at 10 s while its handler was still running, a handler in "
-        "endpoint still held the claim, endpoint answered 2xx to a copy at 70.002 s and skipped it, and "
+        "endpoint still held the claim, endpoint returned 2xx to a copy at 70.002 s and skipped it, and "
         "endpoint raised an error at 120.002 s.");
   CHECK(first_told(incident("marker-released-on-error",
                             R"({"board": {"endpoint": {"handler": [{"step": "claim"}, "complete", {"step": )"
                             R"("effect", "name": "credit", "takes": "200 ms"}, "ack"]}}})")) ==
         "Job 1 was lost: endpoint raised an error at 0.2025 s, so the sender got a 5xx at 0.203 s, its key "
-        "was marked as completed in redis before the work was done, and endpoint answered 2xx to a copy at "
+        "was marked as completed in redis before the work was done, and endpoint returned 2xx to a copy at "
         "60.2045 s and skipped it.");
   CHECK(first_told(
             incident("marker-released-on-error",
@@ -297,7 +297,7 @@ TEST_CASE("a provider's event can come early, twice or never") {
   CHECK(
       first_in("webhook-before-the-order", "answers-200") ==
       "Job 1 was charged at 0.151 s, but its effect `paid` is lost: endpoint required `order` at 0.152 s "
-      "before it was committed, the handler answered 2xx anyway at 0.152 s, because `if_missing` is `ack`, "
+      "before it was committed, the handler returned 2xx anyway at 0.152 s, because `if_missing` is `ack`, "
       "and hooks had no reason to retry; in the end it was charged and applied (`order`), but lacks `paid`.");
   CHECK(first_told(
             incident("webhook-before-the-order",
@@ -338,7 +338,7 @@ TEST_CASE("a rate limit or a full service is named as the cause") {
                      R"("on_failure": "requeue", )"
                      R"("workers": 3, "handler": [{"step": "call", "requests": 1}, "ack"]}, "workflows": )"
                      R"({"rate_limit": "2/s"}}})")) ==
-        "Job 3 was dead-lettered at 0.0025 s after its only receive: workflows answered 429 at 0.0015 s, so "
+        "Job 3 was dead-lettered at 0.0025 s after its only receive: workflows returned 429 at 0.0015 s, so "
         "endpoint made it visible again at 0.002 s.");
   CHECK(first_told(incident(
             "function-times-out-in-its-batch",

@@ -52,8 +52,8 @@ TEST_CASE("wrong names are told where they stand, with the nearest right one") {
   CHECK(told("\"duplicates\"", "\"duplicate\"").starts_with("17:13 goals.duplicate: "));
   CHECK(told("\"duplicates\"", "\"duplicate\"").ends_with(" -> duplicates\n"));
   CHECK(told("\"expect\": \"miss\"", "\"expect\": \"mis\"") ==
-        "19:77 variants.every-delivery.expect: Expected \"meet\" or \"miss\", or the goal that must fail: "
-        "{\"miss\": "
+        "19:77 variants.every-delivery.expect: Expected \"pass\" or \"fail\", or the goal that must fail: "
+        "{\"fail\": "
         "\"duplicates\"}, found \"mis\". -> miss\n");
   CHECK(told("\"expect\"", "\"expects\"").ends_with(" -> expect\n"));
 }

@@ -86,7 +86,7 @@ TEST_CASE("amounts at the edge of 64 bits are refused, not wrapped") {
 TEST_CASE("texts that are no amount of anything are refused") {
   for (const Quantity quantity : kQuantities) {
     for (const std::string_view text :
-         {"",      " ",     "-",   ".",   ".5",     "5.",       "+5",  "1e3", "0x10", "1.2.3", "1 2",
+         {"",      " ",     "-",   ".",   "..5",    "5.",       "+5",  "1e3", "0x10", "1.2.3", "1 2",
           "1_000", "2,000", "NaN", "inf", "5 \xFF", "\xD9\xA3", "1\n", "- 5", "1 %%", "1//s"}) {
       CAPTURE(quantity_row(quantity).noun, text);
       CHECK_FALSE(sentence(quantity, text).empty());

@@ -69,7 +69,7 @@ TEST_CASE("measures that do not explain themselves are defined") {
       measure_definitions({find_measure_kind("duplicates"), find_measure_kind("half_done"),
                            find_measure_kind("duplicates of charge")});
   REQUIRE(definitions.size() == 2);
-  CHECK(definitions[0].starts_with("Half done: "));
+  CHECK(definitions[0].starts_with("Partially applied: "));
   CHECK(definitions[1] ==
         R"(Duplicates of charge: counts only the effect "charge". "Duplicates" counts every effect.)");
 }

@@ -40,7 +40,7 @@ TEST_CASE("a page names the fault that breaks a variant whose run passes", "[pag
   const std::string section = search_section(page_of(InboxScenario{.keys_kept_for = "1 min"}));
   CHECK(contains(section, "fail</span>: Duplicates: 1 (goal: none) after one fault:"));
   CHECK(contains(section, "its client retried it at "));
-  CHECK(contains(section, "<li>ask for job 1 again after 61 s</li>"));
+  CHECK(contains(section, "<li>let the client retry job 1 after 61 s</li>"));
   CHECK_FALSE(contains(section, "Safe while"));
 }
 

@@ -143,7 +143,7 @@ TEST_CASE("a report replaces only a report, and one that cannot be written leave
   const std::string board = folder.file("board.json"), report = folder.file("report.json");
   std::ofstream(board) << file_text(mini_board());
   const Answer refused = ackboard_says({"run", board, "--report", "json=" + board});
-  CHECK(refused.status == 4);
+  CHECK(refused.status == 2);
   CHECK(contains(refused.error, "exists and is not a report that Ackboard wrote"));
   CHECK(file_text(board) == file_text(mini_board()));
 

@@ -38,7 +38,7 @@ struct AxisRange {
 };
 
 std::optional<AxisRange> range_ends(std::string_view first, std::string_view last) {
-  const std::size_t digit = std::min(first.find_first_of("0123456789"), first.size());
+  const std::size_t digit = std::min(first.find_first_of(".0123456789"), first.size());
   const std::string_view word = first.substr(0, digit);
   if (last.starts_with(word)) last.remove_prefix(word.size());
   for (const Quantity quantity : {Quantity::count, Quantity::duration, Quantity::memory, Quantity::money,

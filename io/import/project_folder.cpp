@@ -1,0 +1,131 @@
+#include "io/import/project_folder.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "io/document/yaml.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/import/infrastructure.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/shell_words.hpp"
+#include "io/text/spelling.hpp"
+
+namespace ackboard::infra {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool mentions(std::string_view text, std::string_view word) {
+  return text.find(word) != std::string_view::npos;
+}
+
+// The labels of a block may lack quotes.
+bool looks_like_hcl(std::string_view text) {
+  for (const std::string& line : split_text(text, "\n")) {
+    for (const char* start : {"resource ", "module ", "provider ", "variable ", "terraform "}) {
+      if (line.starts_with(start) && line.find('{') < line.find(':')) return true;
+    }
+  }
+  return false;
+}
+
+// Ends with a separator, or is ".", so that two spellings of a folder are equal.
+fs::path normal_folder(const fs::path& folder) { return (folder / ".").lexically_normal(); }
+
+// Dependencies, caches and CDK's assets hold other projects' templates, or copies.
+bool is_foreign_folder(const std::string& name) {
+  return (name.starts_with('.') && name != ".serverless") || name.starts_with("asset.") ||
+         name == "node_modules" || name == "site-packages" || name == "vendor";
+}
+
+std::set<fs::path> files_below(const std::string& folder, std::error_code& failed) {
+  std::set<fs::path> files;
+  for (fs::recursive_directory_iterator at(folder, failed), end; !failed && at != end; at.increment(failed)) {
+    std::error_code unknown;
+    if (is_foreign_folder(at->path().filename().string())) at.disable_recursion_pending();
+    if (at->is_regular_file(unknown)) files.insert(at->path().lexically_normal());
+  }
+  return files;
+}
+
+// Adds the folders of the lines `source = "./modules/queue"`. Such a module has no plan of its own.
+void add_local_modules(const fs::path& file, std::string_view text, std::set<fs::path>& modules) {
+  for (const std::string& line : split_text(text, "\n")) {
+    const std::vector<std::string> pieces = split_text(line, "\"");
+    if (pieces.size() > 2 && with_plain_spaces(pieces[0]) == "source =" && pieces[1].starts_with('.'))
+      modules.insert(normal_folder(file.parent_path() / pieces[1]));
+  }
+}
+
+}  // namespace
+
+std::optional<SourceProject> source_project_of(const std::string& file, std::string_view text) {
+  const fs::path path(file);
+  fs::path folder = path.parent_path();
+  const auto project = [&](const char* tool, const std::string& command) {
+    const std::string name = normal_folder(folder).string();
+    return SourceProject{
+        tool, name, {file}, name == "." ? command : "(cd " + file_word(name) + " && " + command + ")"};
+  };
+  if (file.ends_with(".tf") || file.ends_with(".tf.json") || looks_like_hcl(text))
+    return project("Terraform",
+                   "terraform init && terraform plan -out=tfplan && terraform show -json tfplan > plan.json");
+  if (mentions(text, "AWS::Serverless-")) return std::nullopt;
+  const bool is_default =
+      path.stem() == "serverless" && mentions(text, "service") && mentions(text, "provider");
+  if (is_default || (has_yaml_key(text, "service") && has_yaml_key(text, "provider")))
+    return project("Serverless Framework",
+                   "npx serverless package" +
+                       (is_default || file == "-" ? "" : " --config " + file_word(path.filename().string())));
+  static const std::set<fs::path> code{".ts", ".js", ".mjs", ".py", ".java", ".cs", ".go"};
+  if (path.filename() != "cdk.json" &&
+      !(code.contains(path.extension()) && mentions(lower_case(text), "cdk")))
+    return std::nullopt;
+  while (folder.has_relative_path() && !is_there(folder / "cdk.json")) folder = folder.parent_path();
+  if (!is_there(folder / "cdk.json")) folder = path.parent_path();
+  return project("CDK", "npx cdk synth --quiet");
+}
+
+ProjectFolder scan_project_folder(const std::string& folder) {
+  static const std::set<std::string> extensions{".json", ".yaml", ".yml", ".template", ".tf"};
+  constexpr std::uintmax_t kLargestScanned = std::uintmax_t{256} << 20;
+  ProjectFolder found;
+  std::map<std::pair<std::string, std::string>, SourceProject> sources;  // by folder and tool
+  std::map<std::string, std::set<fs::path>> covered;  // by tool: folders that need no command
+  std::error_code failed, unknown;
+  for (const fs::path& file : files_below(folder, failed)) {
+    const bool is_script = file.filename() == "serverless.ts" || file.filename() == "serverless.js";
+    if (!(is_script || extensions.contains(lower_case(file.extension().string()))) ||
+        fs::file_size(file, unknown) > kLargestScanned)
+      continue;
+    const std::optional<std::string> bytes = read_whole_file(file);
+    const std::string text = as_utf8(bytes.value_or(""));
+    if (const std::optional<SourceProject> source = source_project_of(file.string(), text)) {
+      const auto [at, is_new] = sources.try_emplace({source->folder, source->tool}, *source);
+      if (!is_new) at->second.files.push_back(file.string());
+      add_local_modules(file, text, covered["Terraform"]);
+    } else if (mentions(text, "\"format_version\"") && mentions(text, "\"root_module\"")) {
+      found.files.push_back(file.string());
+      covered["Terraform"].insert(normal_folder(file.parent_path()));
+    } else if (!bytes ||
+               (mentions(text, "Resources") && mentions(text, "AWS::") && !mentions(text, "${self:"))) {
+      found.files.push_back(file.string());
+      for (fs::path above = file; above.has_relative_path(); above = above.parent_path()) {
+        if (above.filename() == "cdk.out") covered["CDK"].insert(normal_folder(above.parent_path()));
+        if (above.filename() == ".serverless")
+          covered["Serverless Framework"].insert(normal_folder(above.parent_path()));
+      }
+    }
+  }
+  for (auto& [key, source] : sources) {
+    if (!covered[source.tool].contains(source.folder)) found.sources.push_back(std::move(source));
+  }
+  if (failed) found.error = failed.message();
+  return found;
+}
+
+}  // namespace ackboard::infra
