@@ -93,9 +93,9 @@ TEST_CASE("what is no part, not whole or of another search is refused") {
 TEST_CASE("the example for GNU parallel gives the answer of one search") {
   const TemporaryFolder folder;
   std::ofstream(folder.file("board.json")) << file_text(mini_board());
-  const std::string page = file_text(source_path("docs/many-machines.md"));
+  const std::string page = file_text(source_path("docs/pipelines.md"));
   const std::string fence = "\n```\n";
-  const std::size_t start = page.find(fence) + fence.size();
+  const std::size_t start = page.find('\n', page.find("```sh shards.sh")) + 1;
   std::ofstream(folder.file("example")) << page.substr(start, page.find(fence, start) - start);
   const std::string there =
       "cd '" + folder.path().string() + "'; ln -sf \"$ACKBOARD\" ackboard; PATH=\"$PWD:$PATH\"; ";

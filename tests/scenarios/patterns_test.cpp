@@ -5,8 +5,10 @@
 #include <array>
 #include <cstdlib>
 #include <fstream>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <vector>
 
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
@@ -168,7 +170,7 @@ std::string cell_of(const Json& board, const char* kinds) {
   }
   // Whatever else breaks must not be taken for safe.
   REQUIRE(answer.status == (twice || lost || other ? 1 : 0));
-  if (!twice && !lost) return other ? "dead-lettered" : "holds";
+  if (!twice && !lost) return other ? "dead-lettered" : "safe";
   return std::string(twice ? "**twice**" : "") + (twice && lost ? ", " : "") + (lost ? "**lost**" : "");
 }
 
@@ -195,18 +197,46 @@ std::string order_cell_of(Json board) {
   return "in order";
 }
 
-std::string table_of(const Family& family) {
+using Cells = std::map<std::size_t, std::vector<std::string>>;  // by the index of the pattern
+
+Cells cells_of(const Family& family) {
+  Cells cells;
+  for (std::size_t row = 0; row < kPatterns.size(); ++row) {
+    const Pattern& pattern = kPatterns[row];
+    if (contains(pattern.worker, "requeue_after") && !contains(family.consumer, "requeue_after")) continue;
+    const Json board = board_of(pattern, family);
+    for (const Column& column : kColumns) cells[row].push_back(cell_of(board, column.kinds));
+    cells[row].push_back(order_cell_of(board));
+  }
+  return cells;
+}
+
+std::string table_of(const Cells& cells) {
   std::string table = "| |", rule = "\n|---|";
   for (const Column& column : kColumns) table += " " + std::string(column.title) + " |", rule += "---|";
   table += " out of order |" + rule + "---|\n";
-  for (const Pattern& pattern : kPatterns) {
-    if (contains(pattern.worker, "requeue_after") && !contains(family.consumer, "requeue_after")) continue;
-    const Json board = board_of(pattern, family);
-    table += "| " + std::string(pattern.title) + " |";
-    for (const Column& column : kColumns) table += " " + cell_of(board, column.kinds) + " |";
-    table += " " + order_cell_of(board) + " |\n";
+  for (const auto& [row, results] : cells) {
+    table += "| " + std::to_string(row + 1) + ". " + kPatterns[row].title + " |";
+    for (const std::string& result : results) table += " " + result + " |";
+    table += "\n";
   }
   return table;
+}
+
+std::string differences_of(const Cells& cells, const Cells& shown) {
+  std::map<std::string, std::string> rows;
+  for (const auto& [row, results] : cells) {
+    for (std::size_t at = 0; at < results.size(); ++at) {
+      if (results[at] == shown.at(row)[at]) continue;
+      std::string& list =
+          rows[(at < kColumns.size() ? kColumns[at].title : "out of order") + (" is " + results[at])];
+      list += (list.empty() ? "" : ", ") + std::to_string(row + 1);
+    }
+  }
+  std::string text;
+  for (const auto& [result, list] : rows)
+    text += "- " + result + (contains(list, ",") ? " in rows " : " in row ") + list + "\n";
+  return text;
 }
 
 }  // namespace
@@ -214,11 +244,14 @@ std::string table_of(const Family& family) {
 TEST_CASE("the table of patterns is what a search finds", "[patterns][large]") {
   const std::string file = source_path("docs/patterns.md");
   std::string document = file_text(file);
+  const Family& lease = kFamilies[1];
+  const Cells shown = cells_of(lease);
   for (const Family& family : kFamilies) {
     const std::string begin = "<!-- " + std::string(family.name) + " -->\n";
     const std::size_t from = document.find(begin) + begin.size(), to = document.find("<!-- end -->", from);
     REQUIRE(to != std::string::npos);
-    const std::string table = table_of(family);
+    const std::string table =
+        "\n" + (&family == &lease ? table_of(shown) : differences_of(cells_of(family), shown)) + "\n";
     if (std::getenv("ACKBOARD_APPROVE") == nullptr) CHECK(document.substr(from, to - from) == table);
     document.replace(from, to - from, table);
   }

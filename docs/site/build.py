@@ -1,0 +1,165 @@
+#!/usr/bin/env python3
+"""Builds the manual with MkDocs, and fails if a link is broken.
+
+    docs/site/build.py SITE     writes SITE/manual, which links to the playground and the player in SITE
+"""
+import json
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from html.parser import HTMLParser
+from pathlib import Path
+from urllib.parse import quote, unquote, urlsplit
+
+ROOT = Path(__file__).resolve().parents[2]
+LINK = re.compile(r"\[([^\]]*)\]\(([^)\s]+)\)")
+FENCE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
+# The web build writes these pages. tests/web/manual_test.mjs checks that they exist.
+NEIGHBORS = {"../index.html", "../play.html", "../playground.html"}
+
+
+def page_name(source: Path) -> str:
+    return "index.md" if source == ROOT / "README.md" else source.name.lower()
+
+
+def is_scenario(text: str) -> bool:
+    return all(f'"{key}":' in text for key in ("version", "board", "links"))
+
+
+def playground_link(label: str, scenario: str) -> str:
+    return f'<a href="../playground.html#scenario={quote(scenario, safe="")}">{label}</a>'
+
+
+def scenarios_in(commands: str) -> list[Path]:
+    """Returns the shipped scenarios and templates that the commands name."""
+    files = [ROOT / name for name in re.findall(r"scenarios/[\w/-]+\.json", commands)]
+    for prefix in re.findall(r"--template ([\w-]+)", commands):
+        files += (ROOT / "scenarios/designs").glob(prefix + "*.json")
+    return sorted({file for file in files if file.is_file()})
+
+
+def code_block(fence: re.Match[str]) -> str:
+    indent, language, code = fence.groups()
+    code = re.sub(f"(?m)^{indent}", "", code)
+    if language.startswith("json") and is_scenario(code):
+        links = [playground_link("Open in the playground", code)]
+    else:
+        links = [playground_link(f"Open {file.name} in the playground", file.read_text("utf-8"))
+                 for file in scenarios_in(code)]
+    return f"```{language}\n{code}```\n" + "".join(f'\n<p class="open">{link}</p>\n' for link in links)
+
+
+class Staging:
+    """Converts pages from GitHub's Markdown to that of MkDocs, and copies the files that they link to."""
+
+    def __init__(self, folder: Path, pages: list[Path]) -> None:
+        self.folder = folder
+        self.pages = pages
+
+    def add_page(self, source: Path) -> None:
+        text = source.read_text("utf-8")
+        converted, start = "", 0
+        for fence in FENCE.finditer(text):
+            converted += self.prose(source, text[start:fence.start()]) + code_block(fence)
+            start = fence.end()
+        (self.folder / page_name(source)).write_text(converted + self.prose(source, text[start:]), "utf-8")
+
+    def prose(self, source: Path, text: str) -> str:
+        text = re.sub(r"(?m)^ {2,3}- ", "    - ", text).replace("\\<", "&lt;")
+        return re.sub(r"\]\(([^)#:\s]+)(#[^)]*)?\)", lambda link: self.link_end(source, link), text)
+
+    def link_end(self, source: Path, link: re.Match[str]) -> str:
+        target = (source.parent / link[1]).resolve()
+        if target in self.pages:
+            return f"]({page_name(target)}{link[2] or ''})"
+        if not target.exists():
+            sys.exit(f"{source}: broken link: {link[1]}")
+        text = target.read_text("utf-8") if target.suffix == ".json" else ""
+        opens = ROOT / "scenarios" in target.parents and is_scenario(text)
+        return f"]({self.add_file(target)})" + (f" ({playground_link('playground', text)})" if opens else "")
+
+    def add_file(self, source: Path) -> str:
+        """Copies a file under a name that browsers display. A folder becomes a list of its files."""
+        name = "-".join(source.relative_to(ROOT).parts).lstrip(".")
+        if source.is_dir():
+            items = "".join(f"- [{file.name}]({file.name})\n" for file in sorted(source.iterdir()) if file.is_file())
+            listing = f"# {source.relative_to(ROOT)}\n\n{self.prose(source / 'index', items)}"
+            (self.folder / f"{name}.md").write_text(listing, "utf-8")
+            return f"{name}.md"
+        name = "files/" + name + ("" if source.suffix in {".json", ".png", ".svg"} else ".txt")
+        (self.folder / "files").mkdir(exist_ok=True)
+        shutil.copyfile(source, self.folder / name)
+        return name
+
+
+def navigation(pages: list[Path]) -> list[dict[str, list[dict[str, str]]]]:
+    """Reads the sections from the README's table of pages."""
+    table = (ROOT / "README.md").read_text("utf-8").partition("## Documentation")[2]
+    for page in pages:
+        if page.name != "README.md" and f"({page.relative_to(ROOT)})" not in table:
+            sys.exit(f"{page}: the README's table of pages does not list it")
+    return [{title: [{label[0].upper() + label[1:]: page_name(ROOT / path)} for label, path in LINK.findall(links)]}
+            for title, links in re.findall(r"(?m)^\| (.*?) \| (\[.*) \|$", table)]
+
+
+class Page(HTMLParser):
+    """Collects the anchors and the addresses of an HTML page."""
+
+    def __init__(self, file: Path) -> None:
+        super().__init__()
+        self.anchors = {""}
+        self.addresses: list[tuple[str, str]] = []
+        self.feed(file.read_text("utf-8"))
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        self.anchors.update(value for name, value in attrs if name == "id" and value)
+        self.addresses += [(tag, value) for name, value in attrs if name in {"href", "src"} and value]
+
+
+def broken_links(manual: Path) -> list[str]:
+    """Lists the links to missing files and anchors, and the resources on other hosts."""
+    pages = {file.name: Page(file) for file in manual.glob("*.html")}
+    broken = []
+    for name, page in pages.items():
+        for tag, address in page.addresses:
+            url = urlsplit(address)
+            path = url.path.removeprefix("./") or name
+            if url.scheme or url.netloc:
+                works = tag == "a" or url.scheme == "data"
+            elif path in pages:
+                works = unquote(url.fragment) in pages[path].anchors
+            else:
+                works = path in NEIGHBORS or (manual / path).is_file()
+            if not works:
+                broken.append(f"{name}: broken link: {address}")
+    return broken
+
+
+def build(manual: Path) -> None:
+    pages = [ROOT / "README.md", ROOT / "CHANGELOG.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/*.md"))]
+    with tempfile.TemporaryDirectory() as temporary:
+        staging = Staging(Path(temporary, "docs"), pages)
+        staging.folder.mkdir()
+        for page in pages:
+            staging.add_page(page)
+        settings = Path(temporary, "mkdocs.yml")
+        settings.write_text(json.dumps({
+            "site_name": "Ackboard",
+            "site_dir": str(manual),
+            "use_directory_urls": False,
+            "nav": navigation(pages),
+            "theme": {"name": None, "custom_dir": str(ROOT / "docs/site/theme"), "include_search_page": True},
+            "plugins": [{"search": {"separator": r"[^\w]+"}}],
+            "markdown_extensions": ["sane_lists"],
+        }))
+        subprocess.run(["mkdocs", "build", "--quiet", "--config-file", settings], check=True)
+    if broken := broken_links(manual):
+        sys.exit("\n".join(broken))
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2 or sys.argv[1].startswith("-"):
+        sys.exit(__doc__)
+    build(Path(sys.argv[1], "manual").resolve())
