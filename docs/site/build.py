@@ -150,7 +150,7 @@ def build(manual: Path) -> None:
             "site_dir": str(manual),
             "use_directory_urls": False,
             "nav": navigation(pages),
-            "theme": {"name": None, "custom_dir": str(ROOT / "docs/site/theme"), "include_search_page": True},
+            "theme": {"name": None, "custom_dir": str(ROOT / "docs/site/theme"), "static_templates": ["results.html"]},
             "plugins": [{"search": {"separator": r"[^\w]+"}}],
             "markdown_extensions": ["sane_lists"],
         }))

@@ -20,12 +20,13 @@ after(async () => {
 });
 
 test('the search of the manual leads to a section, on a phone too', () =>
-  visit(browser, `${server.address}/site/manual/`, {viewport: {width: 390, height: 844}}, async page => {
+  visit(browser, `${server.address}/site/manual/`, {viewport: {width: 390, height: 844}}, async (page, context, said) => {
     await page.getByRole('searchbox').fill('event_key_jmespath');
     await page.keyboard.press('Enter');
     await page.getByRole('main').getByRole('link', {name: 'Powertools', exact: true}).click();
     await page.waitForURL(/guide-sqs\.html#powertools$/);
     assert.equal(await page.locator('html').evaluate(html => html.scrollWidth), 390);
+    said.splice(0, said.length, ...said.filter(line => !line.includes('Lunr')));  // MkDocs logs its progress
   }));
 
 test('each link out of the manual leads to a page of the site, and each scenario in one is valid', () => {
