@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/file_conflicts.hpp"
 #include "io/files/whole_file.hpp"
 
 namespace ackboard {
@@ -47,10 +48,8 @@ void embed_engine(const BrowserFiles& files, PageOptions& options) {
 }
 
 std::optional<PageError> check_page_file(const fs::path& file, FileKind kind) {
-  if (std::string message = why_unwritable(file, FileKind::own); !message.empty())
-    return PageError{ExitStatus::internal_fault, std::move(message)};
   if (std::string message = why_unwritable(file, kind); !message.empty())
-    return PageError{ExitStatus::bad_input, std::move(message)};
+    return PageError{status_of_unwritable(file.string()), std::move(message)};
   return std::nullopt;
 }
 

@@ -274,7 +274,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
     return report_bad_input(error, "", Format::text, console);
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
-  if (!faults.empty()) return ExitStatus::bad_input;
+  if (!faults.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
   if (!arguments.settings_file.empty()) {
     const std::string error = trial::save_settings(arguments.settings_file, as_given);
     if (!error.empty()) return report_bad_input(error, "", Format::text, console);
@@ -303,6 +303,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& console) {
   const TrialReport report{answer, board, options, status, place_of_guest(options, board)};
   std::vector<std::string> unwritten = write_reports(
       arguments.reports, [&report](ReportKind kind) { return trial_report_text(report, kind); }, console.out);
+  if (!unwritten.empty()) status = worse(status, ExitStatus::internal_fault);
   if (!why_no_board.empty()) unwritten.push_back("--write-board wrote nothing: " + why_no_board);
   for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
   return unwritten.empty() ? status : worse(status, ExitStatus::bad_input);

@@ -45,13 +45,12 @@ Sentence is_never_sent(const Board& board, std::size_t fault) {
 std::span<const ParamSpec> lose_params() {
   static const std::vector<ParamSpec> specs = [] {
     std::vector<ParamSpec> all{
-        param<LoseParams, &LoseParams::what>(
-            {.name = "what",
-             .type = ParamType::choice,
-             .meaning = "What is lost. `answer` is the response to a request.",
-             .choices = crossing_names(),
-             .required = true,
-             .in_vain = is_never_sent}),
+        param<LoseParams, &LoseParams::what>({.name = "what",
+                                              .type = ParamType::choice,
+                                              .meaning = "What is lost.",
+                                              .choices = crossing_names(),
+                                              .required = true,
+                                              .in_vain = is_never_sent}),
         param<LoseParams, &LoseParams::link>({.name = "link",
                                               .type = ParamType::link,
                                               .meaning = "The link that loses it.",
@@ -85,9 +84,9 @@ void compile_lose(const Board& board, Fault& fault, std::vector<FaultKind::Compl
       {"link",
        {params.what == Crossing::acknowledgment
             ? "never carries an {1}: links to a broker carry publishes and confirms, links from a broker "
-              "carry deliveries and acknowledgments, and the others carry requests and answers"
+              "carry deliveries and acknowledgments, and the others carry requests and responses"
             : "never carries a {1}: links to a broker carry publishes and confirms, links from a broker "
-              "carry deliveries and acknowledgments, and the others carry requests and answers",
+              "carry deliveries and acknowledgments, and the others carry requests and responses",
         {std::string(name_of(params.what))}}});
 }
 

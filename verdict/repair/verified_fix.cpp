@@ -6,6 +6,7 @@
 #include "io/document/document.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/parts/consumer.hpp"
 #include "verdict/repair/repair.hpp"
@@ -97,7 +98,7 @@ std::optional<VerifiedFix> fix_for_search(const Variant& variant, const SearchOp
 std::vector<std::string> fix_sentences(const VerifiedFix& fix) {
   std::vector<std::string> sentences = fix.advice;
   for (const FixSetting& setting : fix.settings)
-    sentences.push_back("Set " + setting.path + " to " + setting.value + ".");
+    sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
   sentences.push_back(fix.evidence);
   return sentences;
 }

@@ -162,7 +162,7 @@ std::vector<Problem> problems_of_plan(const std::vector<VariantSearch>& variants
   if (variants.empty()) {
     problems.push_back({{},
                         "variants",
-                        "Every variant is expected to fail (\"expect\": \"miss\"), so there is nothing to "
+                        "Every variant is expected to fail (\"expect\": \"fail\"), so there is nothing to "
                         "search; choose one with --variant.",
                         ""});
   }

@@ -155,7 +155,7 @@ TEST_CASE("a queue that drops repeats does not hide what happens when somebody a
   const Searched by_message = search_with("message_id");
   CHECK(by_message.singles("repeat").safe == 10);  // a second click
   CHECK(by_message.singles("repeat").broken == 10);
-  CHECK(by_message.first_fault() == "ask for job 1 again after 301 s");
+  CHECK(by_message.first_fault() == "let the client retry job 1 after 301 s");
   CHECK(search_with("business_id").holds());
 }
 

@@ -95,7 +95,7 @@ void propose_failure_policy(Proposals& proposals, const ConsumerParams& params, 
                                    : usual_on_failure(*queue.product).value_or(params.on_failure);
   if (on_failure != OnFailure::requeue) {
     const char* reason = broker.queue_kind->is_sender
-                             ? later("answer 5xx when the handler fails, so that the sender retries.")
+                             ? later("return 5xx when the handler fails, so that the sender retries.")
                              : later("requeue a message when its handler fails, so that it is retried.");
     proposals.add("on_failure", kUnapplied | kTooSlow, reason).settings = {{"on_failure", "requeue"}};
   }
