@@ -71,6 +71,9 @@ bool is_about(double one, double other) {
   return std::abs(one - other) < kRounding;
 }
 
+// A flag is 0 or 1, and a Unix time is above a billion.
+bool is_amount(double number) { return std::abs(number) > 1 && number < 1e9; }
+
 bool writes_less(const History& history, const Run& related) {
   const auto writes = [](const Job& job) {
     return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
@@ -125,7 +128,7 @@ std::uint32_t judged_times(const History& history, const Effect& effect, const R
   if (belongs_to_payment(history, effect, serial_twin_of(history, run))) {
     // A payment's amount can be the account's balance after it.
     const bool has_amount = effect.kind == Effect::Kind::state && job.states.contains(effect.name) &&
-                            std::abs(number_in(effect.value).value_or(0)) > 1 &&
+                            is_amount(number_in(effect.value).value_or(0)) &&
                             number_in(job.states.at(effect.name)).value_or(0) != 0;
     return has_amount ? 1 : times_of(effect, history.baseline, run, job);
   }
@@ -160,7 +163,7 @@ bool ignores_second_payment(const History& history, const Run& related) {
     const std::optional<double> both = account_number(history, effect, related);
     const std::optional<double> one =
         effect.kind == Effect::Kind::state ? number_in(effect.value) : effect.step;
-    return both && one && is_about(*both, *one) && (std::abs(*one) > 1 || writes_less(history, related)) &&
+    return both && one && is_about(*both, *one) && (is_amount(*one) || writes_less(history, related)) &&
            !belongs_to_payment(history, effect, related);
   });
 }
