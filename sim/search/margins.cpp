@@ -12,11 +12,6 @@ constexpr Duration kRoundDurations[] = {10s, 1min, 10min, 2h, 24h, 7 * 24h, kLon
 
 constexpr int kWaitsAfterDeadline = 4;
 
-// How exactly a margin of about this length is found.
-Duration resolution_at(Duration length) {
-  return length < 5s ? 100ms : length < 5min ? 1s : length < 5h ? 1min : Duration{1h};
-}
-
 class MarginFinder {
  public:
   MarginFinder(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)

@@ -11,6 +11,11 @@ namespace ackboard {
 
 inline constexpr Duration kLongestMargin = 30 * 24h;
 
+// How exactly a margin of about this length is found.
+constexpr Duration resolution_at(Duration length) {
+  return length < 5s ? 100ms : length < 5min ? 1s : length < 5h ? 1min : Duration{1h};
+}
+
 struct Margin {
   Assumption assumption = nullptr;
   std::string where;      // the component that is down or paused; empty for retries and redrives

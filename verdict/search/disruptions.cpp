@@ -1,6 +1,7 @@
 #include "verdict/search/disruptions.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
@@ -36,7 +37,7 @@ Schedule disruptions_during(const Board& board, const SearchOptions& options, Jo
   return faults;
 }
 
-constexpr std::uint64_t kEventsOverTime = 12'000'000;
+constexpr std::uint64_t kEventsOverTime = 12'000'000, kEventsOfMovedLimits = 24'000'000;
 
 // The faults at up to 255 moments between the first and the last arrival. Each round halves the gaps.
 Schedule spread_over_time(const Board& board, const SearchOptions& options, const Schedule& faults) {
@@ -51,6 +52,32 @@ Schedule spread_over_time(const Board& board, const SearchOptions& options, cons
       for (const Injection& fault : faults)
         spread.push_back({fault.point, fault.amount, kStart + span / parts * part / 1ms * 1ms});
     }
+  }
+  return spread;
+}
+
+// The fault at the same injection point of each job, on whichever replica handles it. Each round halves the
+// gaps.
+std::vector<Probe> spread_over_jobs(const Board& board, const SearchOptions& options,
+                                    const Injection& fault) {
+  Simulation simulation(board);
+  simulation.reset({.seed = options.seed, .event_limit = 10 * usual_run_length(board)});
+  std::vector<FaultPoint> points;
+  simulation.watch(&points, only(fault.point.question));
+  std::vector<Probe> in_order;
+  for (; simulation.step(); points.clear()) {
+    for (const FaultPoint& point : points) {
+      FaultPoint moved = fault.point;
+      moved.job = point.job;
+      moved.place = point.place;
+      if (moved == point &&
+          board.parts[point.place].first_replica == board.parts[fault.point.place].first_replica)
+        in_order.push_back({{point, fault.amount}, simulation.now()});
+    }
+  }
+  std::vector<Probe> spread;
+  for (std::size_t gap = std::bit_floor(in_order.size()); gap > 0; gap /= 2) {
+    for (std::size_t at = gap; at <= in_order.size(); at += 2 * gap) spread.push_back(in_order[at - 1]);
   }
   return spread;
 }
@@ -77,9 +104,28 @@ MarginPlan margin_plan_over_time(const Board& board, const SearchOptions& option
                     margin.where == component_of(board, fault);
            });
   });
-  MarginPlan plan{{}, 0, kEventsOverTime, {}, std::move(known)};
-  for (const Injection& fault : spread_over_time(board, options, faults))
-    plan.probes.push_back({fault, fault.at});
+  std::vector<std::vector<Probe>> series;
+  for (const Margin& margin : known) {
+    if (margin.limit.faults.size() != 1 || options.is_stopped()) continue;
+    const Injection& limit = margin.limit.faults.front();
+    if (limit.point.question != Question::moment) {
+      series.push_back(spread_over_jobs(board, options, limit));
+    } else if (std::none_of(faults.begin(), faults.end(),
+                            [&limit](const Injection& each) { return each.point == limit.point; })) {
+      faults.push_back(limit);
+    }
+  }
+  const Schedule moments = spread_over_time(board, options, faults);
+  series.insert(series.begin(), faults.size(), {});
+  for (std::size_t at = 0; at < moments.size(); ++at)
+    series[at % faults.size()].push_back({moments[at], moments[at].at});
+  // The faults take turns, so that each gets a share of the work.
+  MarginPlan plan{{}, 0, kEventsOfMovedLimits, {}, std::move(known)};
+  for (std::size_t turn = 0; turn < board.jobs; ++turn) {
+    for (const std::vector<Probe>& probes : series) {
+      if (turn < probes.size()) plan.probes.push_back(probes[turn]);
+    }
+  }
   return plan;
 }
 

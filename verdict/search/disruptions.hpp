@@ -20,8 +20,8 @@ SearchResult search_back_to_back(const Board& board, const std::vector<Goal>& go
 std::optional<std::string> doubt_about_retry_storm(const Board& board, const SearchOptions& options,
                                                    std::uint64_t most_events);
 
-// Tries the outages and pauses that limit a margin at moments all over the traffic, for a fixed amount of
-// work.
+// Moves the fault that limits each margin, and the outages and pauses of its component, over all the jobs and
+// moments of the traffic, for a fixed amount of work.
 MarginPlan margin_plan_over_time(const Board& board, const SearchOptions& options, std::vector<Margin> known);
 
 }  // namespace ackboard

@@ -79,8 +79,8 @@ void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& s
              "\"assume\" does.");
   if (!search.margins.empty())
     add_once(limits,
-             "A margin is for one fault, at as many jobs as a fixed amount of work allows. Races and pairs "
-             "can fail sooner. Assume a duration to check it with those.");
+             "A margin is for one fault, tried at a sample of jobs and moments. That fault elsewhere, a race "
+             "or a pair can fail sooner. To rely on a duration, assume it and use --all-jobs.");
 }
 
 std::string seed_of_search(const ScenarioSearch& search) {

@@ -94,6 +94,27 @@ TEST_CASE("margins follow from the timers of the board") {
   CHECK(lowest.at("redrive_within").safe_up_to == 59min);
 }
 
+TEST_CASE("the margin of a stalled request holds at every job of long traffic", "[large]") {
+  const Variant variant = searched(finding("search/stall-at-a-middle-job"));
+  const SearchOptions options = usual_search(2);
+  const JudgedSearch judged = judge_search(variant, options);
+  const auto margin = std::find_if(judged.margins.begin(), judged.margins.end(), [](const Margin& each) {
+    return each.where == "db" && each.assumption == &Assumptions::pause;
+  });
+  REQUIRE(margin != judged.margins.end());
+  REQUIRE(margin->limit.faults.size() == 1);
+  Injection stall = margin->limit.faults.front();
+  stall.point.job = JobId{155};
+  CHECK(!passes_with(variant, with_duration({stall}, 30'690ms)));
+  CHECK(margin->safe_up_to > 25s);
+  RunJudge judge(variant.board, variant.goals, options);
+  for (std::uint32_t job = 0; job < variant.board.jobs; ++job) {
+    INFO("job " << job + 1);
+    stall.point.job = JobId{job};
+    REQUIRE(judge.judge(with_duration({stall}, margin->safe_up_to)) == MissedGoals{0});
+  }
+}
+
 TEST_CASE("a search that fails has no margins") {
   CHECK(judge_search(searched(finding("search/double-click")), usual_search(1)).margins.empty());
 }
