@@ -11,4 +11,17 @@ else()
   set(speed $<IF:$<CONFIG:Release>,-O3,$<$<NOT:$<BOOL:${ACKBOARD_OPTIMIZE_ALL}>>:-O1>>)
 endif()
 ackboard_library(sim EXCEPT ${setup} LINK ackboard_headers OPTIMIZE ${speed} -fno-tree-vectorize)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # ACKBOARD_INLINE needs the first two on a function that other files call too. g++ otherwise stops inlining too early.
+  target_compile_options(ackboard_sim PRIVATE -Wno-attributes -fno-semantic-interposition
+                         "$<$<CONFIG:Release>:--param=max-inline-insns-auto=60;--param=inline-unit-growth=100>")
+endif()
 target_sources(ackboard_sim PRIVATE $<TARGET_OBJECTS:ackboard_sim_setup>)
+
+# The event loop and the parts are one translation unit, so that the compiler can inline across their files.
+get_target_property(in_loop ackboard_sim SOURCES)
+list(FILTER in_loop INCLUDE REGEX "[.]cpp$")
+file(GLOB around_loop search/*.cpp bookkeeping.cpp goals.cpp measures.cpp report.cpp tally.cpp)
+set_source_files_properties(${in_loop} PROPERTIES UNITY_GROUP loop)
+set_source_files_properties(${around_loop} PROPERTIES UNITY_GROUP search)
+set_target_properties(ackboard_sim PROPERTIES UNITY_BUILD_MODE GROUP)

@@ -104,6 +104,12 @@ void apply_effect(Simulation& simulation, const BoardStep& step, PartId part, st
   if (is_first) count_required(write.state, write.job);
 }
 
+std::uint8_t missing_at_first(const std::vector<Effect>& effects) {
+  const auto required =
+      std::count_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_required; });
+  return static_cast<std::uint8_t>(std::max<std::ptrdiff_t>(required, 1));
+}
+
 Withdrawal withdrawal_of(const Simulation& simulation, JobId job) {
   Withdrawal found;
   if (simulation.state().undos.empty() || simulation.is_applied(job)) return found;

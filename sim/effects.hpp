@@ -8,6 +8,7 @@
 namespace ackboard {
 
 struct BoardStep;
+struct Effect;
 
 struct EffectRow {  // one for each job and effect
   Time first{};
@@ -34,6 +35,9 @@ struct UndoRow {                // one for each job and effect
   }
 };
 static_assert(sizeof(UndoRow) == 24);
+
+// The value of JobRow::missing before any of these effects is applied.
+std::uint8_t missing_at_first(const std::vector<Effect>& effects);
 
 // How a job that is not applied has ended.
 struct Withdrawal {

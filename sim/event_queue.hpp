@@ -1,29 +1,27 @@
 // The pending events of a run, in the order (time, sequence of scheduling).
 //
-// A 4-ary heap of 16-byte keys, aligned so that the four children of a key share one cache line, over a pool
-// of slots that hold the payloads. A key packs time, sequence and slot into 128 bits, so one comparison
-// orders it.
+// Each event has a key and a slot for its payload. A key packs time, sequence and slot into 128 bits, so one
+// comparison orders it.
 //
-// The few earliest keys are in a sorted array in front of the heap. Most events schedule a successor that
-// comes before all timers, so most events never enter the heap.
+// The few earliest keys are in a sorted array, and the rest in a heap. Most events schedule a successor that
+// comes before all timers, so most events never enter the heap. The array has no cancelled event, and is
+// only empty if the heap is.
 //
 // Ties: at one instant, what was scheduled first happens first. A sequence number can be reserved ahead, for
 // events that are known now but put into the queue later (arrivals, leases).
-//
-// Behind the last key stand keys that are later than any event, so that all four children can be looked at
-// without asking how many there are.
 //
 // Limits: 2^24 events pending at once and 2^40 scheduled in a run, far above the limit of events of any run.
 // Times must not be negative. No allocation once the queue has been as large as it gets.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
-#include "sim/cache_line_allocator.hpp"
+#include "sim/event_heap.hpp"
+#include "sim/inlining.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
@@ -39,15 +37,11 @@ class EventQueue {
     Payload payload;
   };
 
-  EventQueue() { clear(); }
-
   void clear() {
-    keys_.assign(kLeastKeys, kLast);
-    end_ = kRoot;
+    heap_.erase_if([](Key) { return true; });
     slots_.clear();
     first_free_ = kNoSlot;
     near_size_ = 0;
-    live_ = 0;
     cancelled_ = 0;
     next_sequence_ = 0;
   }
@@ -59,228 +53,156 @@ class EventQueue {
     return first;
   }
 
-  Slot push(Time at, const Payload& payload) { return push(at, reserve_sequence(), payload); }
+  ACKBOARD_INLINE Slot push(Time at, const Payload& payload) { return push(at, reserve_sequence(), payload); }
 
-  Slot push(Time at, std::uint64_t sequence, const Payload& payload) {
-    const Slot slot = occupy_slot();
-    slots_[slot] = {payload, kPending};
-    insert(make_key(at, sequence, slot));
+  // Inlining writes the payload's fields straight into the slot. A copy from the stack would wait for them.
+  ACKBOARD_INLINE Slot push(Time at, std::uint64_t sequence, const Payload& payload) {
+    if (first_free_ == kNoSlot) [[unlikely]]
+      add_slot();
+    const Slot slot = first_free_;
+    SlotRow& row = slots_[slot];
+    first_free_ = row.next_free;
+    row.payload = payload;
+    const std::uint64_t order = (sequence << kSlotBits) | slot;
+    if (bits_of(at) < times_[near_size_] && near_size_ < kMostNear) [[likely]] {
+      set_near(++near_size_, bits_of(at), order);
+    } else {
+      insert(bits_of(at), order);
+    }
     return slot;
   }
 
   // The event will not happen. `slot` must be pending; its number is used again afterwards.
-  void cancel(Slot slot) {
-    slots_[slot].next_free = kCancelled;
-    ++cancelled_;
-    --live_;
+  [[gnu::noinline]] void cancel(Slot slot) {
+    if (slots_[slot].next_free == kInHeap) {
+      slots_[slot].next_free = kCancelled;
+      // Most timeouts are cancelled long before they are due, and would otherwise fill the heap.
+      ++cancelled_;
+      if (release_if_cancelled(heap_[heap_.size() - 1])) heap_.erase_last();
+      if (2 * cancelled_ > heap_.size() + kMostNear) drop_cancelled();
+      return;
+    }
+    std::uint64_t time = times_[near_size_], order = orders_[near_size_];
+    for (std::size_t at = near_size_ - 1; slot_of(order) != slot && at > 0; --at) {
+      std::swap(time, times_[at]);
+      std::swap(order, orders_[at]);
+    }
+    shorten_near(slot);
   }
 
   // How many events will still happen.
-  [[nodiscard]] std::size_t live() const { return live_; }
-  [[nodiscard]] bool empty() const { return live_ == 0; }
+  [[nodiscard]] std::size_t live() const { return near_size_ + heap_.size() - cancelled_; }
+  [[nodiscard]] bool empty() const { return near_size_ == 0; }
 
-  // False only if nothing is pending before (at, sequence). May be true for an event that was cancelled.
-  [[nodiscard]] bool may_have_before(Time at, std::uint64_t sequence) const {
-    return first_key() < make_key(at, sequence, 0);
+  // Whether an event is pending before (at, sequence).
+  [[nodiscard]] bool has_before(Time at, std::uint64_t sequence) const {
+    return near_key(near_size_) < make_key(bits_of(at), sequence << kSlotBits);
   }
+  // Whether an event is pending at `at` or earlier.
+  [[nodiscard]] bool has_until(Time at) const { return times_[near_size_] <= bits_of(at); }
 
-  // False only if nothing is pending at `at` or earlier. May be true for an event that was cancelled.
-  [[nodiscard]] bool may_have_until(Time at) const {
-    return static_cast<std::uint64_t>(first_key() >> 64U) <= bits_of(at);
-  }
-
-  // No event happens before this time. It may be that of an event that was cancelled.
-  [[nodiscard]] Time earliest() const { return empty() ? kNever : time_of(first_key()); }
-
-  // Whether something is pending at `at` or earlier.
-  [[nodiscard]] bool has_until(Time at) {
-    if (empty() || !may_have_until(at)) return false;
-    settle();
-    return may_have_until(at);
-  }
-
-  // The time of the first event that will happen. Precondition: not empty().
-  [[nodiscard]] Time next_time() {
-    settle();
-    return time_of(near_first());
-  }
-
-  // The first event that will happen. Precondition: not empty().
-  [[nodiscard]] const Payload& next() {
-    settle();
-    return slots_[slot_of(near_first())].payload;
-  }
-
-  // Removes and returns the first event that will happen. Precondition: not empty().
-  Taken take() {
-    settle();
-    return take_first();
-  }
-
-  // The same, when next_time() was asked and nothing was cancelled since. The next push() reuses its slot.
-  Taken take_first() {
-    const Slot slot = slot_of(near_first());
-    const Taken taken{time_of(near_first()), slots_[slot].payload};
-    release_slot(slot);
-    --near_size_;
-    --live_;
+  // These return the first event that will happen. Precondition: not empty().
+  [[nodiscard]] Time next_time() const { return time_of(near_key(near_size_)); }
+  [[nodiscard]] const Payload& next() const { return slots_[slot_of(orders_[near_size_])].payload; }
+  // Also removes the event. The next push() reuses its slot.
+  ACKBOARD_INLINE Taken take() {
+    const Taken taken{next_time(), next()};
+    shorten_near(slot_of(orders_[near_size_]));
     return taken;
   }
 
   // The pending events as (time, sequence, payload), unordered. For hashing a state and for tests.
   template <class Visit>
   void for_each(Visit visit) const {
-    const auto visit_key = [&](Key key) {
+    for (std::size_t at = 0; at < near_size_ + heap_.size(); ++at) {
+      const Key key = at < near_size_ ? near_key(near_size_ - at) : heap_[at - near_size_];
       const SlotRow& row = slots_[slot_of(key)];
       if (row.next_free != kCancelled) visit(time_of(key), sequence_of(key), row.payload);
-    };
-    for (std::size_t at = near_size_; at > 0; --at) visit_key(near_[at]);
-    for (std::size_t at = kRoot; at < end_; ++at) visit_key(keys_[at]);
-  }
-
-  // Frees the cancelled events if there are many, since for_each() has to pass over each of them.
-  void drop_cancelled() {
-    if (cancelled_ < live_ + kLeastKeys) return;
-    while (near_size_ > 0) push_to_heap(near_[near_size_--]);
-    std::size_t kept = kRoot;
-    for (std::size_t at = kRoot; at < end_; ++at) {
-      if (slots_[slot_of(keys_[at])].next_free == kCancelled) {
-        release_slot(slot_of(keys_[at]));
-      } else {
-        keys_[kept++] = keys_[at];
-      }
     }
-    std::sort(keys_.data() + kRoot, keys_.data() + kept);  // sorted keys are a heap
-    std::fill(keys_.data() + kept, keys_.data() + end_, kLast);
-    end_ = kept;
-    cancelled_ = 0;
   }
 
  private:
-  __extension__ using Key = unsigned __int128;  // time 64, sequence 40, slot 24 bits
+  using Key = EventHeap::Key;  // time 64, sequence 40, slot 24 bits; the last two are its *order*
   struct SlotRow {
-    Payload payload;
-    Slot next_free;  // kPending or kCancelled while it is occupied
+    Payload payload{};
+    Slot next_free = kNoSlot;  // kInHeap or kCancelled while its key is in the heap
   };
-  static constexpr Slot kPending = kNoSlot - 1;
-  static constexpr Slot kCancelled = kNoSlot - 2;
-
-  // The root stands at 3, so that the children of i, 4(i - 2) and the three after it, share a cache line.
-  static constexpr std::size_t kRoot = 3;
-  static constexpr std::size_t kLeastKeys = 16, kMostNear = 15;
-  static constexpr Key kLast = ~Key{0};
+  static constexpr Slot kInHeap = kNoSlot - 1, kCancelled = kNoSlot - 2;
+  static constexpr std::size_t kMostNear = 14;
   static constexpr unsigned kSlotBits = 24;
 
   static std::uint64_t bits_of(Time at) { return static_cast<std::uint64_t>(at.time_since_epoch().count()); }
-  static Key make_key(Time at, std::uint64_t sequence, Slot slot) {
-    return (Key{bits_of(at)} << 64U) | ((sequence << kSlotBits) | slot);
-  }
+  static Key make_key(std::uint64_t time, std::uint64_t order) { return (Key{time} << 64U) | order; }
   static Time time_of(Key key) { return Time{Duration{static_cast<std::int64_t>(key >> 64U)}}; }
   static std::uint64_t sequence_of(Key key) { return static_cast<std::uint64_t>(key) >> kSlotBits; }
   static Slot slot_of(Key key) { return static_cast<Slot>(key) & ((Slot{1} << kSlotBits) - 1); }
 
-  // Inline, unlike insert(), so that the fields of a payload are written where they stay: written to the
-  // stack first and copied as whole words, they would be waited for.
-  Slot occupy_slot() {
-    if (first_free_ == kNoSlot) return add_slot();
-    const Slot slot = first_free_;
-    first_free_ = slots_[slot].next_free;
-    return slot;
+  [[nodiscard]] Key near_key(std::size_t at) const { return make_key(times_[at], orders_[at]); }
+  void set_near(std::size_t at, std::uint64_t time, std::uint64_t order) {
+    times_[at] = time;
+    orders_[at] = order;
   }
 
-  [[gnu::noinline]] Slot add_slot() {
+  [[gnu::noinline]] void add_slot() {
+    first_free_ = static_cast<Slot>(slots_.size());
     slots_.emplace_back();
-    return static_cast<Slot>(slots_.size() - 1);
   }
 
-  [[gnu::noinline]] void insert(Key key) {
-    ++live_;
-    if (key > keys_[kRoot]) return push_to_heap(key);
-    std::size_t at = near_size_++;
-    for (; near_[at] < key; --at) near_[at + 1] = near_[at];
-    near_[at + 1] = key;
-    if (near_size_ == kMostNear) spill();
+  ACKBOARD_INLINE void release_slot(Slot slot) { slots_[slot].next_free = std::exchange(first_free_, slot); }
+
+  [[gnu::noinline]] void insert(std::uint64_t time, std::uint64_t order) {
+    if (!heap_.empty() && make_key(time, order) > heap_[0]) return push_to_heap(make_key(time, order));
+    std::size_t at = near_size_;
+    for (; times_[at] < time || (times_[at] == time && orders_[at] < order); --at)
+      set_near(at + 1, times_[at], orders_[at]);
+    set_near(at + 1, time, order);
+    if (++near_size_ > kMostNear) spill();
   }
 
   [[gnu::noinline]] void spill() {
-    push_to_heap(near_[1]);
-    std::copy(near_.begin() + 2, near_.end(), near_.begin() + 1);
+    push_to_heap(near_key(1));
+    for (std::size_t at = 1; at <= kMostNear; ++at) set_near(at, times_[at + 1], orders_[at + 1]);
     --near_size_;
   }
 
   [[gnu::noinline]] void push_to_heap(Key key) {
-    if (end_ + 4 >= keys_.size()) keys_.resize(2 * keys_.size(), kLast);
-    sift_up(end_++, key);
+    slots_[slot_of(key)].next_free = kInHeap;
+    heap_.push(key);
   }
 
-  void release_slot(Slot slot) {
-    slots_[slot].next_free = first_free_;
-    first_free_ = slot;
+  ACKBOARD_INLINE void shorten_near(Slot freed) {
+    if (--near_size_ == 0 && !heap_.empty()) [[unlikely]]
+      refill_near();
+    release_slot(freed);
   }
 
-  [[nodiscard]] Key near_first() const { return near_[near_size_]; }
-  // kLast if there is none.
-  [[nodiscard]] Key first_key() const { return near_size_ > 0 ? near_first() : keys_[kRoot]; }
-
-  // Drops what was cancelled, so that near_first() is the first event that will happen. Precondition: not
-  // empty().
-  void settle() {
-    for (;; --near_size_, --cancelled_) {
-      if (near_size_ == 0) move_root_near();
-      if (slots_[slot_of(near_first())].next_free != kCancelled) return;
-      release_slot(slot_of(near_first()));
+  [[gnu::noinline]] void refill_near() {
+    while (!heap_.empty()) {
+      const Key key = heap_.pop();
+      if (release_if_cancelled(key)) continue;
+      slots_[slot_of(key)].next_free = kNoSlot;
+      return set_near(++near_size_, bits_of(time_of(key)), static_cast<std::uint64_t>(key));
     }
   }
 
-  // The last key is almost always a late one, so the hole is led to the bottom first and the key put there:
-  // one comparison less for each level than sifting it down from the root.
-  [[gnu::noinline]] void move_root_near() {
-    near_[++near_size_] = keys_[kRoot];
-    const Key last = keys_[--end_];
-    keys_[end_] = kLast;
-    if (end_ == kRoot) return;
-    std::size_t at = kRoot;
-    for (std::size_t child = first_child(at); child < end_; child = first_child(at)) {
-      const std::size_t least = least_child(child);
-      keys_[at] = keys_[least];
-      at = least;
-    }
-    sift_up(at, last);
+  bool release_if_cancelled(Key key) {
+    if (slots_[slot_of(key)].next_free != kCancelled) return false;
+    release_slot(slot_of(key));
+    --cancelled_;
+    return true;
   }
 
-  static std::size_t first_child(std::size_t at) { return 4 * (at - 2); }
-
-  // The index of the least of the four children that start at `child`. Which one that is cannot be predicted,
-  // so it is written for sums and conditional moves instead of branches; each level waits for the one before
-  // it.
-  [[nodiscard]] std::size_t least_child(std::size_t child) const {
-    const Key* const keys = keys_.data();
-    const std::size_t left = child + static_cast<std::size_t>(keys[child + 1] < keys[child]);
-    const std::size_t right = child + 2 + static_cast<std::size_t>(keys[child + 3] < keys[child + 2]);
-    return keys[right] < keys[left] ? right : left;
+  [[gnu::noinline]] void drop_cancelled() {
+    heap_.erase_if([this](Key key) { return release_if_cancelled(key); });
   }
 
-  void sift_up(std::size_t at, Key key) {
-    Key* const keys = keys_.data();
-    while (at > kRoot) {
-      const std::size_t parent = at / 4 + 2;
-      if (keys[parent] <= key) break;
-      keys[at] = keys[parent];
-      at = parent;
-    }
-    keys[at] = key;
-  }
-
-  // From index 1, the latest first. All are earlier than the keys of the heap.
-  std::array<Key, kMostNear + 1> near_{kLast};
+  // The halves of the earliest keys, from index 1, the latest first. Index 0 is later than any event.
+  std::array<std::uint64_t, kMostNear + 2> times_{UINT64_MAX}, orders_{};
   std::size_t near_size_ = 0;
-  std::vector<Key, CacheLineAllocator<Key>> keys_;
-  std::size_t end_ = kRoot;  // behind the last key
+  EventHeap heap_;
   std::vector<SlotRow> slots_;
   Slot first_free_ = kNoSlot;
-
-  std::size_t live_ = 0;
-  std::size_t cancelled_ = 0;  // keys that are still there
+  std::size_t cancelled_ = 0;  // keys that are still in the heap
   std::uint64_t next_sequence_ = 0;
 };
 

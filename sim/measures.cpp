@@ -29,6 +29,7 @@ Amount amount(const std::optional<Time>& moment) {
 template <std::size_t PerMille>
 Amount latency(const Tally& tally, const Board&) {
   if (tally.latencies.empty()) return std::nullopt;
+  if (PerMille == 1000) return std::max_element(tally.latencies.begin(), tally.latencies.end())->count();
   std::vector<Duration> sorted = tally.latencies;
   const std::size_t rank = std::max<std::size_t>((sorted.size() * PerMille + 999) / 1000, 1);
   const auto at = sorted.begin() + static_cast<std::ptrdiff_t>(rank - 1);

@@ -127,7 +127,7 @@ void Simulation::on_freeze(const Event& event) {
 
 // Whatever reaches a frozen process waits, in order, until it runs again. The event keeps its slot, so that
 // its owner can still cancel it.
-bool Simulation::defers_while_frozen(const Event& event) {
+ACKBOARD_INLINE bool Simulation::defers_while_frozen(const Event& event) {
   const Time until = state_.parts[index(event.part)].frozen_until;
   const bool comes_from_outside =
       (event.signal >= Signal::crash && event.signal != Signal::silence_noticed) ||

@@ -2,6 +2,7 @@
 // injects.
 #include <algorithm>
 #include <array>
+#include <numeric>
 
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
@@ -33,6 +34,14 @@ void Simulation::mark_questions() {
 }
 
 void Simulation::mark(const Fault& fault) {
+  // Most faults name their jobs, and spare the others without a question.
+  constexpr std::uint32_t kJobs = 64 / kTargetsOfJob;
+  const std::int64_t period = fault.select.job ? kJobs : std::gcd(fault.select.every.value_or(1), kJobs);
+  for (std::uint32_t bit = 0; bit < 64; ++bit) {
+    const JobId job{bit / kTargetsOfJob};
+    if (job_number(job) % period == fault.select.job.value_or(0) % period)
+      targets_of_board_ |= target_bit(job, bit);
+  }
   if (fault.kind->at_moment == Signal::rebalance && fault.question == Question::moment)
     return;  // asks nothing
   // What can cut a link or slow it decides how all that crosses it arrives.
@@ -62,30 +71,13 @@ bool Simulation::looks_at(const Fault& fault, Question question, std::uint16_t p
          (is_of_link(question) ? board_.links[place].first_replica : board_.parts[place].first_replica);
 }
 
-// Most faults name a job, and spare all others without a question.
-void Simulation::mark_only_jobs() {
-  only_job_.assign(parts_asked_at_, kNoJob);
-  if (watched_ != nullptr || !injections_.empty()) return;
-  for (std::size_t place = 0; place < parts_asked_at_; ++place) {
-    if (asked_of_board_[place] != only(Question::crossing)) continue;
-    std::optional<std::int64_t> job;
-    bool is_one = true;
-    for (const Fault& fault : board_.faults) {
-      if (fault.question != Question::crossing || fault.what != place % kCrossings) continue;
-      if (!looks_at(fault, Question::crossing, static_cast<std::uint16_t>(place / kCrossings))) continue;
-      is_one = is_one && fault.select.job && job.value_or(*fault.select.job) == *fault.select.job;
-      job = fault.select.job;
-    }
-    const bool fits = is_one && job && *job <= std::int64_t{board_.jobs};
-    if (fits) only_job_[place] = JobId{static_cast<std::uint32_t>(*job - 1)};
-  }
-}
-
 void Simulation::remark() {
   asked_ = asked_of_board_;
-  mark_only_jobs();
+  targets_ = watched_ != nullptr ? UINT64_MAX : targets_of_board_;
   for (const Injection& injection : injections_) {
     const FaultPoint& point = injection.point;
+    if (point.question != Question::moment)
+      targets_ |= injection.at == kNever ? target_bit(point.job, point.number) : UINT64_MAX;
     if (is_moment_of(point, Signal::disconnect)) {
       for (std::size_t link = 0; link < board_.links.size(); ++link) {
         if (!is_hit_at_moment(injection, true, link)) continue;
@@ -94,7 +86,7 @@ void Simulation::remark() {
       }
     } else if (point.question != Question::moment && injection.at != kNever) {
       for (std::size_t at = parts_asked_at_; at < asked_.size(); ++at) asked_[at] |= only(point.question);
-    } else if (!is_moment_of(point, Signal::rebalance)) {
+    } else if (point.question != Question::moment || is_moment_of(point, Signal::freeze)) {
       asked_[place_of(point)] |= only(point.question);
     }
   }
@@ -129,7 +121,7 @@ void Simulation::watch(std::vector<FaultPoint>* points, Questions questions) {
   remark();
 }
 
-bool Simulation::selects(std::size_t at, const FaultPoint& point) {
+ACKBOARD_INLINE bool Simulation::selects(std::size_t at, const FaultPoint& point) {
   const Fault& fault = board_.faults[at];
   if (fault.question != point.question || fault.what != point.what || fault.after != point.after)
     return false;
@@ -141,7 +133,7 @@ bool Simulation::selects(std::size_t at, const FaultPoint& point) {
   return !fault.select.nth || state_.fault_hits[at] == *fault.select.nth;
 }
 
-Simulation::Verdict Simulation::hit(const FaultPoint& point) {
+Simulation::Verdict Simulation::first_hit(const FaultPoint& point) {
   Verdict answer;
   for_each_hit(point, [&answer](const Verdict& verdict) {
     if (!answer.hits) answer = verdict;
@@ -207,7 +199,7 @@ std::uint8_t request_of(std::uint16_t session, const DeliveryRow& delivery) {
   return later_connections == 0 ? 0 : static_cast<std::uint8_t>(std::min(later_connections + 1, 255));
 }
 
-bool Simulation::names_a_point(const Event& event, FaultPoint& point) {
+ACKBOARD_INLINE bool Simulation::names_a_point(const Event& event, FaultPoint& point) {
   point.question = Question::event_handled;
   point.place = static_cast<std::uint16_t>(event.part);
   point.job = kNoJob;
@@ -294,7 +286,7 @@ void Simulation::handle_and_ask(const Event& event) {
 }
 
 // Users do not crash, and a part that is down cannot go down.
-void Simulation::ask_after_event(const Event& event, const FaultPoint& point) {
+ACKBOARD_INLINE void Simulation::ask_after_event(const Event& event, const FaultPoint& point) {
   const PartKind& kind = *board_.parts[index(event.part)].kind;
   if (!kind.can_crash || !state_.parts[index(event.part)].up) return;
   const Verdict verdict = hit(point);

@@ -11,10 +11,4 @@ Stream::Stream(std::uint64_t seed, std::uint64_t name_hash, Purpose purpose) {
   key_ = philox({{name_hash, static_cast<std::uint64_t>(purpose)}}, {{seed}})[0];
 }
 
-Duration scaled(Duration mean, double exponential) {
-  const double nanoseconds = static_cast<double>(mean.count()) * exponential;
-  const auto longest = static_cast<double>(kLongestDuration.count());
-  return nanoseconds < longest ? Duration{static_cast<std::int64_t>(nanoseconds)} : kLongestDuration;
-}
-
 }  // namespace ackboard

@@ -49,6 +49,10 @@ class Stream {
 };
 
 // `mean` times an exponential of mean 1, rounded down to a nanosecond, at most kLongestDuration.
-Duration scaled(Duration mean, double exponential);
+inline Duration scaled(Duration mean, double exponential) {
+  const double nanoseconds = static_cast<double>(mean.count()) * exponential;
+  const auto longest = static_cast<double>(kLongestDuration.count());
+  return nanoseconds < longest ? Duration{static_cast<std::int64_t>(nanoseconds)} : kLongestDuration;
+}
 
 }  // namespace ackboard

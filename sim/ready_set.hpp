@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/inlining.hpp"
+
 namespace ackboard {
 
 class ReadySet {
@@ -18,11 +20,11 @@ class ReadySet {
     size_ = 0;
   }
 
-  void insert(std::uint32_t place) {
+  ACKBOARD_INLINE void insert(std::uint32_t place) {
     const std::size_t word = place / 64U;
     if (word >= words_.size()) words_.resize(word + 1, 0);
     words_[word] |= std::uint64_t{1} << (place % 64);
-    if (word < first_word_) first_word_ = word;
+    if (size_ == 0 || word < first_word_) first_word_ = word;
     ++size_;
   }
 

@@ -11,6 +11,19 @@ RunProgress progress_of(const Simulation& simulation) {
   return {published - std::min(published, counters.held), simulation.board().jobs};
 }
 
+RunReport run_to_report(const Board& board, const RunOptions& options, const std::vector<Goal>& goals,
+                        const KeepGoing& keep_going) {
+  constexpr std::uint64_t kEventsBetweenQuestions = 65'536;
+  bool interrupted = false;
+  Simulation simulation(board);
+  simulation.reset(options);
+  while (!interrupted && simulation.step(kEventsBetweenQuestions))
+    interrupted = keep_going && !keep_going(progress_of(simulation));
+  RunReport report = report_of(simulation, goals);
+  report.interrupted = interrupted;
+  return report;
+}
+
 }  // namespace
 
 RunReport report_of(Simulation& simulation, const std::vector<Goal>& goals) {
@@ -46,19 +59,12 @@ std::vector<std::size_t> idle_faults(const Board& board, const std::vector<std::
 
 RunReport run_and_judge(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
                         const KeepGoing& keep_going) {
-  constexpr std::uint64_t kEventsBetweenQuestions = 65'536;
-  bool interrupted = false;
-  Simulation simulation(board);
-  simulation.reset({.seed = seed, .keep = Keep::fingerprint});
-  while (simulation.step()) {
-    if (simulation.state().counters.events % kEventsBetweenQuestions != 0) continue;
-    if (!keep_going || keep_going(progress_of(simulation))) continue;
-    interrupted = true;
-    break;
-  }
-  RunReport report = report_of(simulation, goals);
-  report.interrupted = interrupted;
-  return report;
+  return run_to_report(board, {.seed = seed, .keep = Keep::fingerprint}, goals, keep_going);
+}
+
+RunReport run_without_fingerprint(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
+                                  const KeepGoing& keep_going) {
+  return run_to_report(board, {.seed = seed}, goals, keep_going);
 }
 
 }  // namespace ackboard

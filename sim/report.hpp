@@ -62,5 +62,8 @@ using KeepGoing = std::function<bool(const RunProgress&)>;
 // there, and the report is of what had happened by then, with `interrupted` set.
 RunReport run_and_judge(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
                         const KeepGoing& keep_going = {});
+// A faster run_and_judge() that leaves RunReport::fingerprint at 0.
+RunReport run_without_fingerprint(const Board& board, std::uint64_t seed, const std::vector<Goal>& goals,
+                                  const KeepGoing& keep_going = {});
 
 }  // namespace ackboard

@@ -9,6 +9,7 @@
 namespace ackboard {
 namespace {
 
+constexpr std::size_t kMostReservedRows = 4'000'000;
 constexpr std::size_t kStateAlignment = alignof(std::max_align_t);
 
 std::size_t aligned(std::size_t bytes) {
@@ -32,28 +33,14 @@ Simulation::Simulation(const Board& board) : board_(board) {
     handlers_.push_back(part.kind->on_event);
   }
   initial_.part_bytes.resize(bytes);
-  initial_.jobs.resize(board.jobs);
-  for (const Part& part : board.parts) {
-    const auto first = initial_.jobs.begin() + static_cast<std::ptrdiff_t>(index(part.first_job));
-    if (part.jobs == 0) continue;
-    const std::vector<Effect>& effects = board.effects_of(part);
-    const auto missing =
-        std::count_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_required; });
-    std::for_each_n(first, part.jobs, [missing](JobRow& row) {
-      row.missing = static_cast<std::uint8_t>(std::max<std::ptrdiff_t>(missing, 1));
-    });
-  }
-  initial_.submissions.resize(board.jobs);
-  for (std::uint32_t job = 0; job < board.jobs; ++job) initial_.submissions[job].job = JobId{job};
-  initial_.effects.resize(std::size_t{board.jobs} * board.most_effects);
-  if (board.has_undos || board.has_minimum) initial_.undos.resize(initial_.effects.size());
+  if (board.has_undos || board.has_minimum)
+    initial_.undos.resize(std::size_t{board.jobs} * board.most_effects);
   initial_.totals.resize(board.total_rows);
   initial_.scans.resize(board.jobs * board.schedulers.size());
   initial_.relayed.resize(std::size_t{board.jobs} * board.relayed);
   initial_.known.resize(std::size_t{board.jobs} * board.known, kNever);
   initial_.attempts.resize(board.workers);
   initial_.transactions.resize(board.workers);
-  initial_.record.resize(board.record_rows, 0);
   initial_.load.resize(board.load_rows);
   initial_.ready.resize(board.partitions);
   initial_.unsettled.resize(board.partitions, 0);
@@ -71,8 +58,31 @@ Simulation::Simulation(const Board& board) : board_(board) {
   mark_questions();
 }
 
+// These tables take most of a large run's memory, so `initial_` has no copy of them.
+void Simulation::reset_jobs() {
+  state_.jobs.resize(board_.jobs);
+  std::size_t messages = 0;
+  for (const Part& part : board_.parts) {
+    if (part.jobs == 0) continue;
+    const std::uint8_t missing = missing_at_first(board_.effects_of(part));
+    for (JobRow& row : std::span(state_.jobs).subspan(index(part.first_job), part.jobs))
+      row.missing = missing;
+    messages += part.jobs * board_.parts[index(board_.links[index(part.links.front())].server)].queues.size();
+  }
+  state_.submissions.resize(board_.jobs);
+  for (std::uint32_t job = 0; job < board_.jobs; ++job) state_.submissions[job].job = JobId{job};
+  state_.effects.resize(std::size_t{board_.jobs} * board_.most_effects);
+  state_.record.resize(board_.record_rows);
+  // A table that grows is in memory twice while it is copied. The spare rows are for retries.
+  messages = std::min(messages + messages / 4, kMostReservedRows);
+  state_.messages.reserve(messages);
+  state_.places.reserve(messages);
+  state_.deliveries.reserve(messages);
+}
+
 void Simulation::reset(const RunOptions& options) {
   state_ = initial_;
+  reset_jobs();
   entries_.clear();
   if (watched_ != nullptr || !injections_.empty()) {
     watched_ = nullptr;
@@ -119,32 +129,38 @@ Duration Simulation::draw_from(const Delay& delay, const Stream& stream, DrawKey
 
 const Tally& Simulation::run(const RunOptions& options) {
   reset(options);
-  while (take_a_step()) {
-  }
+  step(UINT64_MAX);
   return finish();
 }
 
 bool Simulation::step() { return !ended_ && take_a_step(); }
+
+bool Simulation::step(std::uint64_t events) {
+  if (ended_) return false;
+  while (events-- > 0 && take_a_step()) {
+  }
+  return !ended_;
+}
 
 // `deadline_` is at the latest the end of what can be counted, 292 years.
 inline bool Simulation::take_a_step() {
   if (state_.queue.empty()) return end(Ending::drained);
   if (state_.queue.next_time() >= deadline_) return end(Ending::until);
   if (state_.counters.events >= event_limit_) return end(Ending::event_limit);
-  const auto taken = state_.queue.take_first();
-  state_.now = taken.at;
+  const Event event = state_.queue.next();
+  state_.now = state_.queue.take().at;
   ++state_.counters.events;
-  if ((asked_at(taken.payload.part) & (only(Question::event_handled) | only(Question::moment))) != 0) {
-    handle_and_ask(taken.payload);
+  if ((asked_at(event.part) & (only(Question::event_handled) | only(Question::moment))) != 0) {
+    handle_and_ask(event);
   } else {
-    handle(taken.payload);
+    handle(event);
   }
   return true;
 }
 
 bool Simulation::run_to_arrival() {
   while (!is_at_arrival()) {
-    if (!step()) return false;
+    if (ended_ || !take_a_step()) return false;
   }
   return !ended_;
 }

@@ -88,6 +88,7 @@ class Simulation {
   const Tally& run(const RunOptions& options);
   void reset(const RunOptions& options);
   bool step();                                  // one event; false when the run has ended
+  bool step(std::uint64_t events);              // that many events, or fewer if the run ends
   const Tally& finish();                        // sums up; may be called at any moment between events
   void give_up() { end(Ending::event_limit); }  // it would go on for ever
 
@@ -95,6 +96,8 @@ class Simulation {
   [[nodiscard]] Time now() const { return state_.now; }
   [[nodiscard]] const State& state() const { return state_; }
   [[nodiscard]] std::span<const Entry> trace() const { return entries_; }
+  // Empties trace(), for a caller that streams it. Later entries keep their numbers.
+  void clear_trace() { entries_.clear(); }
   [[nodiscard]] std::uint64_t fingerprint() const { return state_.fingerprint; }
   // How often that fault of the board has hit so far.
   [[nodiscard]] std::uint32_t hits_of(std::size_t fault) const;
@@ -134,7 +137,7 @@ class Simulation {
   // Runs until the next event is the arrival of a job. Returns false if the run ends first.
   bool run_to_arrival();
   // Whether the next event is the arrival of a job.
-  [[nodiscard]] bool is_at_arrival() {
+  [[nodiscard]] bool is_at_arrival() const {
     return !state_.queue.empty() && state_.queue.next().signal == Signal::job_due;
   }
 
@@ -176,33 +179,38 @@ class Simulation {
     return *static_cast<const Params*>(params_[index(part)]);
   }
 
-  std::uint32_t schedule(Duration after, const Event& event) {
+  ACKBOARD_INLINE std::uint32_t schedule(Duration after, const Event& event) {
     return state_.queue.push(later(state_.now, after), event);
   }
   // Nothing else is pending at this very instant.
-  [[nodiscard]] bool instant_is_over() { return !state_.queue.has_until(state_.now); }
+  [[nodiscard]] bool instant_is_over() const { return !state_.queue.has_until(state_.now); }
 
   [[nodiscard]] bool keeps_entries() const { return keep_ != Keep::tally; }
-  EntryId note(What what, PartId part, JobId job, MessageId message, std::uint32_t delivery, EntryId cause,
-               std::uint8_t detail = 0) {
-    if (!keeps_entries()) return kNoEntry;
+  ACKBOARD_INLINE EntryId note(What what, PartId part, JobId job, MessageId message, std::uint32_t delivery,
+                               EntryId cause, std::uint8_t detail = 0) {
+    if (!keeps_entries()) [[likely]]
+      return kNoEntry;
     return append_entry({state_.now, what, detail, part, job, message, delivery, cause});
   }
   // The same about a delivery.
-  EntryId note_of(What what, PartId part, std::uint32_t delivery, EntryId cause, std::uint8_t detail = 0,
-                  EntryId kept_by = kNoEntry) {
-    return keeps_entries() ? append_entry_of(what, part, delivery, cause, detail, kept_by) : kNoEntry;
+  ACKBOARD_INLINE EntryId note_of(What what, PartId part, std::uint32_t delivery, EntryId cause,
+                                  std::uint8_t detail = 0, EntryId kept_by = kNoEntry) {
+    if (!keeps_entries()) [[likely]]
+      return kNoEntry;
+    return append_entry_of(what, part, delivery, cause, detail, kept_by);
   }
 
   // One way over a link, for all that crosses one: asks whether it is lost, notes that and takes the
   // connection down with it or not; else it arrives as `event` at the other end. `whose` tells what it is,
   // and is asked only where a fault looks. `entry`: what it follows from; of a loss, the loss.
   template <class Whose>
-  Sent send(Crossing what, Event event, EntryId& entry, Whose whose) {
+  ACKBOARD_INLINE Sent send(Crossing what, Event event, EntryId& entry, Whose whose) {
     if (const std::size_t place = crossing_place(what, event.link); asked_[place] != 0) {
       const Passage passage = whose();
-      const bool may_hit = only_job_[place] == kNoJob || only_job_[place] == passage.job;
-      if (may_hit) return send_asked(what, passage, event, entry);
+      if (asked_[place] != only(Question::crossing) || may_hit(passage.job, passage.number)) {
+        Event copy = event;  // lets `event` stay in registers
+        return send_asked(what, passage, copy, entry);
+      }
     }
     const Link& link = board_.links[index(event.link)];
     event.part = goes_to_server(what) ? link.server : link.client;
@@ -275,7 +283,13 @@ class Simulation {
     std::int64_t factor = 1;
     std::uint8_t how = 0;
   };
-  [[nodiscard]] Verdict hit(const FaultPoint& point);
+  // False if no fault can hit, and no search watches, a point with this job and FaultPoint::number.
+  [[nodiscard]] bool may_hit(JobId job, std::uint32_t number) const {
+    return (targets_ & target_bit(job, number)) != 0;
+  }
+  [[nodiscard]] ACKBOARD_INLINE Verdict hit(const FaultPoint& point) {
+    return may_hit(point.job, point.number) ? first_hit(FaultPoint{point}) : Verdict{};
+  }
   // The same, where several faults can each have their way.
   template <class Visit>
   void for_each_hit(const FaultPoint& point, Visit visit);
@@ -305,7 +319,8 @@ class Simulation {
   friend class StateHasher;
   [[nodiscard]] StateHash hash_of(StateHasher::Kind kind, std::size_t first_delivery) const;
   Duration draw_from(const Delay& delay, const Stream& stream, DrawKey key);
-  bool take_a_step();
+  ACKBOARD_INLINE inline bool take_a_step();
+  void reset_jobs();
   void handle(const Event& event) {
     if (event.signal < Signal::connected) {
       handlers_[index(event.part)](*this, event.part, event);
@@ -313,7 +328,7 @@ class Simulation {
       handle_for_any_part(event);
     }
   }
-  void handle_for_any_part(const Event& event);
+  [[gnu::noinline]] void handle_for_any_part(const Event& event);
   void on_crash(const Event& event);
   void on_restart(const Event& event);
   void on_connected(const Event& event);
@@ -329,7 +344,7 @@ class Simulation {
   [[nodiscard]] Verdict fault_of_moment(const Event& event) const;
   EntryId take_for_dead(LinkId link, EntryId cause);
   void fall_silent(LinkId link, Duration lasts, EntryId cause);
-  Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
+  [[gnu::noinline]] Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
   Sent send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost, Event& event,
                          EntryId& entry);
   Duration way_of(const Link& link, const Passage& passage);
@@ -337,7 +352,7 @@ class Simulation {
   [[nodiscard]] bool is_dead(LinkId link) const;
   void cut_link(LinkId link, Duration lasts, EntryId cause);
   [[nodiscard]] bool goes_on() const;
-  std::uint32_t& sparse_key_row(std::uint64_t key);
+  [[gnu::noinline]] std::uint32_t& sparse_key_row(std::uint64_t key);
   static constexpr bool goes_to_server(Crossing what) {
     return what == Crossing::publish || what == Crossing::acknowledgment || what == Crossing::request;
   }
@@ -349,18 +364,22 @@ class Simulation {
   [[nodiscard]] bool looks_at(const Fault& fault, Question question, std::uint16_t place) const;
   // Whether that fault of the board hits here; counts what it selects.
   bool selects(std::size_t fault, const FaultPoint& point);
-  EntryId append_entry(const Entry& entry);
-  EntryId append_entry_of(What what, PartId part, std::uint32_t delivery, EntryId cause, std::uint8_t detail,
-                          EntryId kept_by);
+  [[gnu::noinline]] EntryId append_entry(const Entry& entry);
+  [[gnu::noinline]] EntryId append_entry_of(What what, PartId part, std::uint32_t delivery, EntryId cause,
+                                            std::uint8_t detail, EntryId kept_by);
   // The point that stands behind this event, if it has one; asked before the event is handled.
   bool names_a_point(const Event& event, FaultPoint& point);
-  void handle_and_ask(const Event& event);
+  [[gnu::noinline]] void handle_and_ask(const Event& event);
   void ask_after_event(const Event& event, const FaultPoint& point);
   [[nodiscard]] std::uint32_t index_of_draw(const FaultPoint& point) const;
   bool drawn(std::size_t fault, const FaultPoint& point);
   void mark_questions();
   void mark(const Fault& fault);
-  void mark_only_jobs();
+  [[gnu::noinline]] Verdict first_hit(const FaultPoint& point);
+  static constexpr std::uint32_t kTargetsOfJob = 4;
+  static std::uint64_t target_bit(JobId job, std::uint32_t number) {
+    return std::uint64_t{1} << ((index(job) * kTargetsOfJob + number % kTargetsOfJob) % 64);
+  }
   void name_delivery(FaultPoint& point, Handled what, DeliveryId delivery) const;
   void remark();
   void seed(std::uint64_t seed);
@@ -387,7 +406,7 @@ class Simulation {
 
   const Board& board_;
   State state_;
-  State initial_;
+  State initial_;  // without the tables that reset_jobs() fills
   Tally tally_;
   std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect, while summing up
   std::vector<Entry> entries_;
@@ -397,7 +416,7 @@ class Simulation {
   std::size_t parts_asked_at_ = 0;                      // places: the crossings of each link, then the parts
   std::vector<Questions> asked_of_board_;  // by place: what faults of the board want to be asked there
   std::vector<Questions> asked_;           // the same, of whoever wants to be
-  std::vector<JobId> only_job_;            // by crossing: whose alone can be hit there; kNoJob: any
+  std::uint64_t targets_of_board_ = 0, targets_ = 0;  // the target_bit() of each point that a fault can hit
   Questions watched_questions_ = 0;
   std::span<const Injection> injections_;
   std::size_t injections_hit_ = 0;

@@ -110,6 +110,7 @@ struct MessageRow {
   std::uint32_t spared = 0;  // of those, that were no tries
   DeliveryId latest = kNoDelivery;
   EntryId entry = kNoEntry;  // what put it into its place
+  std::uint32_t copy = 1;    // which stored publish of the job
   Time since{};              // when it was stored, where that matters; once it is gone, when that was
   MessageState state = MessageState::ready;
   QueueId queue{};
@@ -117,13 +118,12 @@ struct MessageRow {
   std::uint8_t partition = 0;  // of its queue
   PartId broker{};
   std::uint8_t renamed = 0;  // how often it got a new message id
-  std::uint32_t copy = 1;    // which stored publish of the job
   void hash(StateHasher& to) const {
     to.add(submission, state, queue, to.limits_tries(broker) ? deliveries - spared : 0U);
     to.add_exact(place, to.history(deliveries), to.history(spared), since, renamed);
   }
 };
-static_assert(sizeof(MessageRow) == 56);
+static_assert(sizeof(MessageRow) == 48);
 
 enum class BrokerSide : std::uint8_t { unsettled, settled, expired, returned };
 enum class ClientSide : std::uint8_t { travelling, buffered, running, done, lost };
@@ -405,13 +405,16 @@ struct RowVector : std::vector<Row> {
   RowVector& operator=(RowVector&&) noexcept = default;
   ~RowVector() = default;
 
-  RowVector& operator=(const RowVector& other) {
+  ACKBOARD_INLINE RowVector& operator=(const RowVector& other) {
     if (other.empty()) {
       this->clear();
-    } else if (other.size() == 1 && this->size() == 1) {
-      this->front() = other.front();
-    } else {
+    } else if (other.size() > this->size()) {
       std::vector<Row>::operator=(other);
+    } else if (other.size() == 1) {
+      this->front() = other.front();
+      this->erase(this->begin() + 1, this->end());
+    } else {
+      this->erase(std::copy(other.begin(), other.end(), this->begin()), this->end());
     }
     return *this;
   }

@@ -20,6 +20,7 @@ const Tally& Simulation::finish() {
   std::vector<Duration> latencies = std::move(tally_.latencies);
   std::vector<EffectSum> effects = std::move(tally_.effects);
   latencies.clear();
+  latencies.reserve(board_.jobs);
   tally_ = {};
   tally_.latencies = std::move(latencies);
   tally_.effects = std::move(effects);
@@ -115,7 +116,7 @@ void Simulation::count_relayed(JobId job) {
   }
 }
 
-void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
+ACKBOARD_INLINE void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
   const JobRow& job_row = state_.jobs[index(job)];
   Time complete = kStart;
   bool charged_twice = false;
@@ -132,7 +133,7 @@ void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_
     charged_twice = charged_twice || broker.effects[effect].is_charge();
   }
   tally_.jobs_charged_twice += std::uint64_t{charged_twice};
-  if (job_row.told_failed && !job_row.accepted && job_row.missing < initial_.jobs[index(job)].missing)
+  if (job_row.told_failed && !job_row.accepted && job_row.missing < missing_at_first(broker.effects))
     ++tally_.told_wrong;
   if (job_row.missing > 0) return;
   ++tally_.applied;
@@ -177,7 +178,7 @@ void Simulation::count_missing(JobId job, const Part& broker, std::size_t first_
   if (broker.effects.empty() || !broker.effects.front().is_required) judge(broker.queues.front(), nullptr);
   // A run that was cut short leaves users who would have published again.
   const bool may_come = held || (!is_told && tally_.ending != Ending::drained);
-  const bool has_some = row.missing < initial_.jobs[index(job)].missing;
+  const bool has_some = row.missing < missing_at_first(broker.effects);
   tally_.half_done += std::uint64_t{has_some && !may_come};
   tally_.without_end += std::uint64_t{!dead_lettered || held};
   if (!row.accepted) return;

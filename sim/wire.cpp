@@ -103,7 +103,7 @@ void Simulation::arrive(Crossing what, Duration way, const Event& event) {
   state_.queue.push(at, event);
 }
 
-Passage Simulation::passage_of(const DeliveryRow& delivery) const {
+ACKBOARD_INLINE Passage Simulation::passage_of(const DeliveryRow& delivery) const {
   const MessageRow& message = state_.messages[index(delivery.message)];
   return {message.job,
           delivery.message,
@@ -114,7 +114,7 @@ Passage Simulation::passage_of(const DeliveryRow& delivery) const {
           static_cast<std::uint8_t>(message.queue)};
 }
 
-Passage Simulation::passage_of(const CallRow& call) const {
+ACKBOARD_INLINE Passage Simulation::passage_of(const CallRow& call) const {
   Passage passage = passage_of(state_.deliveries[call.delivery]);
   passage.step = call.step;
   passage.request = call.rolls_back ? 0 : call.request;

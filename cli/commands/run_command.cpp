@@ -55,7 +55,8 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   const RunnerOptions options{
       .check_determinism = arguments.check_determinism,
       .seeds = arguments.seeds,
-      .explain = arguments.is_text() || !arguments.reports.empty() ? explain_failure : nullptr};
+      .explain = arguments.is_text() || !arguments.reports.empty() ? explain_failure : nullptr,
+      .run = gate.wants_report() || arguments.check_determinism ? run_and_judge : run_without_fingerprint};
   Console& console = gate.console();
   const auto run =
       std::make_shared<const FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});

@@ -24,7 +24,7 @@ std::uint64_t message_name(const Simulation& simulation, MessageId id) {
 
 }  // namespace
 
-void Attempt::start(DeliveryId id) {
+ACKBOARD_INLINE void Attempt::start(DeliveryId id) {
   is_in(AttemptPhase::idle);
   DeliveryRow& delivery = simulation_.state().deliveries[index(id)];
   const JobId job = simulation_.state().messages[index(delivery.message)].job;
@@ -43,7 +43,7 @@ void Attempt::start(DeliveryId id) {
   advance();
 }
 
-void Attempt::on_step_done() {
+ACKBOARD_INLINE void Attempt::on_step_done() {
   if (!is_in(AttemptPhase::running)) return;
   row_.event = kNone;
   if (complete_step(current_step(), own_errand())) advance();
@@ -68,7 +68,7 @@ void Attempt::advance() {
   row_.gives_up ? end_giving_up() : end();
 }
 
-bool Attempt::pauses() {
+ACKBOARD_INLINE bool Attempt::pauses() {
   if ((asked_ & only(Question::pausing)) == 0 || std::exchange(has_paused_, false)) return false;
   const auto verdict = simulation_.hit(point_at(Question::pausing));
   if (!verdict.hits) return false;
@@ -92,7 +92,7 @@ bool Attempt::misses_requirement() {
 
 // Returns whether a fault pauses the handler or crashes the part before the current step, or the step lacks
 // what it requires. Also decides whether the step will throw.
-bool Attempt::is_hit_before() {
+ACKBOARD_INLINE bool Attempt::is_hit_before() {
   if (pauses() || crashes_at(false) || misses_requirement()) return true;
   row_.throws =
       (asked_ & only(Question::answering)) != 0 && simulation_.hit(point_at(Question::answering)).hits;
@@ -100,7 +100,7 @@ bool Attempt::is_hit_before() {
 }
 
 // Starts a step that runs inside the worker, and returns how long it takes.
-Duration Attempt::begin_work(const BoardStep& step) {
+ACKBOARD_INLINE Duration Attempt::begin_work(const BoardStep& step) {
   if (step.charges) ++simulation_.state().counters.provider_calls;
   Duration takes = time_of(step);
   if (step.waits && row_.batch == kNone && !row_.throws) {
@@ -113,7 +113,7 @@ Duration Attempt::begin_work(const BoardStep& step) {
 }
 
 // Does the work of a step that runs inside the worker, once its time has passed.
-bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
+ACKBOARD_INLINE bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
   StepResult result = StepResult::go_on;
   if (row_.throws) {
     note(What::threw, row_);
@@ -129,8 +129,13 @@ bool Attempt::complete_step(const BoardStep& step, const Errand& errand) {
   } else {
     result = own_store().run(errand, step, row_.step, step.key == KeyOf::none ? 0 : key_of(step));
   }
+  return end_step(step, result);
+}
+
+// Handles the common case of finish_step() without a call.
+ACKBOARD_INLINE bool Attempt::end_step(const BoardStep& step, StepResult result) {
   if (result != StepResult::go_on || asked_ != 0 || !row_.is_active()) return finish_step(step, result);
-  track_transaction(step);  // the common case of finish_step(), without the call
+  track_transaction(step);
   ++row_.step;
   return true;
 }
@@ -169,7 +174,7 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   advance();
 }
 
-FaultPoint Attempt::point_at(Question question) {
+ACKBOARD_INLINE FaultPoint Attempt::point_at(Question question) {
   const Passage whose = simulation_.passage_of(delivery_row(row_.delivery));
   // A slow fault selects a part, whichever step it runs.
   const std::uint8_t what = question == Question::working ? 0 : current_step().kind_index;
@@ -177,7 +182,7 @@ FaultPoint Attempt::point_at(Question question) {
           0,        whose.queue, whose.job, whose.copy, whose.number};
 }
 
-bool Attempt::crashes_at(bool after) {
+ACKBOARD_INLINE bool Attempt::crashes_at(bool after) {
   if ((asked_ & only(Question::step_boundary)) == 0) return false;
   FaultPoint point = point_at(Question::step_boundary);
   point.after = after;
@@ -200,7 +205,7 @@ Duration Attempt::draw_time(const BoardStep& step) {
 }
 
 // Returns the key that the step sends in that request, or 0 if it has none.
-std::uint64_t Attempt::key_of(const BoardStep& step, std::uint32_t call) {
+ACKBOARD_INLINE std::uint64_t Attempt::key_of(const BoardStep& step, std::uint32_t call) {
   const MessageRow& message = message_of(row_.delivery);
   const auto named = [&](std::uint64_t name) { return key_named(step.key, step.key_space, name); };
   if (step.key == KeyOf::business_id) {
@@ -344,7 +349,7 @@ void Attempt::stop(EntryId cause) {
 }
 
 // The attempt's time was wasted if another attempt applied the job.
-void Attempt::become_idle(ClientSide outcome) {
+ACKBOARD_INLINE void Attempt::become_idle(ClientSide outcome) {
   simulation_.require(row_.is_active() && !row_.open, "an attempt ended twice, or inside a transaction");
   row_.phase = AttemptPhase::idle;
   delivery_row(row_.delivery).client_side = outcome;

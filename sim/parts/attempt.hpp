@@ -34,6 +34,7 @@ class Attempt : ConsumerContext {
   bool misses_requirement();
   Duration begin_work(const BoardStep& step);
   bool complete_step(const BoardStep& step, const Errand& errand);
+  bool end_step(const BoardStep& step, StepResult result);
   bool finish_step(const BoardStep& step, StepResult result);
   bool crashes_at(bool after);
   void crash(Duration restart_after, bool after);
@@ -81,7 +82,7 @@ class Attempt : ConsumerContext {
     if (row_.event != kNone) simulation_.state().queue.cancel(row_.event);
     row_.event = kNone;
   }
-  void schedule(Duration after, Signal signal) {
+  ACKBOARD_INLINE void schedule(Duration after, Signal signal) {
     row_.event = simulation_.schedule(after, {.part = part_id_, .signal = signal, .subject = id_});
   }
   [[nodiscard]] const BoardStep& current_step() const { return part_.steps[row_.step]; }

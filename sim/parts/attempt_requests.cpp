@@ -8,7 +8,7 @@
 namespace ackboard {
 
 // A store spends a step's time itself. A publish to a broker spends it before its first request.
-[[gnu::noinline]] void Attempt::begin_request(const BoardStep& step) {
+ACKBOARD_INLINE void Attempt::begin_request(const BoardStep& step) {
   if (step.role != StepRole::publishes || !step.takes_time || is_store(step.link)) return ask();
   const Duration takes = begin_work(step);
   if (row_.is_active()) schedule(takes, Signal::pause_over);
@@ -62,14 +62,14 @@ bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
   std::vector<CallRow>& calls = simulation_.state().calls;
   const auto id = static_cast<std::uint32_t>(calls.size());
   if (row_.first_call == kNone) row_.first_call = id;
-  calls.push_back({.attempt = id_,
-                   .delivery = row_.delivery,
-                   .entry = row_.entry,
-                   .link = over,
-                   .session = link_row(over).client_session,
-                   .step = step,
-                   .rolls_back = rolls_back});
-  CallRow& call = calls.back();
+  CallRow& call = calls.emplace_back();
+  call.attempt = id_;
+  call.delivery = row_.delivery;
+  call.entry = row_.entry;
+  call.link = over;
+  call.session = link_row(over).client_session;
+  call.step = step;
+  call.rolls_back = rolls_back;
   if (!rolls_back) {
     row_.call = id;
     call.key = key_of(part_.steps[step], id);
@@ -124,7 +124,7 @@ Passage Attempt::note_published(SubmissionId id, LinkId link) {
   return {.job = own.job, .copy = copy};
 }
 
-void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
+ACKBOARD_INLINE void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
   const CallRow& call = simulation_.state().calls[id];
   const LinkRow& link = link_row(call.link);
   if (event.link != kNoLink && (!link.client_up || link.client_session != event.session)) return;
@@ -137,7 +137,7 @@ void Attempt::on_answer(std::uint32_t id, Answer answer, const Event& event) {
   const BoardStep& step = current_step();
   if (answer == Answer::skip) return void(finish_step(step, StepResult::skip));
   if (answer == Answer::done || answer == Answer::repeat) {
-    if (!finish_step(step, answer == Answer::repeat ? StepResult::repeat : StepResult::go_on)) return;
+    if (!end_step(step, answer == Answer::repeat ? StepResult::repeat : StepResult::go_on)) return;
     row_.requests = 0;
     row_.first_call = kNone;
     return advance();

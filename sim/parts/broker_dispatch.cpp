@@ -8,11 +8,11 @@ namespace ackboard {
 
 // What is published in one burst is stored whole before it is read at that instant, and so is what becomes
 // visible at one instant: handing out waits until all that was scheduled for this instant has happened.
-void Broker::dispatch_after_this_instant() {
-  const auto has_some = [this](QueueId queue) { return has_ready(queue); };
+ACKBOARD_INLINE void Broker::dispatch_after_this_instant() {
   if (state_.dispatch_pending || !is_up()) return;
-  if (std::none_of(part_.queues.begin(), part_.queues.end(), has_some)) return;
-  simulation_.instant_is_over() ? dispatch() : dispatch_soon();
+  for (const QueueId queue : part_.queues) {
+    if (has_ready(queue)) return simulation_.instant_is_over() ? dispatch() : dispatch_soon();
+  }
 }
 
 void Broker::dispatch_soon(Duration after) {
@@ -21,10 +21,13 @@ void Broker::dispatch_soon(Duration after) {
   simulation_.schedule(after, {.part = part_id_, .signal = Signal::dispatch});
 }
 
-bool Broker::has_ready(QueueId id) const {
+ACKBOARD_INLINE bool Broker::has_ready(QueueId id) const {
   const BrokerQueue& queue = queue_row(id);
   const auto first = simulation_.state().ready.begin() + queue.first_partition;
-  return std::any_of(first, first + queue.partitions, [](const ReadySet& ready) { return !ready.empty(); });
+  for (const ReadySet& ready : std::span(&*first, queue.partitions)) {
+    if (!ready.empty()) return true;
+  }
+  return false;
 }
 
 std::int64_t Broker::waiting_in(QueueId id) const {
@@ -57,7 +60,7 @@ std::int64_t Broker::room_at_consumers(QueueId queue) const {
 }
 
 // Of a queue that is no topic: where the oldest message is; nullptr: there is none.
-ReadySet* Broker::first_ready(QueueId id) {
+ACKBOARD_INLINE ReadySet* Broker::first_ready(QueueId id) {
   if (params_.message_groups) [[unlikely]]
     return first_of_all_groups(id);
   const BrokerQueue& queue = queue_row(id);
@@ -164,7 +167,7 @@ void Broker::send_batch(LinkId link, QueueId queue) {
 }
 
 // Consumers are served in turn.
-[[gnu::flatten]] LinkId Broker::next_consumer_with_room(QueueId queue) {
+ACKBOARD_INLINE LinkId Broker::next_consumer_with_room(QueueId queue) {
   const std::vector<LinkId>& consumers = simulation_.board().queues[index(queue)].consumers;
   if (consumers.size() == 1) return has_room(consumers.front()) ? consumers.front() : kNoLink;
   std::uint32_t& next = simulation_.state().next_consumer[index(queue)];
@@ -179,7 +182,7 @@ void Broker::send_batch(LinkId link, QueueId queue) {
   return kNoLink;
 }
 
-bool Broker::has_room(LinkId link) const {
+ACKBOARD_INLINE bool Broker::has_room(LinkId link) const {
   const LinkRow& row = simulation_.state().links[index(link)];
   if (row.outstanding >= simulation_.board().links[index(link)].prefetch) return false;
   // Nothing is handed to a consumer that reads and is down; a broker that pushes does so until it has learned

@@ -4,7 +4,7 @@
 
 namespace ackboard {
 
-void Broker::on_acknowledgment(const Event& event) {
+ACKBOARD_INLINE void Broker::on_acknowledgment(const Event& event) {
   const DeliveryId delivery{event.subject};
   DeliveryRow& row = delivery_row(delivery);
   LinkRow& link = link_row(row.link);
@@ -116,7 +116,7 @@ void Broker::on_negative_acknowledgment(DeliveryId delivery, AcknowledgmentAux k
   }
 }
 
-void Broker::settle(DeliveryId delivery, EntryId cause, EntryId with) {
+ACKBOARD_INLINE void Broker::settle(DeliveryId delivery, EntryId cause, EntryId with) {
   DeliveryRow& row = delivery_row(delivery);
   unlink_unsettled(delivery);
   row.broker_side = BrokerSide::settled;
@@ -258,7 +258,7 @@ void Broker::hold_again(MessageId message, EntryId cause) {
   if (++counters().held > counters().held_peak) counters().held_peak = counters().held;
 }
 
-void Broker::link_unsettled(DeliveryId delivery) {
+ACKBOARD_INLINE void Broker::link_unsettled(DeliveryId delivery) {
   DeliveryRow& row = delivery_row(delivery);
   row.previous = state_.newest;
   row.next = kNone;
@@ -269,7 +269,7 @@ void Broker::link_unsettled(DeliveryId delivery) {
 }
 
 // It stands at the end of the list, where the next one comes.
-void Broker::sort_unsettled(DeliveryId delivery) {
+ACKBOARD_INLINE void Broker::sort_unsettled(DeliveryId delivery) {
   DeliveryRow& row = delivery_row(delivery);
   std::uint32_t before = row.previous;
   while (before != kNone && delivery_row(DeliveryId{before}).lease_end > row.lease_end)
@@ -292,7 +292,7 @@ void Broker::spare_deliveries_of(LinkId link, std::uint16_t session) {
   }
 }
 
-void Broker::unlink_unsettled(DeliveryId delivery) {
+ACKBOARD_INLINE void Broker::unlink_unsettled(DeliveryId delivery) {
   const DeliveryRow& row = delivery_row(delivery);
   (row.previous == kNone ? state_.oldest : delivery_row(DeliveryId{row.previous}).next) = row.next;
   (row.next == kNone ? state_.newest : delivery_row(DeliveryId{row.next}).previous) = row.previous;

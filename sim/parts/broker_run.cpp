@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-Broker::Broker(Simulation& simulation, PartId part)
+ACKBOARD_INLINE Broker::Broker(Simulation& simulation, PartId part)
     : simulation_(simulation),
       part_id_(part),
       part_(simulation.board().parts[index(part)]),
@@ -15,13 +15,17 @@ Broker::Broker(Simulation& simulation, PartId part)
       kind_(*part_.queue_kind),
       state_(simulation.part_state<BrokerState>(part)) {}
 
+void Broker::handle(Simulation& simulation, PartId part, const Event& event) {
+  Broker(simulation, part).on_event(event);
+}
+
 void Broker::start() {
   state_ = {};
   state_.oldest = state_.newest = state_.lease_timer = kNone;
   if (kind_.start != nullptr) kind_.start(*this);
 }
 
-void Broker::on_event(const Event& event) {
+ACKBOARD_INLINE void Broker::on_event(const Event& event) {
   switch (event.signal) {
     case Signal::publish_arrives:
       return on_publish(event);
@@ -46,7 +50,7 @@ void Broker::on_event(const Event& event) {
 }
 
 // Each queue has a copy of every message.
-void Broker::on_publish(const Event& event) {
+ACKBOARD_INLINE void Broker::on_publish(const Event& event) {
   State& state = simulation_.state();
   const LinkRow& row = link_row(event.link);
   const SubmissionId submission{event.subject};
@@ -78,7 +82,7 @@ void Broker::on_publish(const Event& event) {
   dispatch_after_this_instant();
 }
 
-EntryId Broker::take_in(SubmissionId submission, EntryId cause) {
+ACKBOARD_INLINE EntryId Broker::take_in(SubmissionId submission, EntryId cause) {
   ++stored_of(simulation_.state().submissions[index(submission)].job);
   EntryId stored = kNoEntry;
   for (const QueueId queue : part_.queues) stored = store(submission, queue, cause);
@@ -111,7 +115,7 @@ std::uint16_t Broker::process_of_publisher(const Event& publish) const {
   return static_cast<std::uint16_t>(simulation_.state().parts[index(publisher)].crashes + 1);
 }
 
-bool Broker::is_full() const {
+ACKBOARD_INLINE bool Broker::is_full() const {
   if (state_.held + part_.queues.size() > part_.capacity) return true;
   if (!params_.length_limit || params_.overflow != Overflow::refuses) return false;
   return std::any_of(part_.queues.begin(), part_.queues.end(), [this](QueueId queue) {
@@ -157,7 +161,7 @@ std::uint32_t& Broker::stored_of(JobId job) {
                                   : simulation_.relayed_row(job, part_id_).stored;
 }
 
-EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
+ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
   State& state = simulation_.state();
   const MessageId message{static_cast<std::uint32_t>(state.messages.size())};
   MessageRow& row = state.messages.emplace_back();
@@ -181,7 +185,7 @@ EntryId Broker::store(SubmissionId submission, QueueId queue, EntryId cause) {
 
 constexpr Duration kKeptForLong = 24h;
 
-void Broker::begin_to_wait(MessageId message) {
+ACKBOARD_INLINE void Broker::begin_to_wait(MessageId message) {
   MessageRow& row = message_row(message);
   ready_of(row).insert(row.place);
   if (params_.time_to_live) {
@@ -197,7 +201,7 @@ void Broker::begin_to_wait(MessageId message) {
 }
 
 // The confirm, or the refusal, of a publish.
-void Broker::answer(const Event& publish, bool refused, EntryId cause) {
+ACKBOARD_INLINE void Broker::answer(const Event& publish, bool refused, EntryId cause) {
   const Event event{.signal = Signal::confirm_arrives,
                     .aux = static_cast<std::uint8_t>(refused),
                     .link = publish.link,

@@ -17,6 +17,7 @@ class Broker {
 
   void start();
   void on_event(const Event& event);
+  static void handle(Simulation& simulation, PartId part, const Event& event);  // PartKind::on_event
   // Of those who only publish it waits for nothing.
   void on_client(const Event& event, bool up, EntryId cause) {
     const bool takes = simulation_.board().links[index(event.link)].talk == Talk::consuming;

@@ -8,6 +8,10 @@
 
 namespace ackboard {
 
+void Consumer::handle(Simulation& simulation, PartId part, const Event& event) {
+  Consumer(simulation, part).on_event(event);
+}
+
 void Consumer::start() {
   state_ = {};
   state_.first_buffered = state_.last_buffered = state_.first_free = state_.last_kept = kNone;
@@ -17,7 +21,7 @@ void Consumer::start() {
   }
 }
 
-void Consumer::on_event(const Event& event) {
+ACKBOARD_INLINE void Consumer::on_event(const Event& event) {
   switch (event.signal) {
     case Signal::delivery_arrives:
       return on_delivery(event);
@@ -57,7 +61,7 @@ void Consumer::on_event(const Event& event) {
   }
 }
 
-void Consumer::on_delivery(const Event& event) {
+ACKBOARD_INLINE void Consumer::on_delivery(const Event& event) {
   if (!Subscription(*this).receive(event)) return;
   if (!takes_batches()) return state_.first_free != kNone ? start_attempts() : void();
   // What is read at one instant comes as one batch.
@@ -132,7 +136,7 @@ void Consumer::take_batch(std::uint32_t attempt) {
   delivery_row(last).next_buffered = kNone;
 }
 
-void Consumer::on_attempt_ended(std::uint32_t attempt, bool fails_batch) {
+ACKBOARD_INLINE void Consumer::on_attempt_ended(std::uint32_t attempt, bool fails_batch) {
   AttemptRow& row = row_at(attempt);
   if (row.batch == kNone) {
     if (row.holds_place) Subscription(*this).free_place(row);
@@ -144,7 +148,9 @@ void Consumer::on_attempt_ended(std::uint32_t attempt, bool fails_batch) {
     delivery.in_batch = std::max(delivery.in_batch, InBatch::handled);
     if (fails_batch) end_batch(attempt, true);
   }
-  start_attempts();
+  // Otherwise start_attempts() has nothing to do.
+  if (state_.first_buffered != kNone || takes_batches() || state_.gives_up || state_.kept > 0)
+    start_attempts();
 }
 
 // While its only thread runs a handler nothing is sent, no heartbeat either; and only a connection broker
@@ -200,7 +206,7 @@ void Consumer::end_batch(std::uint32_t attempt, bool has_failed) {
   free_worker(attempt);
 }
 
-void Consumer::free_worker(std::uint32_t attempt) {
+ACKBOARD_INLINE void Consumer::free_worker(std::uint32_t attempt) {
   AttemptRow& row = row_at(attempt);
   row.batch = kNone;
   if ((row.poll_timer & row.silence_timer & row.kill_timer) != kNone) {

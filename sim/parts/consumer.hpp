@@ -128,6 +128,17 @@ class ConsumerContext {
         link_(simulation.board().links[index(link_id_)]),
         params_(simulation.params<ConsumerParams>(part)),
         state_(simulation.part_state<ConsumerState>(part)) {}
+  // The default copy reads 16 bytes at once, which stalls the processor because the fields were just written.
+  // NOLINTNEXTLINE(modernize-use-equals-default)
+  ConsumerContext(const ConsumerContext& other)
+      : simulation_(other.simulation_),
+        part_(other.part_),
+        part_id_(other.part_id_),
+        link_id_(other.link_id_),
+        asked_(other.asked_),
+        link_(other.link_),
+        params_(other.params_),
+        state_(other.state_) {}
 
  protected:
   EntryId note(What what, AttemptRow& row, std::uint8_t detail = 0, EntryId kept_by = kNoEntry) {
@@ -164,6 +175,7 @@ class Consumer : public ConsumerContext {
 
   void start();
   void on_event(const Event& event);
+  static void handle(Simulation& simulation, PartId part, const Event& event);  // PartKind::on_event
   void on_connection(LinkId link, bool up, EntryId cause);
   void on_crash(EntryId cause);
   // Deliveries that it holds, waiting or running.

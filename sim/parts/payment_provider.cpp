@@ -113,7 +113,7 @@ const StoreKind payment_provider_store{part_kind<ConsumerParams, ConsumerState>(
         [](Simulation& simulation, PartId part, const Event& event) {
           if ((event.signal != Signal::request_arrives && event.signal != Signal::work_done) ||
               simulation.board().parts[index(part)].role != Role::called)
-            return Consumer(simulation, part).on_event(event);
+            return Consumer::handle(simulation, part, event);
           handle_at_called(simulation, simulation.params<ConsumerParams>(part), event);
         },
     .on_connection = call_method<Consumer, &Consumer::on_connection>,
@@ -140,7 +140,7 @@ const PartKind worker_part = part_kind<ConsumerParams, ConsumerState>({
     .check = check_consumer,
     .lay_out = lay_out_consumer,
     .start = call_method<Consumer, &Consumer::start>,
-    .on_event = call_method<Consumer, &Consumer::on_event>,
+    .on_event = Consumer::handle,
     .on_connection = call_method<Consumer, &Consumer::on_connection>,
     .on_crash = call_method<Consumer, &Consumer::on_crash>,
     .replicas = [](const std::any& params) { return std::any_cast<const ConsumerParams&>(params).replicas; },

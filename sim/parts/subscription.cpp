@@ -2,7 +2,7 @@
 
 namespace ackboard {
 
-bool Subscription::receive(const Event& event) {
+ACKBOARD_INLINE bool Subscription::receive(const Event& event) {
   const bool is_connected = connection().client_up && event.session == connection().client_session;
   if (!is_connected || (link_.has_positions && !is_awaited(event.subject))) {
     drop(event.subject, event.cause);
@@ -71,7 +71,7 @@ void Subscription::flush_if_idle() {
 
 // Whether the consumer can settle or renew that delivery now. An offset or an SQS receipt handle is valid on
 // any connection; a delivery tag only on its own. With `finish`, old acknowledgments are lost by definition.
-bool Subscription::can_settle(std::uint32_t delivery) {
+ACKBOARD_INLINE bool Subscription::can_settle(std::uint32_t delivery) {
   const LinkRow& link = connection();
   if (!link.client_up) return false;
   return delivery_row(delivery).session == link.client_session || link_.has_positions || params_.puts_back ||
@@ -97,7 +97,8 @@ void Subscription::acknowledge(AttemptRow& row, bool ends) {
     tell_broker(row.delivery, AcknowledgmentAux::lost, row.entry);
 }
 
-Sent Subscription::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux, EntryId& entry) {
+ACKBOARD_INLINE Sent Subscription::send_acknowledgment(std::uint32_t id, AcknowledgmentAux aux,
+                                                       EntryId& entry) {
   const DeliveryRow& delivery = delivery_row(id);
   const Event event{.signal = Signal::acknowledgment_arrives,
                     .aux = static_cast<std::uint8_t>(aux),

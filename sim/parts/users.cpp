@@ -209,7 +209,7 @@ const PartKind users_part = part_kind<UsersParams, UsersState>({
     .check = check_users,
     .lay_out = lay_out_users,
     .start = call_method<Users, &Users::start>,
-    .on_event = call_method<Users, &Users::on_event>,
+    .on_event = Users::handle,
     .on_connection =
         [](Simulation& simulation, PartId part, LinkId, bool up, EntryId cause) {
           Users users(simulation, part);

@@ -25,7 +25,7 @@ void Users::publish(SubmissionId id, EntryId cause) {
   simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
 }
 
-EntryId Users::note_published(SubmissionId id, EntryId cause) {
+ACKBOARD_INLINE EntryId Users::note_published(SubmissionId id, EntryId cause) {
   SubmissionRow& row = row_of(id);
   JobRow& job = job_of(id);
   job.has_confirms = params_.confirms;
@@ -43,7 +43,7 @@ EntryId Users::note_published(SubmissionId id, EntryId cause) {
   return row.entry;
 }
 
-void Users::on_confirm(const Event& event) {
+ACKBOARD_INLINE void Users::on_confirm(const Event& event) {
   const LinkRow& link = simulation_.state().links[index(link_id_)];
   if (!link.client_up || event.session != link.client_session) return;
   const SubmissionId id{event.subject};
@@ -92,7 +92,7 @@ void Users::on_confirm_overdue() {
   watch_oldest();
 }
 
-void Users::accept(SubmissionId id) {
+ACKBOARD_INLINE void Users::accept(SubmissionId id) {
   row_of(id).state = SubmissionState::accepted;
   job_of(id).accepted = true;
   if (!simulation_.state().scans.empty()) tell_schedulers(simulation_, row_of(id).job);
@@ -118,7 +118,7 @@ void Users::remember_unconfirmed(SubmissionId id) {
   state_.newest = static_cast<std::uint32_t>(id);
 }
 
-void Users::forget_unconfirmed(SubmissionId id) {
+ACKBOARD_INLINE void Users::forget_unconfirmed(SubmissionId id) {
   const SubmissionRow& row = row_of(id);
   (row.previous == kNone ? state_.oldest : row_of(SubmissionId{row.previous}).next) = row.next;
   (row.next == kNone ? state_.newest : row_of(SubmissionId{row.next}).previous) = row.previous;
@@ -130,7 +130,7 @@ void Users::forget_unconfirmed(SubmissionId id) {
 
 // One timer for all: the timeout is the same for each publish, so the oldest ends first. While the
 // connection is down none runs; all are repeated when it is up again.
-void Users::watch_oldest() {
+ACKBOARD_INLINE void Users::watch_oldest() {
   if (state_.timer != kNone || state_.oldest == kNone || !connection_is_up()) return;
   if (params_.confirm_timeout == kEndless) return;
   state_.timer = simulation_.state().queue.push(deadline(SubmissionId{state_.oldest}),

@@ -4,7 +4,7 @@
 
 namespace ackboard {
 
-Users::Users(Simulation& simulation, PartId part)
+ACKBOARD_INLINE Users::Users(Simulation& simulation, PartId part)
     : simulation_(simulation),
       part_id_(part),
       part_(simulation.board().parts[index(part)]),
@@ -12,6 +12,10 @@ Users::Users(Simulation& simulation, PartId part)
       link_(simulation.board().links[index(link_id_)]),
       params_(simulation.params<UsersParams>(part)),
       state_(simulation.part_state<UsersState>(part)) {}
+
+void Users::handle(Simulation& simulation, PartId part, const Event& event) {
+  Users(simulation, part).on_event(event);
+}
 
 void Users::start() {
   state_ = {};
@@ -21,7 +25,7 @@ void Users::start() {
   wait_for_next_arrival();
 }
 
-void Users::on_event(const Event& event) {
+ACKBOARD_INLINE void Users::on_event(const Event& event) {
   if (event.signal == Signal::job_due) return on_job_due();
   if (event.signal == Signal::confirm_arrives) return on_confirm(event);
   if (event.signal == Signal::confirm_overdue) return on_confirm_overdue();
@@ -30,19 +34,19 @@ void Users::on_event(const Event& event) {
 
 // The next job falls due, and with it those of the same burst: what lies next in the order of events is
 // done at once.
-void Users::on_job_due() {
+ACKBOARD_INLINE void Users::on_job_due() {
   do {
     ask_for(state_.arrived++);
     if (state_.arrived == part_.jobs) break;
     state_.next_due = due(state_.arrived);
   } while (state_.next_due == simulation_.now() &&
-           !simulation_.state().queue.may_have_before(simulation_.now(), sequence_of_next()));
+           !simulation_.state().queue.has_before(simulation_.now(), sequence_of_next()));
   watch_oldest();
   if (state_.arrived < part_.jobs) wait_for_next_arrival();
 }
 
 // When the job of that ordinal falls due, given that the one before it was `next_due`.
-Time Users::due(std::uint32_t ordinal) {
+ACKBOARD_INLINE Time Users::due(std::uint32_t ordinal) {
   const Arrivals& arrivals = params_.arrivals;
   if (arrivals.shape == Arrivals::Shape::times) return kStart + arrivals.times[ordinal];
   if (ordinal == 0 || arrivals.shape == Arrivals::Shape::at_once) return kStart;
@@ -51,14 +55,14 @@ Time Users::due(std::uint32_t ordinal) {
   return later(state_.next_due, scaled(arrivals.gap, drawn));
 }
 
-void Users::wait_for_next_arrival() {
+ACKBOARD_INLINE void Users::wait_for_next_arrival() {
   simulation_.state().queue.push(state_.next_due, sequence_of_next(),
                                  {.part = part_id_, .signal = Signal::job_due});
 }
 
 // With confirms, what falls due while the connection is down waits and counts when sent; without, it is
 // sent into nothing and the user is none the wiser.
-void Users::ask_for(std::uint32_t ordinal) {
+ACKBOARD_INLINE void Users::ask_for(std::uint32_t ordinal) {
   const JobId job = job_at(ordinal);
   const SubmissionId id = first_of(job);
   if (connection_is_up()) {

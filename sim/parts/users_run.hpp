@@ -13,6 +13,7 @@ class Users {
 
   void start();
   void on_event(const Event& event);
+  static void handle(Simulation& simulation, PartId part, const Event& event);  // PartKind::on_event
   void on_connection_lost(EntryId cause);
   void on_connection_up(EntryId cause);
 

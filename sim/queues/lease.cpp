@@ -9,7 +9,7 @@ namespace {
 
 // One timer for all leases, for the one that ends first. It stands for the sequence that was reserved at the
 // read, so the order at one instant is the one of scheduling.
-void watch_first_lease(Broker& broker) {
+ACKBOARD_INLINE void watch_first_lease(Broker& broker) {
   BrokerState& state = broker.state();
   if (state.oldest == kNone) return;
   const DeliveryRow& first = broker.delivery_row(DeliveryId{state.oldest});

@@ -165,7 +165,8 @@ bool is_idle(const Simulation& simulation) {
   for (const BrokerQueue& queue : board.queues) {
     // A crash can still bring back a message whose acknowledgment is not saved.
     const Duration unsaved = simulation.params<BrokerParams>(queue.broker).saves_acks_after;
-    if (!state.messages.empty() && later(state.counters.last_settled, unsaved) > state.queue.earliest())
+    if (unsaved > 0s && !state.messages.empty() &&
+        state.queue.has_until(later(state.counters.last_settled, unsaved) - 1ns))
       return false;
   }
   return std::none_of(state.attempts.begin(), state.attempts.end(),

@@ -131,9 +131,7 @@ std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> fault
 bool RunJudge::run_to(std::uint64_t events) {
   simulation_.set_event_limit(events);
   do {
-    for (std::uint64_t event = 0; event < kEventsBetweenPolls; ++event) {
-      if (!simulation_.step()) return simulation_.state().counters.events >= events;
-    }
+    if (!simulation_.step(kEventsBetweenPolls)) return simulation_.state().counters.events >= events;
   } while (!ask_to_stop());
   return false;
 }
@@ -175,7 +173,6 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
   });
   if (newest - oldest > 3 * most_events) return std::nullopt;
   for (std::uint64_t event = 0; event < most_events && rows < 64 * most_events; ++event) {
-    simulation_.state().queue.drop_cancelled();
     // A loop draws no random numbers, so most states need no hash.
     const bool may_recur = event > 0 && state.counters.draws == before.draws && state.queue.live() == pending;
     const auto hash = may_recur || event == next_exchange ? simulation_.recurrence_hash(first_live) : kept;

@@ -1,6 +1,7 @@
 #include "sim/stores/database.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "sim/parts/machine.hpp"
@@ -9,7 +10,8 @@
 
 namespace ackboard {
 
-StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t place, std::uint64_t key) {
+ACKBOARD_INLINE StepResult Store::run(const Errand& errand, const BoardStep& step, std::size_t place,
+                                      std::uint64_t key) {
   TransactionRow& open = transaction(errand);
   switch (step.role) {
     case StepRole::opens:
@@ -79,7 +81,7 @@ StepResult Store::look_up(const Errand& errand, const BoardStep& step, std::uint
 
 // As PostgreSQL does it: a second insert of a key waits for the first transaction. If that commits, it is a
 // repeat; if that rolls back or its client dies, the second goes on.
-StepResult Store::record(const Errand& errand, const BoardStep& step, std::uint64_t key) {
+ACKBOARD_INLINE StepResult Store::record(const Errand& errand, const BoardStep& step, std::uint64_t key) {
   forget_old_rows();
   std::uint32_t& row = simulation_.key_row(key);
   if (params_.unique_record) {
@@ -116,7 +118,8 @@ void Store::save_result(const Errand& errand, const BoardStep& step, std::uint64
 }
 
 // `was_there`: as a row without a result.
-void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there) {
+ACKBOARD_INLINE void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_result,
+                                       bool was_there) {
   Counters& counters = state_.counters;
   simulation_.key_row(key) = awaits_result ? kWithoutResult : kCommitted;
   if (was_there) return;
@@ -140,8 +143,8 @@ StepResult Store::commit(const Errand& errand) {
   if (simulation_.board().has_rows && !Rows(simulation_, errand, params_).commit()) return StepResult::refuse;
   closed.is_open = false;
   note(What::transaction_committed, errand);
-  for (std::size_t step = 0; closed.pending_effects != 0; ++step, closed.pending_effects >>= 1U) {
-    if ((closed.pending_effects & 1U) == 0) continue;
+  for (; closed.pending_effects != 0; closed.pending_effects &= closed.pending_effects - 1) {
+    const auto step = static_cast<std::size_t>(std::countr_zero(closed.pending_effects));
     if (errand.steps[step].role == StepRole::publishes) {
       put_in_outbox(errand);
       continue;
@@ -270,7 +273,7 @@ class Database {
     if (!request.call().rolls_back && request.step().role == StepRole::custom && !request.step().is_inside)
       return on_custom_step(event);
     if (!is_current(simulation_, event)) return;
-    event.signal == Signal::request_arrives ? on_request(request, event.cause) : work(request);
+    if (event.signal != Signal::request_arrives || on_request(request, event.cause)) work(request);
   }
 
   // Rolls back the transactions of a client that has gone. A commit that had arrived still completes.
@@ -344,15 +347,17 @@ class Database {
     simulation_.send(Crossing::answer, answer, entry, [] { return Passage{}; });
   }
 
-  void on_request(const Request& request, EntryId cause) {
+  // Returns whether the work is due at once.
+  bool on_request(const Request& request, EntryId cause) {
     CallRow& call = request.call();
     call.entry = cause;
-    if (is_throttled(request)) return;
+    if (is_throttled(request)) return false;
     const Duration takes = request.time_of_work(call.takes);
-    if (takes == Duration::zero()) return work(request);
+    if (takes == Duration::zero()) return true;
     const bool commits = !call.rolls_back && request.step().role == StepRole::closes;
     if (commits && is_open(call)) state_.transactions[transaction_of(call)].is_committing = true;
     simulation_.schedule_work(part_id_, takes, request.id);
+    return false;
   }
 
   // That of its worker, unless it was left behind.
@@ -369,7 +374,7 @@ class Database {
     return row.is_open && row.delivery == call.delivery;
   }
 
-  void work(const Request& request) {
+  ACKBOARD_INLINE void work(const Request& request) {
     CallRow& call = request.call();
     const BoardStep* steps = request.client().steps.data();
     const Errand errand{part_id_,    call.attempt, call.delivery,       steps,
@@ -412,6 +417,7 @@ class Database {
   void forget_left_behind() {
     std::vector<TransactionRow>& all = state_.transactions;
     const auto first = all.begin() + simulation_.board().workers;
+    if (first == all.end()) return;
     all.erase(std::remove_if(first, all.end(), [](const TransactionRow& row) { return !row.is_open; }),
               all.end());
   }

@@ -33,13 +33,13 @@ void Request::answer(Answer what) const {
   simulation.send(Crossing::answer, event, row.entry, [&] { return simulation.passage_of(row); });
 }
 
-FaultPoint Request::point(Question question) const {
+ACKBOARD_INLINE FaultPoint Request::point(Question question) const {
   const Passage whose = simulation.passage_of(call());
   return {question,      0,           false,     whose.step, static_cast<std::uint16_t>(part),
           whose.request, whose.queue, whose.job, whose.copy, whose.number};
 }
 
-Duration Request::time_of_work(Duration usual) const {
+ACKBOARD_INLINE Duration Request::time_of_work(Duration usual) const {
   if (simulation.asks(Question::working, part) && !call().rolls_back)
     usual = simulation.time_of_work(point(Question::working), usual, call().delivery, call().entry);
   return time_under_load(*this, usual);
@@ -82,7 +82,7 @@ void Request::wake_waiters() const {
   ackboard::wake_waiters(simulation, part, call().key);
 }
 
-bool is_current(const Simulation& simulation, const Event& event) {
+ACKBOARD_INLINE bool is_current(const Simulation& simulation, const Event& event) {
   if (event.signal != Signal::work_done) return is_connected(simulation, event.link, event.session);
   return event.session == static_cast<std::uint16_t>(simulation.state().parts[index(event.part)].crashes);
 }

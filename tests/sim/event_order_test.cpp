@@ -30,8 +30,8 @@ TEST_CASE("taking leaves a hole that the next event fills or that is closed") {
   queue.push(at(100), 100);  // fills the hole
   REQUIRE(queue.take().payload == 2);
   REQUIRE(queue.take().payload == 3);  // closes it
-  REQUIRE(queue.may_have_until(at(4)));
-  REQUIRE_FALSE(queue.may_have_until(at(3)));
+  REQUIRE(queue.has_until(at(4)));
+  REQUIRE_FALSE(queue.has_until(at(3)));
   for (std::uint64_t expected = 4; expected <= 9; ++expected) REQUIRE(queue.take().payload == expected);
   REQUIRE(queue.take().payload == 100);
 }

@@ -65,8 +65,6 @@ class Pair {
     pending_.erase(pending_.begin());
   }
 
-  void drop_cancelled() { queue_.drop_cancelled(); }
-
   void clear() {
     queue_.clear();
     pending_.clear();
@@ -80,9 +78,10 @@ class Pair {
     REQUIRE(queue_.empty() == pending_.empty());
     if (pending_.empty()) return;
     const auto [when, sequence] = pending_.begin()->first;
-    REQUIRE(queue_.may_have_until(when));
-    REQUIRE(queue_.may_have_before(when, sequence + 1));
-    REQUIRE(queue_.may_have_before(when + 1ns, 0));
+    REQUIRE(queue_.has_until(when));
+    REQUIRE_FALSE(queue_.has_before(when, sequence));
+    REQUIRE(queue_.has_before(when, sequence + 1));
+    REQUIRE(queue_.has_before(when + 1ns, 0));
   }
 
   void check_each() {
@@ -169,11 +168,22 @@ TEST_CASE("dropping the cancelled events keeps the pending ones and their order"
     for (int step = 0; step < 200; ++step) pair.push();
     for (int step = 0; step < 170; ++step) pair.cancel();
     if (round % 2 == 0) pair.take();
-    pair.drop_cancelled();
     pair.check_each();
     for (int step = 0; step < 40; ++step) pair.random_step();
     pair.drain();
   }
+}
+
+TEST_CASE("timeouts that are cancelled long before they are due do not pile up") {
+  Queue queue;
+  for (int event = 0; event < 40; ++event) queue.push(at(event), 0);
+  Queue::Slot timeout = queue.push(at(100), 0), highest = 0;
+  for (int round = 0; round < 10'000; ++round) {
+    queue.cancel(std::exchange(timeout, queue.push(at(100 + round), 0)));
+    highest = std::max(highest, timeout);
+  }
+  CHECK(queue.live() == 41);
+  CHECK(highest < 100);
 }
 
 TEST_CASE("a cleared queue starts again with sequence zero") {

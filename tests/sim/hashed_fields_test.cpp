@@ -138,8 +138,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   // These follow from the submission, the queue, the live deliveries and the order of the messages. Here a
   // change of `broker` names a part without a limit of tries.
   FIELDS(state.messages[0], "job latest entry identity partition copy", "place since renamed", job,
-         submission, place, deliveries, spared, latest, entry, since, state, queue, identity, partition,
-         broker, renamed, copy);
+         submission, place, deliveries, spared, latest, entry, copy, since, state, queue, identity, partition,
+         broker, renamed);
   // The list of unsettled deliveries follows from their order and their leases.
   FIELDS(state.deliveries[0], "timer previous next entry", "tag in_batch", lease_end, lease_sequence,
          received, timer, message, number, tag, previous, next, next_buffered, entry, link, session,

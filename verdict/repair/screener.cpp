@@ -191,7 +191,7 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
   std::uint64_t polled = 0;
   const Variant& variant = design.variant;
   const std::uint64_t most_events = kEventsOfOneRun + 2 * size_.events;
-  const RunReport report = run_and_judge(
+  const RunReport report = run_without_fingerprint(
       variant.board, options_.search.seed, variant.goals,
       [&](const RunProgress&) { return (polled += kEventsPerProgress) < most_events && !is_stopped(); });
   work_ += std::max(report.outcome.events, polled);
