@@ -55,8 +55,12 @@ ExitStatus write_trace(const TraceArguments& arguments, Console& console) {
                   std::to_string(variant.board.jobs));
   if (file.scenario->variants.size() > 1)
     console.error << "Tracing variant " << in_quotes(variant.name) << "; select another with --variant.\n";
-  const Recording recording(variant, file.scenario->seed);
   JobId job = arguments.job == 0 ? kNoJob : JobId{arguments.job - 1};
+  if (arguments.format->stream != nullptr) {
+    arguments.format->stream(variant.board, file.scenario->seed, job, console.out);
+    return ExitStatus::all_met;
+  }
+  const Recording recording(variant, file.scenario->seed);
   if (job == kNoJob && arguments.format->is_of_one_job) {
     job = most_telling_job(recording);
     console.error << "Showing job " << job_number(job) << "; select another with --job.\n";

@@ -4,64 +4,51 @@
 #include <ostream>
 #include <string>
 #include <unordered_map>
+#include <utility>
 
 #include "explain/playback/flights.hpp"
-#include "io/json/json.hpp"
 #include "io/text/quoted_text.hpp"
-#include "report/json/entry_json.hpp"
 #include "report/trace/trace_formats.hpp"
+#include "report/trace/trace_writer.hpp"
 
 namespace ackboard {
 namespace {
 
 class EventWriter {
  public:
-  explicit EventWriter(std::ostream& out) : out_(out) {
-    out_ << "{\"displayTimeUnit\": \"ms\", \"traceEvents\": [";
+  EventWriter(const Board& board, std::ostream& out) : json_(board, out) {
+    json_.raw(R"({"displayTimeUnit": "ms", "traceEvents": [)");
   }
-  ~EventWriter() { out_ << "\n]}\n"; }
-  EventWriter(const EventWriter&) = delete;
-  EventWriter& operator=(const EventWriter&) = delete;
+  void finish() { json_.raw("\n]}\n").flush(); }
 
   void add_process(std::size_t process, const std::string& name) {
-    add({{"ph", "M"}, {"name", "process_name"}, {"pid", process}, {"tid", 0}, {"args", {{"name", name}}}});
+    begin_event().number(R"({"ph":"M","name":"process_name","pid":)", process);
+    json_.string(R"(,"tid":0,"args":{"name":)", name).raw("}}");
   }
 
+  // The names of stretches and marks have no text of the user's, and need no escapes.
   void add_stretch(std::size_t process, const std::string& name, const char* category, Time from, Time to,
-                   const Json& args) {
-    const std::uint64_t id = ++stretches_;
+                   JobId job, std::uint32_t delivery) {
+    ++stretches_;
     for (const bool ends : {false, true}) {
-      Json event = {{"ph", ends ? "e" : "b"},
-                    {"cat", category},
-                    {"name", name},
-                    {"id", id},
-                    {"pid", process},
-                    {"tid", 0},
-                    {"ts", microseconds(ends ? to : from)}};
-      if (!ends) event["args"] = args;
-      add(event);
+      begin_event().raw(ends ? R"({"ph":"e","cat":")" : R"({"ph":"b","cat":")").raw(category);
+      json_.raw(R"(","name":")").raw(name).number(R"(","id":)", stretches_).number(R"(,"pid":)", process);
+      json_.time(R"(,"tid":0,"ts":)", ends ? to : from, 1us);
+      if (!ends)
+        json_.ordinal(R"(,"args":{"job":)", job_number(job)).number(R"(,"delivery":)", delivery).raw("}");
+      json_.raw("}");
     }
   }
 
-  void add_mark(std::size_t process, const std::string& name, Time at, const Json& args) {
-    add({{"ph", "i"},
-         {"s", "p"},
-         {"name", name},
-         {"pid", process},
-         {"tid", 0},
-         {"ts", microseconds(at)},
-         {"args", args}});
+  void add_mark(const std::string& name, const Entry& entry, EntryId id) {
+    begin_event().raw(R"({"ph":"i","s":"p","name":")").raw(name).number(R"(","pid":)", index(entry.part) + 1);
+    json_.time(R"(,"tid":0,"ts":)", entry.at, 1us).raw(R"(,"args":)").open_entry(entry, id).raw("}}");
   }
 
  private:
-  static double microseconds(Time at) { return static_cast<double>(at.time_since_epoch().count()) / 1e3; }
+  TraceWriter& begin_event() { return json_.raw(std::exchange(is_first_, false) ? "\n" : ",\n"); }
 
-  void add(const Json& event) {
-    out_ << (is_first_ ? "\n" : ",\n") << escaped_json(json_line(event));
-    is_first_ = false;
-  }
-
-  std::ostream& out_;
+  TraceWriter json_;
   bool is_first_ = true;
   std::uint64_t stretches_ = 0;
 };
@@ -76,7 +63,7 @@ bool ends_attempt(What what) { return what == What::attempt_ended || what == Wha
 }  // namespace
 
 void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
-  EventWriter events(out);
+  EventWriter events(recording.board(), out);
   const Board& board = recording.board();
   for (std::size_t part = 0; part < board.parts.size(); ++part)
     events.add_process(part + 1, board.parts[part].name);
@@ -87,7 +74,7 @@ void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
   const std::span<const Entry> trace = recording.trace();
   const auto add_attempt = [&](const Entry& start, Time end) {
     events.add_stretch(index(start.part) + 1, with_job("attempt at job", start.job), "attempt", start.at, end,
-                       {{"job", job_json(start.job)}, {"delivery", start.delivery}});
+                       start.job, start.delivery);
   };
   for (std::uint32_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
@@ -99,8 +86,7 @@ void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
       add_attempt(trace[start->second], entry.at);
       begun.erase(start);
     } else {
-      events.add_mark(index(entry.part) + 1, with_job(name_of(entry.what), entry.job), entry.at,
-                      entry_json(board, entry, EntryId{at + 1}));
+      events.add_mark(with_job(name_of(entry.what), entry.job), entry, EntryId{at + 1});
     }
   }
   // What still ran when the run ended, in the order of its beginning.
@@ -121,9 +107,10 @@ void write_perfetto(const Recording& recording, JobId job, std::ostream& out) {
           board.parts.size() + index(lane.link) + 1,
           with_job(std::string(is_lost ? "lost " : "") + std::string(name_of(lane.kind)) + " of job",
                    flight.job),
-          "crossing", flight.start, end, {{"job", job_json(flight.job)}, {"delivery", flight.number}});
+          "crossing", flight.start, end, flight.job, flight.number);
     }
   }
+  events.finish();
 }
 
 }  // namespace ackboard

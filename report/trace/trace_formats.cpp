@@ -2,8 +2,8 @@
 
 #include <ostream>
 
-#include "io/text/quoted_text.hpp"
 #include "report/json/entry_json.hpp"
+#include "report/trace/trace_writer.hpp"
 
 namespace ackboard {
 namespace {
@@ -11,6 +11,28 @@ namespace {
 // What people count from 1, and null for none.
 Json counted_json(std::uint32_t id, std::uint32_t none) {
   return id == none ? Json() : Json(std::uint64_t{id} + 1);
+}
+
+// `before` is the number of entries that the run had before these.
+void add_json_lines(TraceWriter& writer, std::span<const Entry> entries, std::uint64_t before, JobId job) {
+  for (const Entry& entry : entries) {
+    const EntryId id{static_cast<std::uint32_t>(++before)};
+    if (job != kNoJob && entry.job != job) continue;
+    writer.open_entry(entry, id).ordinal(R"(,"cause":)", static_cast<std::uint32_t>(entry.cause)).raw("}\n");
+  }
+  writer.flush();
+}
+
+void stream_jsonl(const Board& board, std::uint64_t seed, JobId job, std::ostream& out) {
+  constexpr std::uint64_t kEventsAtOnce = 1024;
+  TraceWriter writer(board, out);
+  Simulation simulation(board);
+  simulation.reset(shown_run_options(board, seed, Keep::trace));
+  for (bool goes_on = true; goes_on && out; simulation.clear_trace()) {
+    goes_on = simulation.step(kEventsAtOnce);
+    add_json_lines(writer, simulation.trace(),
+                   simulation.state().counters.entries - simulation.trace().size(), job);
+  }
 }
 
 }  // namespace
@@ -37,7 +59,7 @@ Json entry_json(const Board& board, const Entry& entry, EntryId id) {
 
 const std::vector<TraceFormat>& trace_formats() {
   static const std::vector<TraceFormat> formats = {
-      {"jsonl", "one line of JSON for each event", false, write_jsonl},
+      {"jsonl", "one line of JSON for each event", false, write_jsonl, stream_jsonl},
       {"perfetto", "a timeline of all parts, for ui.perfetto.dev", false, write_perfetto},
       {"mermaid", "a sequence diagram of one job, for Markdown", true, write_mermaid},
   };
@@ -45,14 +67,8 @@ const std::vector<TraceFormat>& trace_formats() {
 }
 
 void write_jsonl(const Recording& recording, JobId job, std::ostream& out) {
-  const std::span<const Entry> trace = recording.trace();
-  for (std::uint32_t at = 0; at < trace.size(); ++at) {
-    const Entry& entry = trace[at];
-    if (job != kNoJob && entry.job != job) continue;
-    Json json = entry_json(recording.board(), entry, EntryId{at + 1});
-    json["cause"] = entry.cause == kNoEntry ? Json() : Json(static_cast<std::uint32_t>(entry.cause));
-    out << escaped_json(json_line(json)) << "\n";
-  }
+  TraceWriter writer(recording.board(), out);
+  add_json_lines(writer, recording.trace(), 0, job);
 }
 
 }  // namespace ackboard

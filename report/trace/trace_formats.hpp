@@ -14,6 +14,8 @@ struct TraceFormat {
   bool is_of_one_job;
   // `job`: kNoJob for all.
   void (*write)(const Recording& recording, JobId job, std::ostream& out);
+  // Writes the same text during the run, and keeps no trace. Null if the format needs the whole trace.
+  void (*stream)(const Board& board, std::uint64_t seed, JobId job, std::ostream& out) = nullptr;
 };
 
 const std::vector<TraceFormat>& trace_formats();
