@@ -36,18 +36,6 @@ EventQueue<Event> filled_queue(std::int64_t pending, std::size_t& at) {
   return queue;
 }
 
-// One event is taken and, before the next, one is scheduled: it fills the hole at the root.
-void queue_replace_top(benchmark::State& state) {
-  std::size_t at = 0;
-  EventQueue<Event> queue = filled_queue(state.range(0), at);
-  for (auto _ : state) {
-    const auto taken = queue.take();
-    queue.push(taken.at + delay(at), taken.payload);
-  }
-  state.SetItemsProcessed(state.iterations());
-}
-
-// The hole is closed before the next event is scheduled: a removal and an insertion.
 void queue_pop_and_push(benchmark::State& state) {
   std::size_t at = 0;
   EventQueue<Event> queue = filled_queue(state.range(0), at);
@@ -76,7 +64,6 @@ void yardstick_priority_queue(benchmark::State& state) {
   state.SetItemsProcessed(state.iterations());
 }
 
-BENCHMARK(queue_replace_top)->Arg(100)->Arg(10'000)->Arg(1'000'000);
 BENCHMARK(queue_pop_and_push)->Arg(100)->Arg(10'000)->Arg(1'000'000);
 BENCHMARK(yardstick_priority_queue)->Arg(100)->Arg(10'000)->Arg(1'000'000);
 
