@@ -40,7 +40,10 @@ bool LogGuard::pass_on(std::string_view text) {
 std::streamsize LogGuard::xsputn(const char* text, std::streamsize size) {
   const std::string_view all(text, static_cast<std::size_t>(size));
   std::size_t written = 0;
+  // Without these bytes, only the start of a line can be a command. That keeps a long trace fast.
+  const bool is_plain = all.find('#') == std::string_view::npos && all.find('\r') == std::string_view::npos;
   for (std::size_t at = 0; at < all.size(); ++at) {
+    if (is_plain && line_ == Line::text && hashes_ == 0) at = std::min(all.find('\n', at), all.size() - 1);
     const std::string_view replacement = replacement_for(all[at]);
     if (replacement.empty()) continue;
     if (!pass_on(all.substr(written, at - written)) || !pass_on(replacement)) return 0;

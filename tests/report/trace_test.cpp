@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "explain/playback/playback.hpp"
+#include "report/json/entry_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/scenario_samples.hpp"
@@ -24,6 +25,22 @@ TEST_CASE("a trace in lines of JSON has every entry, with what led to it") {
     if (!json["cause"].is_null()) CHECK(json["cause"] <= count);
   }
   CHECK(count == playback.trace().size());
+}
+
+TEST_CASE("a streamed trace has the values of a recorded one") {
+  const std::string file = source_path("tests/data/findings/search/stall-at-a-middle-job.json");
+  const ReadResult read = read_scenario(file_text(file), {});
+  const Recording recording(read.scenario->variants.front(), read.scenario->seed);
+  std::istringstream lines(ackboard_says({"trace", file}).out);
+  std::uint32_t count = 0;
+  for (std::string line; std::getline(lines, line);) {
+    REQUIRE(++count <= recording.trace().size());
+    const Entry& entry = recording.entry(EntryId{count});
+    Json wanted = entry_json(recording.board(), entry, EntryId{count});
+    wanted["cause"] = entry.cause == kNoEntry ? Json() : Json(index(entry.cause));
+    REQUIRE(json_line(parsed_json(line)) == json_line(wanted));
+  }
+  CHECK(count == recording.trace().size());
 }
 
 TEST_CASE("a trace for Perfetto ends every stretch that it begins") {
