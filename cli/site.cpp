@@ -20,12 +20,15 @@ BrowserFiles files_in(const fs::path& folder) {
     if (is_there && files.engine.empty()) files.engine = name;
   }
   files.has_player = fs::is_regular_file(folder / "play.html", failed);
+  files.has_playground = fs::is_regular_file(folder / "playground.html", failed);
   if (!files.engine.empty() || files.has_player) files.folder = folder;
   return files;
 }
 
-// The player's page belongs to it; all others are somebody's own.
-bool is_copied(const fs::path& file) { return file.extension() != ".html" || file.filename() == "play.html"; }
+// Any other page in the folder is the user's own.
+bool is_copied(const fs::path& file) {
+  return file.extension() != ".html" || file.stem() == "play" || file.stem() == "playground";
+}
 
 }  // namespace
 
@@ -73,6 +76,10 @@ std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs:
   for (const fs::directory_entry& entry : fs::directory_iterator(files.folder, failed)) {
     if (entry.is_regular_file(failed) && is_copied(entry.path())) names.push_back(entry.path().filename());
   }
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(files.folder / "manual", failed)) {
+    if (entry.is_regular_file(failed))
+      names.push_back("manual" / entry.path().lexically_relative(files.folder / "manual"));
+  }
   std::sort(names.begin(), names.end());
   // All is looked at before the first is written.
   std::vector<std::pair<fs::path, std::string>> changed;
@@ -84,6 +91,7 @@ std::optional<PageError> copy_browser_files(const BrowserFiles& files, const fs:
     changed.emplace_back(to / name, std::move(*bytes));
   }
   for (const auto& [target, bytes] : changed) {
+    fs::create_directories(target.parent_path(), failed);
     if (auto error = write_page_file(target, bytes, FileKind::own)) return error;
   }
   return std::nullopt;

@@ -18,6 +18,7 @@ struct BrowserFiles {
   std::filesystem::path folder;
   std::string engine;  // the name of the smallest that runs scenarios: runner or engine; empty: there is none
   bool has_player = false;
+  bool has_playground = false;
 };
 
 // In `given`; if that is empty in ../share/ackboard/web beside the program, else in the build folder that the

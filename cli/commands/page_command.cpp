@@ -95,6 +95,7 @@ ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, con
                         Console& console) {
   const BrowserFiles files = find_browser_files(arguments.assets);
   PageOptions options = arguments.page;
+  options.has_playground = files.has_playground;
   if (files.has_player) options.player = player_address(arguments, *page.file.scenario);
   if (!files.engine.empty()) {
     options.engine = "./ackboard.js";

@@ -1,12 +1,16 @@
 // The pull-request comment: the verdict, each failure with its cause and fix, the baseline, and the limits.
+#include <algorithm>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/ci/failure_diagrams.hpp"
 #include "report/ci/summary.hpp"
 #include "report/text/comparison.hpp"
+#include "report/trace/mermaid_sequence.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {
@@ -19,8 +23,9 @@ constexpr std::size_t kBytesOfFailures = 26'000, kBytesOfTables = 8'000, kBytesO
 constexpr std::size_t kBytesOfMargins = kBytesOfTables;  // a search has margins and no tables
 constexpr std::size_t kBytesOfList = 4'000;  // of removed checks, of changed values, and of limits
 constexpr std::size_t kBytesOfHeadings = 8'000;
+constexpr std::size_t kBytesOfComment = 65'000;
 static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfList + kBytesOfHeadings <
-              65'536);
+              kBytesOfComment);
 
 constexpr std::size_t kLongestShownName = 160, kLongestShownSentence = 800, kLongestShownCommand = 1'000;
 constexpr std::size_t kMostTableColumns = 8;
@@ -59,10 +64,10 @@ class Allowance {
 };
 
 // A fence that the text cannot end.
-std::string code_block(const std::string& text) {
+std::string code_block(const std::string& text, const char* language = "") {
   std::string fence = "```";
   while (text.find(fence) != std::string::npos) fence += '`';
-  return fence + "\n" + text + "\n" + fence + "\n";
+  return fence + language + "\n" + text + "\n" + fence + "\n";
 }
 
 std::string folded_markdown(const std::string& summary, const std::string& text) {
@@ -116,14 +121,41 @@ std::string failure_markdown(const Failure& failure) {
   return has_command ? text + "\n" + code_block(failure.replay) : text;
 }
 
-std::string failures_section(const Findings& report) {
+// Draws each distinct failure once. Only the comment's first diagram is unfolded.
+class CommentDiagrams {
+ public:
+  explicit CommentDiagrams(std::size_t bytes)
+      : allowance_(bytes), variants_left_(bytes > 0 ? kMostDrawnVariants : 0) {}
+
+  std::string take(const FileFindings& file, const Failure& failure) {
+    if (failure.variant == nullptr || variants_left_ == 0) return {};
+    --variants_left_;
+    std::string text;
+    for (const Sequence& sequence : diagrams_of(file, *failure.variant)) {
+      const std::string block = code_block(sequence_mermaid(sequence), "mermaid");
+      if (!drawn_.insert(block).second) continue;
+      text += allowance_.take(drawn_.size() == 1 ? "\n" + block : folded_markdown("Sequence diagram", block));
+    }
+    return text;
+  }
+
+ private:
+  Allowance allowance_;
+  std::size_t variants_left_;
+  std::set<std::string> drawn_;
+};
+
+std::string failures_section(const Findings& report, std::size_t bytes_of_diagrams) {
+  CommentDiagrams diagrams(bytes_of_diagrams);
   Allowance failures(kBytesOfFailures), tables(kBytesOfTables);
   std::string text;
   for (const FileFindings& file : report.files) {
     const std::string heading = "\n### " + name_markdown(file.name) + "\n";
     std::string section;
-    for (const Failure& failure : failures_in(file))
-      section += failures.take((section.empty() ? heading : "") + failure_markdown(failure));
+    for (const Failure& failure : failures_in(file)) {
+      const std::string entry = failures.take((section.empty() ? heading : "") + failure_markdown(failure));
+      if (!entry.empty()) section += entry + diagrams.take(file, failure);
+    }
     if (!section.empty()) text += section + (report.is_search() ? "" : tables.take(table_of(file)));
   }
   return text + failures.omitted_text("failure");
@@ -228,9 +260,14 @@ std::string plain_markdown(std::string_view text) {
 }
 
 std::string markdown_report(const Findings& report) {
-  return "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
-         " Ackboard " + plain_markdown(report_headline(report)) + "\n" + failures_section(report) +
-         baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);
+  const std::string head = "<!-- ackboard report -->\n## " +
+                           std::string(report.status == ExitStatus::all_met ? "✅" : "❌") + " Ackboard " +
+                           plain_markdown(report_headline(report)) + "\n";
+  const std::string rest =
+      baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);
+  // The diagrams get only the room that the text leaves.
+  const std::size_t used = head.size() + failures_section(report, 0).size() + rest.size();
+  return head + failures_section(report, kBytesOfComment - std::min(used, kBytesOfComment)) + rest;
 }
 
 }  // namespace ackboard

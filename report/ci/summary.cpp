@@ -63,7 +63,7 @@ class ToldOnce {
 
 Failure failure_of_variant(const Subject& variant, ToldOnce& told) {
   const std::string title = in_quotes(variant.title);
-  Failure failure{"Variant " + title, {}, {}, {}};
+  Failure failure{"Variant " + title, {}, {}, {}, &variant};
   std::string fix;
   for (const Check& check : variant.checks) {
     if (check.passes()) continue;

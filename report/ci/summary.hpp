@@ -19,10 +19,11 @@ std::string report_headline(const Findings& report);
 
 // A variant that failed, or one error in a file that could not be run.
 struct Failure {
-  std::string subject;             // `Variant "No key"`, "Line 3"
-  std::string what;                // every check that failed
-  std::vector<std::string> notes;  // "Counterexample: ...", "Cause: ...", then "Fix: ..."
-  std::string replay;              // a command; may be empty
+  std::string subject;               // `Variant "No key"`, "Line 3"
+  std::string what;                  // every check that failed
+  std::vector<std::string> notes;    // "Counterexample: ...", "Cause: ...", then "Fix: ..."
+  std::string replay;                // a command; may be empty
+  const Subject* variant = nullptr;  // null for an error
 };
 
 // A cause or a fix that several goals or variants of the file share is spelled out only once.

@@ -4,7 +4,9 @@
 #include <string>
 #include <string_view>
 
+#include "report/ci/failure_diagrams.hpp"
 #include "report/ci/summary.hpp"
+#include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
 #include "report/text/problems_text.hpp"
 
@@ -46,6 +48,19 @@ std::string verdict_html(const Findings& report, const FileFindings& shown) {
          ".</p>\n</section>\n";
 }
 
+std::string report_diagrams_html(const Findings& report) {
+  std::string html;
+  std::size_t drawn = 0;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      if (variant.verdict != Verdict::misses || ++drawn > kMostDrawnVariants) continue;
+      html +=
+          folded_sequences_html(file.name + ": " + variant.title, diagrams_of(file, variant), html.empty());
+    }
+  }
+  return html;
+}
+
 std::string plain_page(const std::string& title, const std::string& body) {
   return "<!doctype html>\n<meta charset=\"utf-8\">\n<meta name=\"generator\" content=\"" +
          html_text(kEngine) + "\">\n<title>" + title + "</title>\n" + body;
@@ -71,7 +86,9 @@ std::string html_report(const Findings& report, const PageOptions& options) {
   if (!shown.run) return plain_page(html_text(report_headline(report)), verdict_html(report, shown));
   const RunScenario page{*shown.run->file.scenario, shown.run->result, shown.run->file.text};
   constexpr std::string_view kMain = "<main>";
-  std::string html = page_html(page, page, options);
+  PageOptions with_diagrams = options;
+  with_diagrams.diagrams = report_diagrams_html(report);
+  std::string html = page_html(page, page, with_diagrams);
   return html.insert(html.find(kMain) + kMain.size(), verdict_html(report, shown));
 }
 

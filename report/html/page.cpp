@@ -10,7 +10,9 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/ci/failure_diagrams.hpp"
 #include "report/html/board_picture.hpp"
+#include "report/html/figure_html.hpp"
 #include "report/html/findings.hpp"
 #include "report/html/html.hpp"
 #include "report/html/story_clock.hpp"
@@ -355,7 +357,35 @@ std::string completion_note(const Comparison& table, const Board& board) {
          "above can end later.";
 }
 
+std::string page_diagrams_html(const RunScenario& page) {
+  std::string html;
+  for (std::size_t at = 0, drawn = 0; at < page.result.variants.size(); ++at) {
+    const VariantResult& result = page.result.variants[at];
+    if (result.report.met || ++drawn > kMostDrawnVariants) continue;
+    const Variant& variant = page.scenario.variants[at];
+    std::vector<Sequence> diagrams = diagrams_of(variant, result, page.result.seed);
+    for (Sequence& diagram : diagrams) diagram = with_noun(std::move(diagram), job_noun(variant.board));
+    html += folded_sequences_html(result.title(), diagrams, html.empty());
+  }
+  return html;
+}
+
+// Empty if the scenario is too large for a link.
+std::string playground_address(const std::string& scenario) {
+  if (scenario.size() > kLargestDemo) return {};
+  constexpr std::string_view kHex = "0123456789ABCDEF";
+  std::string address = "playground.html#scenario=";
+  for (const char letter : valid_utf8(scenario)) {
+    const auto byte = static_cast<unsigned char>(letter);
+    const bool is_plain = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9');
+    address += is_plain ? std::string{letter} : std::string{'%', kHex[byte / 16U], kHex[byte % 16U]};
+  }
+  return address;
+}
+
 }  // namespace
+
+std::string result_table_html(const ScenarioResult& result) { return table_html(comparison_of(result)); }
 
 std::string page_html(const RunScenario& page, const RunScenario& demo, const PageOptions& options) {
   const Scenario& scenario = page.scenario;
@@ -382,7 +412,10 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"lead", html_text(lead)},
               {"url", html_text(options.url)},
               {"picture", html_text(options.picture)},
-              {"style", std::string(page_file("style"))},
+              {"style", std::string(page_file("style")).append(page_file("figure"))},
+              {"diagrams", options.diagrams.empty() ? page_diagrams_html(page) : options.diagrams},
+              {"playground", options.has_playground ? "playground.html" : ""},
+              {"source", options.has_playground ? playground_address(page.text) : ""},
               {"script", std::string(page_file("script"))},
               {"table", table_html(table)},
               {"completion", completion_note(table, board)},

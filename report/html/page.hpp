@@ -27,9 +27,14 @@ struct PageOptions {
   std::string loader;  // the function of that module which loads it
   // Instead of an address, in a page that is one file: the bytes of the engine's module and binary.
   std::string engine_module, engine_binary;
-  std::string search;   // HTML from search_section_html(); if empty, the page has no such section
-  std::string picture;  // of a preview: a file beside the page; empty: none
+  std::string search;           // HTML from search_section_html(); if empty, the page has no such section
+  std::string picture;          // of a preview: a file beside the page; empty: none
+  std::string diagrams{};       // HTML; if empty, the page draws the failures of its own runs
+  bool has_playground = false;  // the playground and the manual are beside the page
 };
+
+// The rows of the <table> that compares the variants.
+std::string result_table_html(const ScenarioResult& result);
 
 // `demo` may be the same as `page`.
 std::string page_html(const RunScenario& page, const RunScenario& demo, const PageOptions& options);

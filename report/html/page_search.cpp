@@ -8,6 +8,8 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/ci/failure_diagrams.hpp"
+#include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -34,7 +36,9 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
 
 std::string passed_search_html(const VariantSearch& judged, const Assumptions& assumed) {
   const SearchResult& result = judged.result;
-  std::string tried = "no goal is violated by " + schedules_text(result.depths.back().schedules, 1);
+  std::string tried = "no goal is violated by " + (result.depths.size() > 2
+                                                       ? tried_schedules_text(result)
+                                                       : schedules_text(result.depths.back().schedules, 1));
   if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
   const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
   return search_verdict_html("pass", tried + ".") + search_list(margin_sentences(judged.margins)) +
@@ -44,13 +48,26 @@ std::string passed_search_html(const VariantSearch& judged, const Assumptions& a
          " and redrives within " + length(assumed.redrive_within) + ".</p>";
 }
 
-std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
-  const BrokenGoal& broken = searched.broken.front();
-  const Board& board = searched.variant->board;
+std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagram,
+                                const ScenarioSearch& whole) {
+  const Board& board = broken.variant->board;
   std::string text = missed_words(broken, board, whole);
-  if (!searched.scope.is_file()) text = "with " + scope_words(searched.scope, board) + ", " + text;
+  if (!broken.scope.is_file()) text = "with " + scope_words(broken.scope, board) + ", " + text;
   std::string html = search_verdict_html("fail", text) + search_list(broken.faults);
+  if (!diagram.rows.empty()) return html + sequence_html(diagram);
   for (const std::string& cause : broken.causes) html += "<p>" + sentence_html(printable(cause)) + "</p>";
+  return html;
+}
+
+// All violated goals but the first are folded.
+std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
+  std::string html;
+  for (const BrokenGoal& broken : searched.broken) {
+    const std::string one = counterexample_html(broken, diagram_of(broken, whole.options.seed), whole);
+    html += html.empty() ? one
+                         : "<details><summary>Also violated: " + html_text(goal_words(broken)) +
+                               "</summary>" + one + "</details>";
+  }
   return html;
 }
 
@@ -67,11 +84,18 @@ std::string variant_search_html(const Variant& stated, std::uint64_t seed, const
       plan_search(alone, {.most_faults = 1, .takes_all_variants = true, .always_counts_work = true}, {});
   if (!search.problems.empty())
     return search_paragraph("No search ran, because the scenario gives it no goal to check.");
-  const VariantSearch& searched = search.variants.front();
-  const SearchOptions options = options_for(*searched.stated, search.options);
+
   if (stated.board.jobs > kMostJobsSearched)
     return unsearched_html("No search ran, because this board is too large to search for a page.", command);
   run_search(search, {});
+  return search_result_html(search, command);
+}
+
+}  // namespace
+
+std::string search_result_html(const ScenarioSearch& search, const std::string& command) {
+  const VariantSearch& searched = search.variants.front();
+  const SearchOptions options = options_for(*searched.stated, search.options);
   switch (conclusion_of(searched)) {
     case Conclusion::pass:
       return passed_search_html(searched, options.assumed(searched.stated->board));
@@ -85,8 +109,6 @@ std::string variant_search_html(const Variant& stated, std::uint64_t seed, const
   }
   return unsearched_html("The search did not finish, so it has no result.", command);
 }
-
-}  // namespace
 
 std::string search_section_html(const Scenario& scenario, const ScenarioResult& result,
                                 const std::string& file, const ReadOptions& read) {

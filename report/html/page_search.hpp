@@ -5,6 +5,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "verdict/run/scenario_run.hpp"
+#include "verdict/search/scenario_search.hpp"
 
 namespace ackboard {
 
@@ -13,5 +14,9 @@ namespace ackboard {
 // block gives the command instead; `file` and `read` are its arguments.
 std::string search_section_html(const Scenario& scenario, const ScenarioResult& result,
                                 const std::string& file, const ReadOptions& read);
+
+// The verdict on the first variant, with its margins or its counterexamples. An unfinished search recommends
+// `command`.
+std::string search_result_html(const ScenarioSearch& search, const std::string& command);
 
 }  // namespace ackboard

@@ -1,0 +1,31 @@
+#include "report/ci/failure_diagrams.hpp"
+
+namespace ackboard {
+
+std::vector<Sequence> diagrams_of(const Variant& variant, const VariantResult& result, std::uint64_t seed) {
+  std::vector<Sequence> diagrams;
+  for (std::size_t at = 0; at < result.report.goals.size(); ++at) {
+    const GoalResult& goal = result.report.goals[at];
+    const std::uint64_t worst = at < result.spreads.size() ? result.spreads[at].worst_seed : seed;
+    if (!goal.met) add_distinct(diagrams, failure_sequence(variant, worst, goal.goal.measure, {}));
+  }
+  return diagrams;
+}
+
+Sequence diagram_of(const BrokenGoal& broken, std::uint64_t seed) {
+  if (broken.causes.empty()) return {};
+  return failure_sequence(*broken.variant, seed, broken.goal ? broken.goal->measure : nullptr,
+                          broken.found.faults, broken.causes.front());
+}
+
+std::vector<Sequence> diagrams_of(const FileFindings& file, const Subject& subject) {
+  if (subject.verdict != Verdict::misses) return {};
+  if (subject.run != nullptr) return diagrams_of(*subject.variant, *subject.run, file.run->result.seed);
+  std::vector<Sequence> diagrams;
+  if (subject.search == nullptr) return diagrams;
+  for (const BrokenGoal& broken : subject.search->broken)
+    add_distinct(diagrams, diagram_of(broken, file.search->options.seed));
+  return diagrams;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,83 @@
+#include "report/html/figure_html.hpp"
+
+#include "explain/diagram/figure.hpp"
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
+#include "report/html/html.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr int kWideFigure = 600, kNarrowFigure = 328;
+
+std::string svg_number(const std::string& name, int value) {
+  return " " + name + "=\"" + std::to_string(value) + "\"";
+}
+
+std::string shape_svg(const FigureShape& shape) {
+  // These are in the order of Tone and of FigureShape::Kind.
+  static constexpr const char* kTones[] = {"ink", "soft", "rule", "paper", "icon", "fault", "damage"};
+  static constexpr const char* kStyles[] = {"", " dashed", "", "", " strong", " tiny"};
+  const std::string classes = std::string(" class=\"") + kTones[static_cast<std::size_t>(shape.tone)] +
+                              kStyles[static_cast<std::size_t>(shape.kind)] + "\"";
+  const FigurePoint first = shape.points.front(), last = shape.points.back();
+  const std::string place = svg_number("x", first.x) + svg_number("y", first.y);
+  if (shape.kind >= FigureShape::Kind::text)
+    return "<text" + classes + place + ">" + html_text(shape.text) + "</text>";
+  if (shape.kind == FigureShape::Kind::box)
+    return "<rect" + classes + place + svg_number("width", last.x - first.x) +
+           svg_number("height", last.y - first.y) + " rx=\"5\"/>";
+  std::string path;
+  for (const FigurePoint point : shape.points)
+    path += " " + std::to_string(point.x) + " " + std::to_string(point.y);
+  return "<path" + classes + " d=\"M" + path + "\"/>";
+}
+
+std::string figure_svg(const Figure& figure, const std::string& layout) {
+  std::string svg = "<svg class=\"" + layout + "\"" + svg_number("width", figure.width) + " viewBox=\"0 0 " +
+                    std::to_string(figure.width) + " " + std::to_string(figure.height) + "\">";
+  for (const FigureShape& shape : figure.shapes) svg += shape_svg(shape);
+  return svg + "</svg>";
+}
+
+std::string both_layouts_html(const Figure& wide, const Figure& narrow, const std::string& description) {
+  return R"(<div role="img" aria-label=")" + html_text(printable(description)) + "\">" +
+         figure_svg(wide, "roomy") + figure_svg(narrow, "narrow") + "</div>";
+}
+
+}  // namespace
+
+std::string sequence_html(const Sequence& sequence) {
+  std::string description = "Sequence diagram.";
+  for (const SequenceRow& row : sequence.rows) {
+    description += " " + sequence.lanes[row.from].name +
+                   (row.is_arrow() ? " to " + sequence.lanes[row.to].name : "") + ": " + marked_text(row) +
+                   ".";
+  }
+  return "<figure class=\"diagram\">" +
+         both_layouts_html(sequence_figure(sequence, kWideFigure), sequence_figure(sequence, kNarrowFigure),
+                           description) +
+         "<figcaption>" + sentence_html(printable(sequence.cause)) + "</figcaption></figure>\n";
+}
+
+std::string folded_sequences_html(const std::string& title, std::span<const Sequence> sequences,
+                                  bool is_open) {
+  if (sequences.empty()) return {};
+  std::string html = std::string(is_open ? "<details open>" : "<details>") + "<summary>" +
+                     html_text(printable(title)) + "</summary>";
+  for (const Sequence& sequence : sequences) html += sequence_html(sequence);
+  return html + "</details>\n";
+}
+
+std::string board_figure_html(const Board& board, std::span<const Sequence> failures) {
+  std::vector<std::string> links;
+  for (const Link& link : board.links)
+    add_once(links, board.parts[index(link.from)].drafted + " to " + board.parts[index(link.to)].drafted);
+  return "<figure class=\"diagram\">" +
+         both_layouts_html(board_figure(board, failures, kWideFigure),
+                           board_figure(board, failures, kNarrowFigure),
+                           "The board links " + listed(links) + ".") +
+         "</figure>\n";
+}
+
+}  // namespace ackboard
