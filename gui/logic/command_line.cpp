@@ -21,7 +21,7 @@ options::options_description visible_options() {
   };
   add("at", "TIME",
       say("open paused at this time (2.5s), or at the event that breaks the first goal (break)"));
-  add("variant", "NAME", say("take this variant of the file in hand"));
+  add("variant", "NAME", say("select this variant of the file"));
   add("size", "WxH", say("of the window or the picture, such as 1280x720"));
   add("scale", "S", say("of the interface, 0.75 to 3; else the monitor's own"));
   add("theme", "NAME", say("dark, light or high-contrast"));

@@ -14,7 +14,7 @@ namespace ackboard {
 
 // What is shown besides the board, in a picture or at the start.
 inline constexpr std::string_view kViews =
-    "board, compare, log, story, faults, levels, settings, keys, search";
+    "board, compare, log, story, faults, levels, settings, keys, search, editor";
 
 struct CommandLine {
   std::string what;               // a file, or the name or the place of a level; empty: the first level

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/program_options.hpp>
 #include <sstream>
 #include <string_view>
 
@@ -13,7 +12,28 @@
 namespace ackboard {
 namespace {
 
-namespace options = boost::program_options;
+struct SettingLine {
+  std::string name, value;
+};
+
+// Reads "name = value" lines, in which "#" begins a comment. Boost's parser would add 3% to the browser's
+// download.
+std::vector<SettingLine> setting_lines(const std::string& text) {
+  const auto without_spaces = [](std::string part) {
+    part.erase(part.find_last_not_of(" \t\r") + 1);
+    return part.erase(0, part.find_first_not_of(" \t"));
+  };
+  std::vector<SettingLine> lines;
+  std::istringstream stream(text);
+  for (std::string line; std::getline(stream, line);) {
+    line = without_spaces(line.substr(0, line.find('#')));
+    const std::size_t sign = line.find('=');
+    if (!line.empty())
+      lines.push_back({without_spaces(line.substr(0, sign)),
+                       sign == std::string::npos ? "" : without_spaces(line.substr(sign + 1))});
+  }
+  return lines;
+}
 
 constexpr std::array<std::string_view, 3> kThemes{"dark", "light", "high-contrast"};
 constexpr std::string_view kWatch = "watch";
@@ -62,15 +82,15 @@ bool take_size(const std::string& text, int least, int& into) {
 }
 
 // Values one by one, so that one that is wrong costs only itself.
-void take_all(const options::parsed_options& parsed, ReadSettings& read) {
+void take_all(const std::vector<SettingLine>& lines, ReadSettings& read) {
   Settings& settings = read.settings;
   std::vector<std::string> known;
   // `accept` stores a text and returns true, if the text is a value of the setting.
   const auto take = [&](const std::string& name, const std::string& expected, const auto& accept) {
     known.push_back(name);
-    for (const options::option& option : parsed.options) {
-      if (option.string_key != name || option.value.empty() || accept(option.value.front())) continue;
-      read.complaints.push_back(say("{1} = {2}: expected {3}", {name, option.value.front(), expected}));
+    for (const SettingLine& line : lines) {
+      if (line.name != name || accept(line.value)) continue;
+      read.complaints.push_back(say("{1} = {2}: expected {3}", {name, line.value, expected}));
     }
   };
   take("scale", say("monitor, or 0.75 to 3"), [&](const std::string& text) {
@@ -102,9 +122,9 @@ void take_all(const options::parsed_options& parsed, ReadSettings& read) {
        [&](const std::string& text) { return take_size(text, 320, settings.width); });
   take("height", say("640 or more"),
        [&](const std::string& text) { return take_size(text, 240, settings.height); });
-  for (const options::option& option : parsed.options) {
-    if (std::find(known.begin(), known.end(), option.string_key) != known.end()) continue;
-    read.complaints.push_back(say("there is no setting named {1}", {option.string_key}));
+  for (const SettingLine& line : lines) {
+    if (std::find(known.begin(), known.end(), line.name) != known.end()) continue;
+    read.complaints.push_back(say("there is no setting named {1}", {line.name}));
   }
 }
 
@@ -116,13 +136,7 @@ bool is_theme(const std::string& name) {
 
 ReadSettings parse_settings(const std::string& text) {
   ReadSettings read;
-  std::istringstream stream(text);
-  try {
-    take_all(options::parse_config_file(stream, options::options_description(), true), read);
-  } catch (const options::error& fault) {
-    read = {};
-    read.complaints.emplace_back(fault.what());
-  }
+  take_all(setting_lines(text), read);
   return read;
 }
 

@@ -8,6 +8,7 @@ namespace ackboard {
 void Stage::set_act(Act act) {
   act_ = act;
   shows_second_page = false;
+  chosen_diagram.reset();
   playing_ = act == Act::run || act == Act::arrival;
   if (act != Act::arrival) wanted_.reset();
 }
@@ -32,6 +33,7 @@ void Stage::open_challenge(Run run, JobId job) {
     const Entry& entry = run_->playback.entry(beat.entry);
     if (entry.what == What::attempt_started && entry.job == job) challenge_pause_ = beat.to();
   }
+  retry_challenge();
 }
 
 void Stage::retry_challenge() {

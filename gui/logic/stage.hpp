@@ -61,6 +61,8 @@ class Stage {
   Tempo tempo = Tempo::normal;
   // A phone shows the settings instead of the steps, or the rest of the lesson. Each act resets it.
   bool shows_second_page = false;
+  // The cause in why() whose diagram the user has chosen. Each act resets it.
+  std::optional<std::size_t> chosen_diagram;
 
   // For the person that much time passes. True if the run came to its end by that.
   bool pass(Duration passed);

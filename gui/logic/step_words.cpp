@@ -36,7 +36,8 @@ StepLine effect_line(const Node& step) {
   if (name.empty() || name == "charge")
     return line_with(later("side effect"), say("take $20 from the account"));
   if (step.find("only_if") != nullptr)
-    return line_with(later("conditional write"), say("set the {1}, unless it is newer", {what}));
+    return line_with(later("conditional write"),
+                     say("set the {1}, unless the stored version is newer", {what}));
   if (member_text(step, "does") == "set")
     return line_with(later("upsert"), say("set the {1}; a duplicate adds no row", {what}));
   return line_with(later("insert"), say("add a row: {1}", {what}));

@@ -7,6 +7,7 @@
 #include "explain/film/board_film.hpp"
 #include "explain/product_terms.hpp"
 #include "explain/story/chronicle.hpp"
+#include "explain/story/stale.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/values/goal_text.hpp"
@@ -218,6 +219,8 @@ class MissTeller {
   explicit MissTeller(const BoardRun& run) : run_(run) {}
 
   std::vector<Telling> tell() && {
+    // A stale value is in the headline, so its cause comes first.
+    if (misses(run_, {"stale"})) add(cause_of_miss(run_, *find_measure_kind("stale")));
     for (const GoalResult& goal : run_.playback.report().goals) {
       if (!goal.met) add(cause_of_miss(run_, *goal.goal.measure));
     }
@@ -232,7 +235,7 @@ class MissTeller {
     const auto story = std::find_if(run_.stories.begin(), run_.stories.end(),
                                     [&](const Story& each) { return each.sentence == cause.sentence; });
     if (story != run_.stories.end()) return add(*story);
-    if (!cause.sentence.empty() && causes_.insert(cause.sentence).second) add(cause.sentence, cause.decided);
+    if (!cause.sentence.empty() && causes_.insert(cause.sentence).second) append(cause);
   }
 
   void add(const Story& story) {
@@ -244,13 +247,15 @@ class MissTeller {
     }
     const std::string alike = say_count(others, "The same happened to {1} other customer.",
                                         "The same happened to {1} other customers.");
-    add(others == 0 ? story.sentence : story.sentence + " " + alike, story.entry);
+    append({others == 0 ? story.sentence : story.sentence + " " + alike, story.entries, story.entry});
   }
 
-  void add(const std::string& sentence, EntryId moment) {
+  void append(const Cause& cause) {
     constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
     const char* noun = run_.playback.board().has_versions ? "event" : "payment";
-    if (told_.size() < kMostCauses) told_.push_back({with_noun(sentence, noun), moment});
+    if (told_.size() == kMostCauses) return;
+    const Sequence diagram = with_noun(sequence_of(run_.playback.recording(), cause), noun);
+    told_.push_back({diagram.cause, cause.decided, diagram});
   }
 
   const BoardRun& run_;
@@ -351,6 +356,13 @@ Saying tell_outcome(const BoardRun& run) {
   const Board& board = run.playback.board();
   if (std::string wrong = wrong_money_words(run); !wrong.empty()) return {std::move(wrong), {}};
   const Chronicle chronicle(board, run.playback.trace());
+  if (const auto stale = misses(run, {"stale"}) ? find_stale_value(chronicle) : std::nullopt;
+      stale && stale->overwritten != kNoEntry) {
+    return {
+        say("The {1} has a stale value.", {with_words(board.effects_of(stale->newest)[stale->effect].name)}),
+        say("Version {1} arrived late, and overwrote version {2}.",
+            {job_number(chronicle[stale->overwritten].job), job_number(chronicle[stale->written].job)})};
+  }
   std::vector<JobId> twice, free;
   std::size_t paid = 0;
   for (std::uint32_t at = 0; at < board.jobs; ++at) {
@@ -409,6 +421,10 @@ std::string tell_recovery_rule(const BoardRun& run) {
   if (wrong_refund(run) != kNoEntry) return say("An error does not prove that the work failed.");
   if (misses(run, {"duplicates"}) && first_of(run, What::selected) != kNoEntry)
     return say("A sweeper sees only committed rows, so it also repeats work that is running or half done.");
+  if (misses(run, {"stale"}) && first_of(run, What::overwrote) != kNoEntry)
+    return say("An older event can arrive after a newer one.");
+  if (misses(run, {"duplicates"}) && first_of(run, What::timed_out) != kNoEntry)
+    return say("A timeout kills the function, but does not undo its charges.");
   return {};
 }
 

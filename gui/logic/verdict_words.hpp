@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "gui/logic/board_run.hpp"
 #include "gui/logic/scene.hpp"
 #include "gui/logic/voice.hpp"
@@ -37,6 +38,7 @@ std::string par_words(const Level& level);
 struct Telling {
   std::string sentence;
   EntryId moment = kNoEntry;
+  Sequence diagram{};  // of a failure
 };
 // If a goal is missed, these are sentences of `ackboard explain`.
 std::vector<Telling> tell_why(const BoardRun& run);
@@ -46,7 +48,8 @@ std::string tell_lease(const BoardRun& run);
 
 // What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);
-// The rule about totals, refunds or scans that a failed run illustrates; empty if there is none.
+// The rule about totals, refunds, scans, order or timeouts that a failed run illustrates; empty if there is
+// none.
 std::string tell_recovery_rule(const BoardRun& run);
 
 }  // namespace ackboard

@@ -6,6 +6,7 @@
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/board_drawing.hpp"
+#include "gui/views/sequence_view.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
 
@@ -58,7 +59,7 @@ std::string size_of(const Part& part) {
   return text;
 }
 
-// "workers 1 · prefetch 3": what of its parameters says most about a part of its role.
+// "concurrency 4 · prefetch 3": what of its parameters says most about a part of its role.
 std::string facts_of(const Part& part) {
   std::string text;
   const auto named = [&](std::string_view name) {
@@ -100,7 +101,8 @@ std::string facts_of(const Part& part) {
     case Role::consumer:
       break;
   }
-  named("workers");
+  if (const std::string threads = value_of(part, "workers"); threads != "1")
+    append(text, with_words("concurrency") + " " + threads);
   named("timeout");
   named("prefetch");
   return text;
@@ -135,6 +137,8 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
       std::vector<Line> lines;
       if (part.kind->is_transactional || counts.books.effects > 0)
         lines.push_back({say("rows {1}", {number(counts.books.effects)}), theme.text});
+      if (counts.books.duplicates > 0)
+        lines.push_back({say("▲ duplicates {1}", {number(counts.books.duplicates)}), theme.bad});
       lines.push_back({say("records {1}", {number(counts.books.records)}), theme.text});
       if (part.kind->keeps_records || counts.books.claims > 0)
         lines.push_back({say("claims {1}", {number(counts.books.claims)}), theme.text});
@@ -170,7 +174,7 @@ std::vector<Line> counts_of(const Part& part, const PartCounts& counts, const Th
 }
 
 // In units of the card.
-constexpr float kName = 15, kSmall = 12.5F, kCount = 14;
+constexpr float kName = 17, kSmall = 14.5F, kCount = 15.5F, kIcon = 20;
 
 void draw_counts(const BoardDrawing& drawing, const Part& part, const PartCounts& counts, ImVec2 at,
                  float width) {
@@ -200,46 +204,57 @@ struct CardText {
 };
 
 CardText text_of(const Part& part, bool up, CardWords how_many) {
-  const std::string kind = !up               ? say("✗ down")
-                           : is_sender(part) ? say("webhook sender")
-                                             : with_words(part.kind->name);
-  if (how_many == CardWords::few) return {price_text(part), {kind}};
-  CardText words{price_text(part), {kind, facts_of(part)}};
-  if (how_many == CardWords::all) {
-    if (up) append(words.lines[0], size_of(part));
-    return words;
-  }
-  std::string right = size_of(part);
-  append(right, words.right);
-  std::string line = up && kind == part.name ? "" : kind;
-  append(line, words.lines[1]);
-  return {right, {line}};
+  const std::string kind = !up                               ? say("✗ down")
+                           : is_sender(part)                 ? say("webhook sender")
+                           : part.drafted == part.kind->name ? ""
+                                                             : with_words(part.kind->name);
+  if (how_many == CardWords::few) return {"", {kind}};
+  std::string size = size_of(part), first = kind;
+  append(size, price_text(part));
+  append(first, facts_of(part));
+  if (how_many == CardWords::all) return {"", {first, size}};
+  return {price_text(part), {first}};
 }
 
 void draw_words(const BoardDrawing& drawing, const Part& part, const PartCounts& counts, ImVec2 at,
                 float width) {
   const Ui& ui = drawing.player.ui;
-  const CardText words = text_of(part, counts.up, drawing.layout.words);
+  CardText words = text_of(part, counts.up, drawing.layout.words);
   const auto put = [&](ImFont* font, float size, float y, ImU32 colour, std::string_view text, float most) {
     draw_text(drawing.list, font, drawing.size(size), {at.x, at.y + drawing.size(y)}, colour, text, most);
   };
   ImFont* small = ui.fonts.regular_for(drawing.size(kSmall));
   const float right = text_size(small, drawing.size(kSmall), words.right).x;
-  put(ui.fonts.bold_for(drawing.size(kName)), kName, 7, ui.theme.text, part.name,
-      width - right - drawing.size(6));
+  draw_part_icon(ui, part.kind->name, {at.x + drawing.size(kIcon / 2), at.y + drawing.size(15)},
+                 drawing.size(kIcon), ui.theme.accent);
+  draw_text(drawing.list, ui.fonts.bold_for(drawing.size(kName)), drawing.size(kName),
+            {at.x + drawing.size(kIcon + 7), at.y + drawing.size(6)}, ui.theme.text, part.name,
+            width - right - drawing.size(kIcon + 9));
   drawing.list.AddText(small, drawing.size(kSmall), {at.x + width - right, at.y + drawing.size(9)},
                        ui.theme.faint, words.right.c_str());
-  float y = 26;
+  constexpr float kFirstLine = 28;
+  float y = kFirstLine;
+  if (counts.is_frozen) words.lines[0] = say("frozen");
+  const ImU32 of_state = !counts.up ? ui.theme.bad : counts.is_frozen ? ui.theme.warning : ui.theme.faint;
   for (const std::string& line : words.lines) {
     if (line.empty()) continue;
-    if (counts.is_frozen && y == 26) {
-      put(small, kSmall, y, ui.theme.warning, say("frozen"), width);
-    } else {
-      put(small, kSmall, y, !counts.up && y == 26 ? ui.theme.bad : ui.theme.faint, line, width);
-    }
-    y += 17;
+    put(small, kSmall, y, y == kFirstLine ? of_state : ui.theme.faint, line, width);
+    y += 16;
   }
   draw_counts(drawing, part, counts, {at.x, at.y + drawing.size(y + 1)}, width);
+}
+
+// Whether a violated goal has its damage at this part by now.
+bool is_damaged_by_now(const BoardDrawing& drawing, const Part& part) {
+  const std::size_t entries = drawing.run.playback.entries_at(drawing.position);
+  for (const Sequence& failure : drawing.player.failures(drawing.at)) {
+    for (const SequenceRow& row : failure.rows) {
+      if (row.mark == RowMark::damage && failure.lanes[row.to].name == part.name &&
+          index(row.entry) <= entries)
+        return true;
+    }
+  }
+  return false;
 }
 
 void draw_card(const BoardDrawing& drawing, PartId id) {
@@ -269,6 +284,8 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
                        : selected         ? theme.accent
                                           : theme.border;
   drawing.list.AddRect(from, to, border, rounding, 0, (selected || !counts.up ? 2 : 1) * theme.border_width);
+  if (counts.books.duplicates > 0 || is_damaged_by_now(drawing, part))
+    draw_damage_mark(player.ui, part.name, from, to);
   const float margin = drawing.size(11);
   const float width = drawing.layout.card.x - 2 * margin;
   draw_words(drawing, part, counts, {from.x + margin, from.y}, width);

@@ -195,7 +195,7 @@ const std::array kCommands{
                [](Player& p) { p.session.flip(Switch::call_key); }},
     KeyCommand{"Boards", "C", later("compare two boards on one clock"), plain('C'), kNoKey,
                [](Player& p) { p.compare(!p.session.compares()); }},
-    KeyCommand{"Boards", "V", later("take the next variant in hand"), plain('V'), kNoKey,
+    KeyCommand{"Boards", "V", later("select the next variant"), plain('V'), kNoKey,
                [](Player& p) { p.next_variant(); }},
     KeyCommand{"Boards", "P", later("the next part's parameters"), plain('P'), kNoKey, next_part},
     KeyCommand{"Boards", "G", later("choose the next message on its way"), plain('G'), kNoKey,

@@ -8,6 +8,7 @@
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/sequence_view.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -16,9 +17,17 @@ namespace {
 void draw_palette(Player& player) {
   for (const PartKind* kind : part_kinds()) {
     const std::string meaning(kind->meaning);
-    if (!flowing_button(player.ui, "+ " + with_words(kind->name), std::string("add part ").append(kind->name),
-                        kind == part_kinds().front(), ButtonLook::plain, meaning.c_str()))
-      continue;
+    // The spaces leave room for the icon.
+    const Ui& ui = player.ui;
+    const bool has_icon = !player.is_upright();
+    const bool is_pressed = flowing_button(player.ui, (has_icon ? "+       " : "+ ") + with_words(kind->name),
+                                           std::string("add part ").append(kind->name),
+                                           kind == part_kinds().front(), ButtonLook::plain, meaning.c_str());
+    const ImVec2 corner = ImGui::GetItemRectMin();
+    if (has_icon)
+      draw_part_icon(ui, kind->name, {corner.x + ui.px(32), corner.y + ImGui::GetFrameHeight() / 2},
+                     ui.px(16), ui.theme.accent);
+    if (!is_pressed) continue;
     Session& session = player.session;
     player.selection.part = unused_part_name(session.edits().document(), *kind);
     player.editor.page = EditorPage::board;
@@ -48,7 +57,7 @@ std::vector<ImRect> place_cards(const Ui& ui, const Sketch& sketch, ImVec2 corne
   float y = corner.y;
   for (const std::vector<std::size_t>& row : rows) {
     const auto across = static_cast<float>(row.size());
-    const float step = std::min(ui.px(270), (room.x + gap) / across);
+    const float step = std::min(ui.px(330), (room.x + gap) / across);
     float x = corner.x + (room.x + gap - across * step) / 2;
     for (const std::size_t at : row) {
       cards[at] = {x, y, x + step - gap, y + pitch * 0.7F};
@@ -80,32 +89,52 @@ void draw_sketch_links(const Ui& ui, const Sketch& sketch, const std::vector<ImR
 
 void draw_sketch_words(const Ui& ui, const SketchPart& part, const ImRect& card, float alpha) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  const float width = card.GetWidth() - ui.px(16), small = font_size(ui.fonts.small);
-  ImVec2 at(card.Min.x + ui.px(8), card.Min.y + ui.px(6));
+  // A small card has its icon in a corner, and smaller text.
+  const bool is_roomy = card.GetWidth() >= ui.px(190);
+  const float icon = ui.px(is_roomy ? 32 : 16), indent = ui.px(is_roomy ? 56 : 8);
+  const ImVec2 center = is_roomy ? ImVec2(card.Min.x + indent / 2, card.GetCenter().y)
+                                 : ImVec2(card.Max.x - ui.px(13), card.Max.y - ui.px(13));
+  draw_part_icon(ui, part.kind->name, center, icon, faded(ui.theme.accent, alpha));
+  ImFont* font = is_roomy ? ui.fonts.body : ui.fonts.small;
+  ImFont* bold = is_roomy ? ui.fonts.bold_for(ui.px(17)) : ui.fonts.bold;
+  const float small = font_size(font);
+  float width = card.GetWidth() - indent - ui.px(8);
+  ImVec2 at(card.Min.x + indent, card.Min.y + ui.px(card.GetHeight() > ui.px(80) ? 12 : 6));
   const bool is_wrong = !part.problems.empty();
   std::string name = (is_wrong ? "! " : "") + part.name;
   if (part.replicas > 1) name += " × " + std::to_string(part.replicas);
-  draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), at,
-            faded(is_wrong ? ui.theme.warning : ui.theme.text, alpha), name, width);
-  at.y += ui.px(18);
+  draw_text(list, bold, font_size(bold), at, faded(is_wrong ? ui.theme.warning : ui.theme.text, alpha), name,
+            width);
+  at.y += font_size(bold) + ui.px(4);
+  if (!is_roomy) width -= icon;
   std::string facts = part.name == part.kind->name ? "" : with_words(part.kind->name);
   if (part.micro_usd > 0)
     facts += (facts.empty() ? "" : " · ") + say("{1}/mo", {rounded_text(Quantity::money, part.micro_usd)});
   const auto has_room = [&] { return at.y + 2 * small + ui.px(4) < card.Max.y; };  // for one more line below
   if (!facts.empty() && (!is_wrong || has_room())) {
-    draw_text(list, ui.fonts.small, small, at, faded(ui.theme.faint, alpha), facts, width);
+    draw_text(list, font, small, at, faded(ui.theme.faint, alpha), facts, width);
     at.y += small + ui.px(2);
   }
   std::string rest = is_wrong ? part.problems.front() : part.summary;
   if (at.y + small > card.Max.y) return;
   std::erase(rest, '`');
   while (!rest.empty()) {
-    const std::size_t end = has_room() ? in_lines(ui.fonts.small, rest, width).find('\n') : std::string::npos;
-    draw_text(list, ui.fonts.small, small, at, faded(is_wrong ? ui.theme.warning : ui.theme.faint, alpha),
+    const std::size_t end = has_room() ? in_lines(font, rest, width).find('\n') : std::string::npos;
+    draw_text(list, font, small, at, faded(is_wrong ? ui.theme.warning : ui.theme.faint, alpha),
               rest.substr(0, end), width);
     rest.erase(0, end == std::string::npos ? end : end + 1);
     at.y += small + ui.px(1);
   }
+}
+
+// Whether the run, or a counterexample of the search, has its damage at this part.
+bool takes_damage(Player& player, const std::string& part) {
+  const auto is_in = [&](const std::vector<Sequence>& failures) {
+    return std::any_of(failures.begin(), failures.end(),
+                       [&](const Sequence& each) { return each.has_damage_at(part); });
+  };
+  if (!player.session.problems().empty()) return false;
+  return is_in(player.failures(0)) || (player.is_search_current() && is_in(player.found_diagrams));
 }
 
 // `offer` is set while another card is dragged.
@@ -136,6 +165,8 @@ void draw_sketch_card(Player& player, const SketchPart& part, const ImRect& card
   if (ImGui::IsItemFocused() && ImGui::GetIO().NavVisible)
     list.AddRect({card.Min.x + ui.px(3), card.Min.y + ui.px(3)},
                  {card.Max.x - ui.px(3), card.Max.y - ui.px(3)}, ui.theme.accent, ui.px(6), 0, ui.px(2));
+  if (offer == nullptr && takes_damage(player, part.name))
+    draw_damage_mark(ui, part.name, card.Min, card.Max);
   list.AddCircleFilled({card.GetCenter().x, card.Max.y}, ui.px(5), faded(ui.theme.accent, alpha));
   draw_sketch_words(ui, part, card, alpha);
 }

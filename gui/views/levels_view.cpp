@@ -4,7 +4,9 @@
 #include <span>
 #include <string>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/editor_view.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stars.hpp"
@@ -64,7 +66,9 @@ void draw_levels(Player& player) {
              say("On retired levels: {1} of {2}.", {progress.stars_won_on(retired), kStars * retired.size()});
   wrapped(player.ui.theme.faint, player.ui.fonts.body, total);
   // Above the list, where no heading of a chapter can seem to label it.
-  if (button(player.ui, "A board of your own", ButtonLook::plain, nullptr, "free play"))
+  if (button(player.ui, "Board editor", ButtonLook::accent)) return start_editing(player, kEmptyBoard);
+  ImGui::SameLine();
+  if (button(player.ui, "Templates", ButtonLook::plain, nullptr, "free play"))
     player.overlay = Overlay::designs;
   thin_separator();
   begin_flat_child("levels");

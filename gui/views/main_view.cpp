@@ -172,7 +172,7 @@ void draw_main(Player& player) {
       draw_side_by_side(player, {0, top}, {room.x, stage.y}, stage);
     player.boards_wanted = false;
     draw_time(player, {0, stage.y}, room);
-    draw_notice(player, {stage.x, room.y}, stage.y);
+    draw_notice(player, room, room.y + ui.px(8));  // over the timeline, where it hides no card
   } else {
     draw_notice(player, room, room.y);
   }

@@ -54,7 +54,10 @@ bool is_common(const ParamSpec& spec, bool is_called) {
 void draw_part(Player& player, const std::string& part) {
   if (player.kind_of(part) == nullptr) return;
   ImGui::Dummy({0, player.ui.px(4)});
-  wrapped(player.ui.theme.text, player.ui.fonts.bold, say("Parameters of {1}", {part}));
+  // The heading appears only together with its first row.
+  const bool is_cut =
+      ImGui::GetCursorScreenPos().y + player.ui.px(40) > ImGui::GetWindowPos().y + ImGui::GetWindowHeight();
+  wrapped(is_cut ? 0 : player.ui.theme.text, player.ui.fonts.bold, say("Parameters of {1}", {part}));
   draw_param_table(player, part, ParamsShown::all);
 }
 

@@ -133,6 +133,7 @@ void Player::show(std::string_view view) {
   if (view == "levels") overlay = Overlay::levels;
   if (view == "settings") overlay = Overlay::settings;
   if (view == "keys") overlay = Overlay::keys;
+  if (view == "editor" && levels.level() == nullptr) editor.is_open = true;
   if (view == "search") try_every_fault();
 }
 
@@ -305,7 +306,7 @@ void Player::frame(Duration passed) {
   // A knob that is dragged changes the board with every frame.
   if (levels.take_board_changed() && !keeps_board_at_) keeps_board_at_ = ui.seconds + kKeepBoard_s;
   if (won || (keeps_board_at_ && ui.seconds >= *keeps_board_at_)) keep_progress();
-  if (std::optional<FinishedSearch> finished = search.take()) found = std::move(finished);
+  take_search_result();
   if (notice && notice->until < ui.seconds) notice.reset();
   if (session.take_removed_faults() > 0)
     tell(say("Removed the faults that no longer fit this board. Undo restores them."));

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "explain/story/chronicle.hpp"
 #include "explain/story/story.hpp"
 #include "gui/logic/background_search.hpp"
@@ -183,6 +184,8 @@ class Player {
   ProgressFile progress;
   BackgroundSearch search;
   std::optional<FinishedSearch> found;
+  std::vector<Sequence> found_diagrams;  // one for each counterexample in `found`
+  bool shows_all_margins = false;
   std::uint64_t searched_generation = 0;  // of the session, when the search began
 
   // Fields that are being filled in.
@@ -219,10 +222,13 @@ class Player {
   const std::vector<PartCounts>& counts(std::size_t board);
   // Of their runs, kept until there are others.
   const Chronicle& chronicle(std::size_t board);
-  const std::vector<Moment>& moments(std::size_t board, JobId job);
+  const Sequence& diagram(std::size_t board, JobId job);
+  // A diagram for each distinct cause of a violated goal.
+  const std::vector<Sequence>& failures(std::size_t board);
 
  private:
   void opened();
+  void take_search_result();
   void leave_once_saved();
   void open_scenario_code(const std::string& code);
   void open_solution_code(const std::string& code);
@@ -254,7 +260,8 @@ class Player {
     std::uint64_t generation = 0;
     std::optional<Chronicle> chronicle;
     JobId job = kNoJob;
-    std::vector<Moment> moments;
+    Sequence of_job;
+    std::optional<std::vector<Sequence>> failures;
   };
   KeptTales& tales(std::size_t board);
   std::array<KeptTales, 2> tales_;

@@ -1,5 +1,7 @@
 // What the player's views ask of the boards: the part in hand, what may be changed, and what is kept of runs.
 #include <algorithm>
+#include <bit>
+#include <utility>
 
 #include "gui/views/player.hpp"
 
@@ -46,6 +48,7 @@ Player::KeptTales& Player::tales(std::size_t board) {
   if (kept.generation == session.generation() && kept.chronicle) return kept;
   kept.generation = session.generation();
   kept.job = kNoJob;
+  kept.failures.reset();
   const Playback& playback = session.board(board).playback;
   kept.chronicle.emplace(playback.board(), playback.trace());
   return kept;
@@ -53,14 +56,41 @@ Player::KeptTales& Player::tales(std::size_t board) {
 
 const Chronicle& Player::chronicle(std::size_t board) { return *tales(board).chronicle; }
 
-const std::vector<Moment>& Player::moments(std::size_t board, JobId job) {
+const Sequence& Player::diagram(std::size_t board, JobId job) {
   KeptTales& kept = tales(board);
-  if (kept.job != job) {
-    const Playback& playback = session.board(board).playback;
-    kept.moments = tell_job(playback.board(), playback.trace(), job);
-    kept.job = job;
+  if (std::exchange(kept.job, job) == job) return kept.of_job;
+  const BoardRun& run = session.board(board);
+  Cause cause;
+  for (const Story& story : run.stories) {
+    if (story.job == job) cause = {story.sentence, story.entries, story.entry};
   }
-  return kept.moments;
+  kept.of_job = sequence_of(run.playback.recording(), cause, job);
+  return kept.of_job;
+}
+
+const std::vector<Sequence>& Player::failures(std::size_t board) {
+  std::optional<std::vector<Sequence>>& kept = tales(board).failures;
+  if (kept) return *kept;
+  kept.emplace();
+  const Recording& recording = session.board(board).playback.recording();
+  for (const GoalResult& goal : recording.report().goals) {
+    if (!goal.met) add_distinct(*kept, failure_sequence(recording, goal.goal.measure));
+  }
+  return *kept;
+}
+
+void Player::take_search_result() {
+  std::optional<FinishedSearch> finished = search.take();
+  if (!finished) return;
+  found = std::move(finished);
+  found_diagrams.clear();
+  shows_all_margins = false;
+  const Variant& variant = searched_variant(*found, found->variant);
+  for (const Break& broken : found->result.breaks) {
+    const auto goal = static_cast<std::size_t>(std::countr_zero(broken.bit));
+    const MeasureKind* measure = goal < variant.goals.size() ? variant.goals[goal].measure : nullptr;
+    found_diagrams.push_back(failure_sequence(variant, found->options.seed, measure, broken.faults));
+  }
 }
 
 }  // namespace ackboard

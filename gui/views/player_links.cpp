@@ -1,4 +1,5 @@
 // How the player makes and opens links and codes.
+#include <algorithm>
 #include <utility>
 
 #include "gui/logic/board_link.hpp"
@@ -10,6 +11,10 @@
 namespace ackboard {
 
 void Player::open_code(std::string_view text) {
+  // The text of a scenario begins with a brace or a comment.
+  const std::string_view start = text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+  if (start.starts_with('{') || start.starts_with("//") || start.starts_with("/*"))
+    return open_text(text, {});
   const LinkParts parts = link_parts(text);
   if (looks_like_scenario_code(parts.code)) return open_scenario_code(parts.code);
   if (!parts.code.empty() || parts.level.empty()) return open_solution_code(parts.code);

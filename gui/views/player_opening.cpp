@@ -4,8 +4,10 @@
 #include <cstring>
 #include <utility>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/board_link.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/editor_view.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "io/files/whole_file.hpp"
@@ -32,7 +34,7 @@ Settings with(Settings settings, const CommandLine& line) {
 
 std::string Player::start(const CommandLine& line) {
   use_for_now(with(settings, line));
-  open(line.what);
+  line.what.empty() && line.view == "editor" ? start_editing(*this, kEmptyBoard) : open(line.what);
   if (!session.is_open()) return notice ? notice->words : say("Nothing could be opened.");
   if (!line.variant.empty() && !session.take_in_hand(line.variant)) {
     if (levels.level() != nullptr) return say("A level has no variants here; --variant is for files.");
@@ -111,7 +113,7 @@ void Player::open_level(std::size_t place) {
     session.change(std::move(*left), say("the board as you left it"));
     // Who has built something needs neither the arrival nor a guess.
     stage.open(false);
-    greet(say("This is the board as you left it. The menu begins it anew."));
+    greet(say("This is the board as you left it. You can restart it in the menu."));
   }
 }
 

@@ -8,6 +8,7 @@
 #include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/sequence_view.hpp"
 #include "gui/views/side_view.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -69,6 +70,11 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
     player.page = Page::boards;
     if (player.is_upright()) player.drawer = Drawer::none;
   }
+  const Sequence& diagram = player.found_diagrams[which];
+  if (which == 0 || diagram.cause != player.found_diagrams[which - 1].cause) {
+    draw_sequence(player.ui, diagram, false);
+    if (!diagram.cause.empty()) wrapped(player.ui.theme.text, player.ui.fonts.body, diagram.cause);
+  }
   ImGui::Dummy({0, player.ui.px(6)});
   ImGui::PopID();
 }
@@ -84,6 +90,24 @@ bool draw_own_run(Player& player) {
                 : later("? This run is inconclusive. See Goals."));
   ui.note("own run");
   return true;
+}
+
+// Shows the shortest margin, and the others on request.
+void draw_margins(Player& player, const std::vector<ExplainedMargin>& margins, ImU32 colour) {
+  if (margins.empty()) return;
+  Ui& ui = player.ui;
+  const auto shortest = std::min_element(
+      margins.begin(), margins.end(),
+      [](const Margin& one, const Margin& other) { return one.safe_up_to < other.safe_up_to; });
+  std::vector<std::string> others = margin_sentences(margins);
+  const std::string first = has_no_limit(*shortest) ? others.front() : margin_sentence(*shortest);
+  std::erase(others, first);
+  wrapped(colour, ui.fonts.bold, first);
+  ui.note("margin");
+  if (!others.empty() && toggle(ui, "Other margins", player.shows_all_margins))
+    player.shows_all_margins = !player.shows_all_margins;
+  if (!player.shows_all_margins) return;
+  for (const std::string& margin : others) wrapped(colour, ui.fonts.body, "• " + margin);
 }
 
 void draw_pass(Player& player, const FinishedSearch& found) {
@@ -109,10 +133,7 @@ void draw_pass(Player& player, const FinishedSearch& found) {
   if (found.result.timings.safe > 0)
     wrapped(ui.theme.faint, ui.fonts.body,
             say("The search also tried {1} races and other timings.", {count(found.result.timings.safe)}));
-  for (const std::string& margin : margin_sentences(found.margins)) {
-    wrapped(is_old ? ui.theme.faint : ui.theme.text, ui.fonts.small, "• " + margin);
-    ui.note("margin");
-  }
+  draw_margins(player, found.margins, is_old ? ui.theme.faint : ui.theme.text);
 }
 
 void draw_found(Player& player, const FinishedSearch& found) {

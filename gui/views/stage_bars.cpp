@@ -67,7 +67,7 @@ void draw_menu(const StageDrawing& drawing) {
       {later("Compare two boards"), [](Player& p) { open_workbench(p), p.compare(true); }},
       {later("Faults"), [](Player& p) { open_workbench(p), p.show("faults"); }},
       {later("Workbench: all parameters"), [](Player& p) { open_workbench(p); }},
-      {later("Begin this level anew"), [](Player& p) { p.session.undo_all(), p.stage.build(); }},
+      {later("Restart this level"), [](Player& p) { p.session.undo_all(), p.stage.build(); }},
       {later("Copy this board’s code"), [](Player& p) { p.copy_code(); }},
       {later("Paste a code"), [](Player& p) { p.paste_code(); }},
       {later("Settings"), [](Player& p) { p.show(Overlay::settings); }},

@@ -24,7 +24,7 @@ struct Seen {
     return is_over && times() == 0 && !customer.set_aside && !customer.standing.is_withdrawn();
   }
   [[nodiscard]] Mood mood() const {
-    if (times() > 1) return Mood::angry;
+    if (times() > 1 || customer.overwrote) return Mood::angry;
     return is_over && times() == 1 && customer.standing.completed() != kNoEntry ? Mood::happy : Mood::calm;
   }
 };
@@ -105,6 +105,10 @@ float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bo
   float x = right.x;
   std::size_t drawn = 0;
   Signs signs = drawing.signs;
+  if (is_small && seen.times() > most) {
+    signs.right(right, 13, drawing.theme.bad, "$×" + std::to_string(seen.times()), true);
+    return x;
+  }
   if (const std::size_t times = seen.times(); times > 3 && !is_small) {
     x = signs.chip(right, "× " + std::to_string(times), drawing.theme.bad, drawing.theme.on_accent) -
         drawing.px(5);
@@ -112,8 +116,7 @@ float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bo
   }
   for (auto taken = all.rbegin(); taken != all.rend() && drawn < most; ++taken, ++drawn)
     x = draw_chip(drawing, *taken, seen, {x, right.y}, is_small) - drawing.px(5);
-  if (is_small && seen.customer.set_aside && all.empty())
-    signs.right(right, 11, drawing.theme.warning, say("DLQ"), true);
+
   if (is_small && seen.customer.standing.is_declined() && all.empty())
     signs.right(right, 12, drawing.theme.warning, "✗", true);
   if (seen.is_free() && seen.customer.taken.empty())
@@ -131,7 +134,7 @@ std::string side_note(const Seen& seen) {
   if (seen.customer.standing.is_undone()) return say("refunded");
   if (seen.customer.standing.is_declined()) return say("declined");
   if (seen.customer.set_aside) return say("dead letter");
-  if (seen.customer.overwrote) return say("overwrote");
+  if (seen.customer.overwrote) return say("stale write");
   if (seen.customer.kept_newer) return say("skipped");
   if (seen.customer.told_failed) return say("told “failed”");
   return {};
@@ -174,10 +177,12 @@ void draw_tile(const StageDrawing& drawing, const Seen& seen, Box tile) {
   const std::string number = std::to_string(job_number(seen.job));
   const std::string both = number + " " + customer_name(seen.job);
   const bool is_bold = focus || seen.is_wronged();
+  const ImVec2 label(tile.middle().x, tile.to.y - std::min(drawing.px(13), tile.height() * 0.24F));
+  if (seen.customer.set_aside)
+    return signs.centred(label, 12, theme.warning, number + " " + say("DLQ"), true);
   const bool fits = signs.size_of(13, both, true).x < tile.width() - drawing.px(4);
   const bool has_name = index(seen.job) < kMostRows && fits;
-  signs.centred({tile.middle().x, tile.to.y - std::min(drawing.px(13), tile.height() * 0.24F)}, 13,
-                theme.text, has_name ? both : number, is_bold);
+  signs.centred(label, 13, theme.text, has_name ? both : number, is_bold);
 }
 
 // A square for each customer; only the wronged have a face.

@@ -8,6 +8,8 @@
 #include "gui/logic/search_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/verdict_words.hpp"
+#include "gui/views/fields.hpp"
+#include "gui/views/sequence_view.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/unit_text.hpp"
@@ -21,6 +23,38 @@ namespace {
 
 bool shows_stars(const StageDrawing& drawing) {
   return drawing.player.levels.stars()[Star::goals] && !drawing.stage.is_disturbed();
+}
+
+bool has_room_for_diagram(const StageDrawing& drawing) {
+  return !drawing.layout.is_stacked &&
+         drawing.layout.worker.to.x - drawing.layout.queue.from.x >= drawing.px(700);
+}
+
+// The cause whose diagram is on the screen. A small screen shows one only on request.
+std::optional<std::size_t> shown_diagram(const StageDrawing& drawing) {
+  const Stage& stage = drawing.stage;
+  if (stage.chosen_diagram || !has_room_for_diagram(drawing)) return stage.chosen_diagram;
+  if (stage.why().empty() || stage.why().front().diagram.rows.empty()) return std::nullopt;
+  return 0;
+}
+
+// A diagram that replaces the result has its cause beneath it, and a way back.
+void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause, bool replaces_result) {
+  const Sequence& diagram = drawing.stage.why()[cause].diagram;
+  Signs(drawing.signs).panel(box.from, box.to, drawing.theme.panel, drawing.theme.border);
+  drawing.ui.note("diagram", box.from, box.to);
+  const float margin = drawing.px(6);
+  ImGui::SetCursorScreenPos({box.from.x + margin, box.from.y + margin});
+  begin_flat_child(cause == 0 ? "first diagram" : "other diagram",
+                   {box.width() - 2 * margin, box.height() - 2 * margin});
+  if (replaces_result &&
+      button(drawing.ui, "← Result", ButtonLook::plain, nullptr, "close diagram", {0, drawing.px(36)}))
+    drawing.stage.chosen_diagram.reset();
+  const EntryId clicked = draw_sequence(drawing.ui, diagram, true);
+  if (replaces_result) wrapped(drawing.theme.text, drawing.ui.fonts.body, diagram.cause);
+  scroll_by_dragging();
+  ImGui::EndChild();
+  if (clicked != kNoEntry) drawing.stage.watch(drawing.stage.film().beat_of(clicked).from);
 }
 
 class VerdictPainter {
@@ -328,6 +362,9 @@ class VerdictPainter {
     }
     if (!run_.playback.report().met) paragraph(left, 14, theme_.faint, tell_lease(run_));
     paragraph(left, 14, theme_.faint, reach);
+    if (const auto& topic = levels_.level()->lesson.at_work;
+        topic && !is_small && !run_.playback.report().met)
+      paragraph(left, 14, theme_.warning, say("This level teaches: {1}", {say(topic->term)}));
   }
 
   void draw_watch_link(float left, EntryId moment, std::size_t place) {
@@ -337,6 +374,14 @@ class VerdictPainter {
     const Touched touched = is_measuring() ? Touched{} : touch(d_, name, link);
     signs_.words(link.from, 15, touched.hovered ? theme_.text : theme_.accent, watch, true);
     if (touched.pressed) watches_ = d_.stage.film().beat_of(moment).from;
+    if (!d_.stage.why()[place].diagram.rows.empty() && shown_diagram(d_) != place) {
+      const std::string words = say("Diagram");
+      const float from = link.to.x + d_.px(20);
+      const Box other{{from, y_}, {from + signs_.size_of(15, words, true).x, link.to.y}};
+      if (!is_measuring() && touch(d_, "diagram " + std::to_string(place + 1), other).pressed)
+        d_.stage.chosen_diagram = place;
+      signs_.words(other.from, 15, theme_.accent, words, true);
+    }
     y_ = link.to.y;
   }
 
@@ -373,10 +418,19 @@ void draw_verdict(const StageDrawing& drawing) {
     customers.from.x = stars.to.x + drawing.px(16);
     customers.from.y = draw_concept(drawing, customers).to.y + drawing.px(32);
   }
+  const std::optional<std::size_t> cause = shown_diagram(drawing);
+  if (cause && !has_room_for_diagram(drawing))
+    return draw_diagram_panel(drawing, {stars.from, customers.to}, *cause, true);
+  if (cause) stars.to.x = std::round(stars.from.x + stars.width() * 0.5F);
   VerdictPainter painter(drawing, stars);
   painter.draw();
   if (customers.height() >= drawing.px(54))
     draw_customers(drawing, customers, *drawing.stage.last_scene(), Customers::verdict);
+  if (cause)
+    draw_diagram_panel(
+        drawing,
+        {{stars.to.x + drawing.px(8), stars.from.y}, {customers.from.x - drawing.px(12), stars.to.y}}, *cause,
+        false);
   if (painter.plays_break_) return play_break(drawing.player, 0);
   if (painter.watches_) drawing.stage.watch(*painter.watches_);
 }

@@ -255,7 +255,7 @@ Saying verdict_saying(const StageDrawing& drawing) {
   const Saying& outcome = drawing.stage.outcome();
   const LevelPlay& levels = drawing.player.levels;
   if (drawing.stage.is_challenge() && run.playback.report().met)
-    return {say("The design held."), say("One fault does break it. Run it again and try another place.")};
+    return {say("The design passed."), say("One fault does break it. Run it again and try another place.")};
   if (drawing.stage.is_disturbed()) {
     if (is_incorrect(run))
       return {outcome.headline, say("One fault did it. Build a board that survives it.")};
@@ -266,10 +266,10 @@ Saying verdict_saying(const StageDrawing& drawing) {
     return {say("The fault you made did no harm."), say("Run it again without, to win stars.")};
   }
   if (run.playback.report().met && !levels.stars()[Star::goals] && !levels.not_judged().empty())
-    return {say("Nothing was put to the test."), levels.not_judged()};
+    return {say("No fault was exercised."), levels.not_judged()};
   if (levels.is_shown_solution() && run.playback.report().met)
     return {outcome.headline,
-            say("This board was shown to you, so its stars do not count. Begin anew to win them.")};
+            say("This board was shown to you, so its stars do not count. Restart the level to win them.")};
   if (drawing.stage.answers_guess()) return {outcome.headline, guess_words(drawing)};
   return outcome;
 }

@@ -3,6 +3,7 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
@@ -61,9 +62,12 @@ std::string missed_words(const ExplainedMiss& missed) {
   return goals + "." + (missed.cause.empty() ? "" : " " + missed.cause);
 }
 
-void draw_missed(const Player& player, const BoardRun& run) {
+void draw_missed(Player& player, std::size_t board) {
   const Ui& ui = player.ui;
-  for (const ExplainedMiss& missed : run.missed) {
+  for (const ExplainedMiss& missed : player.session.board(board).missed) {
+    for (const Sequence& failure : player.failures(board)) {
+      if (failure.cause == missed.cause) draw_sequence(player, board, failure);
+    }
     text(ui.theme.bad, ui.fonts.body, "✗");
     ImGui::SameLine();
     wrapped(ui.theme.text, ui.fonts.body, missed_words(missed));
@@ -75,10 +79,11 @@ void draw_stories_of(Player& player, std::size_t board) {
   const BoardRun& run = player.session.board(board);
   if (player.session.boards() > 1) heading(player.ui, run.playback.variant().label);
   const std::size_t shown = std::min(run.stories.size(), kMostListed);
+  if (shown > 0) draw_sequence(player, board, player.diagram(board, run.stories.front().job));
   for (std::size_t at = 0; at < shown; ++at) draw_one(player, board, run.stories[at], true);
   if (shown < run.stories.size())
     text(player.ui.theme.faint, player.ui.fonts.body, say("and {1} more", {run.stories.size() - shown}));
-  draw_missed(player, run);
+  draw_missed(player, board);
 }
 
 void draw_list(Player& player) {
@@ -121,8 +126,10 @@ void draw_story(Player& player) {
       told = true;
     }
     if (!told) wrapped(player.ui.theme.faint, player.ui.fonts.body, "Nothing went wrong with this job.");
-    if (selection.job != kNoJob) draw_sequence(player, selection.board, selection.job);
+    if (selection.job != kNoJob)
+      draw_sequence(player, selection.board, player.diagram(selection.board, selection.job));
   }
+  scroll_by_dragging();
   ImGui::EndChild();
 }
 

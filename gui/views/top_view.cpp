@@ -23,37 +23,43 @@ struct Way {
   const char* name = label;  // of the widget
 };
 
-std::vector<Way> ways(const Player& player) {
+// The buttons of the toolbar, as far as they fit.
+std::vector<Way> main_ways(const Player& player) {
   std::vector<Way> all;
-  const bool is_free_play = player.session.is_open() && player.levels.level() == nullptr;
-  if (is_free_play) {
+  if (!player.session.is_open()) return all;
+  if (player.levels.level() != nullptr) {
+    all.push_back({later("Back to the level"), later("The stage (Y)"), false, back_to_stage});
+  } else {
     // A narrow window has this button among its pages.
     if (!player.is_upright())
       all.push_back(
           {later("Edit"), later("Add, link and size parts (E)"), player.is_editing(), toggle_editor});
     all.push_back({later("Save"), "Ctrl+S", false, [](Player& p) { p.save(); }, "save board"});
-    all.push_back(
-        {later("Open"), "Ctrl+O", false, [](Player& p) { p.show(Overlay::open_file); }, "open board"});
     all.push_back({later("Share"), later("Copy a link to this board"), false, [](Player& p) { p.share(); },
                    "share board"});
   }
-  if (player.is_editing()) {
-    all.push_back({later("Faults"), later("The faults of the scenario (X)"), player.drawer == Drawer::faults,
-                   [](Player& p) { p.show(Drawer::faults); }});
-  } else if (player.session.is_open()) {
-    if (player.levels.level() != nullptr)
-      all.push_back({later("Back to the level"), later("The stage (Y)"), false, back_to_stage});
+  if (player.is_editing()) return all;
+  all.push_back({later("Why"), later("What went wrong, and the diagram of a job (W)"),
+                 player.drawer == Drawer::story, [](Player& p) { p.show(Drawer::story); }});
+  all.push_back({later("Try every fault"), later("One after the other, in the background (F)"),
+                 player.drawer == Drawer::search, [](Player& p) { p.try_every_fault(); }});
+  return all;
+}
+
+// The main actions, followed by those that are always in the menu.
+std::vector<Way> ways(const Player& player) {
+  std::vector<Way> all = main_ways(player);
+  if (player.session.is_open() && !player.is_editing()) {
     all.push_back({later("Compare"), later("Two boards on one clock (C)"), player.session.compares(),
                    [](Player& p) { p.compare(!p.session.compares()); }});
-    all.push_back({later("Why"), later("What went wrong, and the diagram of a job (W)"),
-                   player.drawer == Drawer::story, [](Player& p) { p.show(Drawer::story); }});
     all.push_back({later("Log"), later("Every event (L)"), player.drawer == Drawer::log,
                    [](Player& p) { p.show(Drawer::log); }});
+  }
+  if (player.session.is_open())
     all.push_back({later("Faults"), later("The faults of the scenario (X)"), player.drawer == Drawer::faults,
                    [](Player& p) { p.show(Drawer::faults); }});
-    all.push_back({later("Try every fault"), later("One after the other, in the background (F)"),
-                   player.drawer == Drawer::search, [](Player& p) { p.try_every_fault(); }});
-  }
+  all.push_back(
+      {later("Open"), "Ctrl+O", false, [](Player& p) { p.show(Overlay::open_file); }, "open board"});
   all.push_back({later("Free play"), later("Start from an empty board or a template"),
                  player.overlay == Overlay::designs, [](Player& p) { p.show(Overlay::designs); }});
   all.push_back({later("Levels"), later("All levels, and files (M)"), player.overlay == Overlay::levels,
@@ -72,10 +78,7 @@ float width_of(const char* label) {
 
 // How many of the ways fit into that width; the others go into a menu.
 std::size_t fitting(const std::vector<Way>& all, float room) {
-  float width = 0;
-  for (const Way& way : all) width += width_of(way.label);
-  if (width <= room) return all.size();
-  width = width_of(kMore);
+  float width = width_of(kMore);
   std::size_t count = 0;
   while (count < all.size() && width + width_of(all[count].label) <= room)
     width += width_of(all[count++].label);
@@ -88,6 +91,7 @@ void draw_more(Player& player, const std::vector<Way>& all, std::size_t first) {
   for (std::size_t at = first; at < all.size(); ++at) {
     if (ImGui::Selectable(say(all[at].label).c_str(), all[at].on)) all[at].go(player);
     player.ui.note(all[at].name);
+    if (ImGui::IsItemHovered()) tooltip(player.ui, all[at].hint);
   }
   ImGui::EndPopup();
 }
@@ -114,10 +118,10 @@ void draw_top(Player& player, ImVec2 from, ImVec2 to) {
   const float room = ImGui::GetContentRegionAvail().x;
   const float title_width =
       std::min(text_size(ui.fonts.bold, font_size(ui.fonts.bold), title).x + ui.px(16), room * 0.34F);
-  // Save, Open and Share stay visible in a narrow window, at the cost of the title.
-  const std::size_t least = player.session.is_open() && player.levels.level() == nullptr ? 3 : 0;
-  const std::size_t shown = std::max(least, fitting(all, room - title_width));
-  float width = shown < all.size() ? width_of(kMore) : 0;
+  // Save and Share stay visible in a narrow window, at the cost of the title.
+  const std::size_t least = player.session.is_open() && player.levels.level() == nullptr ? 2 : 0;
+  const std::size_t shown = std::max(least, fitting(main_ways(player), room - title_width));
+  float width = width_of(kMore);
   for (std::size_t way = 0; way < shown; ++way) width += width_of(all[way].label);
   const float left = room - width;
   draw_text(*ImGui::GetWindowDrawList(), ui.fonts.bold, font_size(ui.fonts.bold),
@@ -127,7 +131,7 @@ void draw_top(Player& player, ImVec2 from, ImVec2 to) {
     if (toggle(ui, all[way].label, all[way].on, all[way].hint, all[way].name)) all[way].go(player);
     ImGui::SameLine();
   }
-  if (shown < all.size()) draw_more(player, all, shown);
+  draw_more(player, all, shown);
   ImGui::End();
 }
 

@@ -12,7 +12,7 @@ TEST_CASE("the player breaks the Redis guard by hand, and only one crash does it
   Driver driver(is_phone ? 360 : 1280, is_phone ? 740 : 800);
   const Stage& stage = driver.player.stage;
   driver.player.open("the-redis-guard");
-  driver.pass(60s);
+  driver.frames(3);
   REQUIRE(stage.is_challenge());
   REQUIRE(stage.act() == Act::run);
   CHECK_FALSE(stage.is_playing());

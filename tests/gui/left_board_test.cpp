@@ -38,7 +38,7 @@ TEST_CASE("a board too unfinished to run outlives a kill, and undo gives the unt
     CHECK(driver.player.stage.act() == Act::build);
     CHECK(board_of(driver) == left);
     CHECK_FALSE(driver.player.session.problems().empty());
-    CHECK(driver.player.notice->words == "This is the board as you left it. The menu begins it anew.");
+    CHECK(driver.player.notice->words == "This is the board as you left it. You can restart it in the menu.");
     driver.key(Key::backspace, true);
     CHECK(board_of(driver) == untouched);
     driver.frames(60);

@@ -125,7 +125,7 @@ TEST_CASE("B pauses at the duplicate, and its story is told in the words of expl
   const auto& stories = driver.player.session.board(0).stories;
   REQUIRE(stories.size() == 1);
   CHECK(stories[0].sentence.find("charged at 0.601 s and again at 0.758 s") != std::string::npos);
-  CHECK(driver.sees("moment 4"));  // the first line of the diagram
+  CHECK(driver.sees("diagram row 1"));  // the first line of the diagram
 }
 
 TEST_CASE("try every fault: what breaks is loaded and paused at the event that breaks the goal", "[player]") {
@@ -263,14 +263,14 @@ TEST_CASE("Space plays and does not press the focused button, and Enter presses 
   driver.frames(3);
   driver.player.ui.area_wanted = "Top";
   driver.frames(3);
-  for (int tries = 0; tries < 20 && driver.focused() != "Settings"; ++tries) driver.key(Key::right);
-  REQUIRE(driver.focused() == "Settings");
+  for (int tries = 0; tries < 20 && driver.focused() != "Why"; ++tries) driver.key(Key::right);
+  REQUIRE(driver.focused() == "Why");
   const bool played = driver.player.session.cursor().clock().is_playing();
   driver.key(Key::space);
   CHECK(driver.player.session.cursor().clock().is_playing() != played);
-  CHECK(driver.player.overlay == Overlay::none);
+  CHECK(driver.player.drawer == Drawer::none);
   driver.key(Key::enter);
-  CHECK(driver.player.overlay == Overlay::settings);
+  CHECK(driver.player.drawer == Drawer::story);
 }
 
 }  // namespace ackboard::watching_test
