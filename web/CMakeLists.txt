@@ -49,7 +49,6 @@ if(ackboard_has_player)
   target_link_libraries(player PRIVATE ackboard_player_views)
   target_link_options(player PRIVATE -sFILESYSTEM=1 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
                                      -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
-  set_source_files_properties(../gui/logic/settings.cpp DIRECTORY ../gui PROPERTIES COMPILE_OPTIONS -fexceptions)
 
   # The player brings its own versions of these files. The linker can skip a file only if it is a unit of its own.
   set_source_files_properties(../io/files/whole_file.cpp ../gui/logic/background_search.cpp "${PROJECT_BINARY_DIR}/gui/catalog_files.cpp"
@@ -73,6 +72,20 @@ if(ackboard_has_player)
     target_sources(player PRIVATE "${PROJECT_BINARY_DIR}/${font}")
     target_link_options(player PRIVATE "--embed-file=${PROJECT_BINARY_DIR}/${font}@${font_folder}/${font}")
   endforeach()
+
+  # The playground has an engine of its own, with repairs and diagrams and without levels.
+  add_executable(playground-engine playground/engine.cpp ../gui/logic/board_link.cpp ../gui/logic/deflate.cpp)
+  ackboard_target(playground-engine)
+  target_include_directories(playground-engine SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
+  target_link_libraries(playground-engine PRIVATE ackboard_report)
+  target_link_options(playground-engine PRIVATE -sFILESYSTEM=0 -sEXPORTED_FUNCTIONS=_playground_call)
+
+  find_program(NPM_PROGRAM npm REQUIRED)
+  set(playground "${CMAKE_CURRENT_SOURCE_DIR}/playground")
+  set(installed "${playground}/node_modules/.package-lock.json")
+  add_custom_command(OUTPUT "${installed}" COMMAND "${NPM_PROGRAM}" ci --no-audit --no-fund --ignore-scripts
+    DEPENDS playground/package-lock.json WORKING_DIRECTORY "${playground}" VERBATIM)
+  add_custom_target(playground ALL COMMAND node bundle.js "${site}" DEPENDS "${installed}" WORKING_DIRECTORY "${playground}" VERBATIM)
 endif()
 
 # These files are served unchanged.

@@ -279,7 +279,16 @@ function listenToScreenKeyboard() {
 
 // ---- the bar ---------------------------------------------------------------------------------------------------------
 
+let leavesWithBoard = false;  // the playground gets the unsaved edits, so leaving needs no warning
+
 function listenToBar() {
+  document.getElementById('playground').onclick = () => {
+    const code = program.ccall('ackboard_board_code', 'string', [], []);
+    if (!code) return program._ackboard_share();  // which says that the board is too large for a link
+    leavesWithBoard = true;
+    location.href = 'playground.html#' + code;
+  };
+  window.addEventListener('pageshow', () => { leavesWithBoard = false; });
   document.getElementById('share').onclick = () => {
     program._ackboard_share();
     canvas.focus();
@@ -323,7 +332,7 @@ async function start() {
   canvas.addEventListener('dragover', event => event.preventDefault());
   canvas.addEventListener('drop', event => { event.preventDefault(); if (event.dataTransfer.files[0]) openFile(event.dataTransfer.files[0]); });
   window.addEventListener('pagehide', () => program._ackboard_leave());
-  window.addEventListener('beforeunload', event => program._ackboard_has_unsaved_edits() && event.preventDefault());
+  window.addEventListener('beforeunload', event => !leavesWithBoard && program._ackboard_has_unsaved_edits() && event.preventDefault());
   window.addEventListener('hashchange', () => fragment() && pasted(fragment()));
   let isTyping = 0;
   const frame = now => {

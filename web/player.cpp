@@ -22,6 +22,7 @@
 #include "gui/views/player.hpp"
 #include "gui/views/screen_text.hpp"
 #include "web/catalogs.hpp"
+#include "gui/logic/board_link.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
 EM_JS(void, page_copy, (const char* text), { Module.page.copy(UTF8ToString(text)); });
@@ -328,6 +329,13 @@ EMSCRIPTEN_KEEPALIVE void ackboard_pasted(const char* text) {
   page->frames_wanted = kFramesAfterInput;
   page->clipboard = text;
   if (!ImGui::GetIO().WantTextInput) page->player.open_code(text);
+}
+// Returns the open board as a code for the playground. It is empty if the board is too large.
+EMSCRIPTEN_KEEPALIVE const char* ackboard_board_code() {
+  static std::string code;
+  const Session& session = page->player.session;
+  code = scenario_code({session.variant(), document_text(session.edits().document())}).value_or("");
+  return code.c_str();
 }
 EMSCRIPTEN_KEEPALIVE void ackboard_open(const char* text, const char* name) {
   page->frames_wanted = kFramesAfterInput;

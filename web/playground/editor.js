@@ -1,0 +1,102 @@
+// The text editor: CodeMirror with completion and descriptions from the schema, and the simulator's errors.
+import {autocompletion, closeBrackets, closeBracketsKeymap} from '@codemirror/autocomplete';
+import {defaultKeymap, history, historyKeymap, isolateHistory} from '@codemirror/commands';
+import {StreamLanguage, bracketMatching, syntaxHighlighting} from '@codemirror/language';
+import {json} from '@codemirror/legacy-modes/mode/javascript';
+import {lintKeymap, setDiagnostics} from '@codemirror/lint';
+import {EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
+import {classHighlighter} from '@lezer/highlight';
+import {choicesAt} from './schema.js';
+
+/** @typedef {{line: number | null, column: number | null, path: string, message: string, nearest?: string | null}} Problem */
+
+/** @type {Promise<any> | undefined} */
+let schema;
+
+/** Downloads the schema at its first use. @param {import('@codemirror/state').EditorState} state @param {number} offset */
+async function choicesIn(state, offset) {
+  schema ??= fetch('scenario.schema.json').then(response => response.json()).catch(() => { schema = undefined; });
+  return choicesAt(await schema ?? {definitions: {}}, state.doc.toString(), offset);
+}
+
+/** @type {import('@codemirror/autocomplete').CompletionSource} */
+async function complete({state, pos, explicit}) {
+  const line = state.doc.lineAt(pos), after = state.sliceDoc(pos, line.to);
+  const before = state.sliceDoc(line.from, pos).replace(/"(?:\\.|[^"\\])*"/g, '$');  // without its finished strings
+  const [, quoted, bare] = before.match(/"(.*)$|([\w-]*)$/) ?? [];
+  const isQuoted = quoted !== undefined;
+  if (before.includes('//') || (!isQuoted && !explicit && !/^[a-z]/.test(bare))) return null;
+  const {isKey, choices} = await choicesIn(state, pos);
+  const rest = after.match(isQuoted ? /^[\w .-]*"|^/ : /^[\w-]*/)?.[0] ?? '';
+  const colon = isKey && !/^\s*:/.test(after.slice(rest.length)) ? ': ' : '';
+  return {
+    from: pos - (quoted ?? bare).length,
+    options: [...choices].map(([choice, info]) => ({
+      label: String(choice),
+      info,
+      apply(view, _completion, start, end) {
+        const from = isQuoted ? start - 1 : start, insert = JSON.stringify(choice) + colon;
+        view.dispatch({changes: {from, to: end + rest.length, insert}, selection: {anchor: from + insert.length}});
+      },
+    })),
+  };
+}
+
+const descriptions = hoverTooltip(async ({state}, offset) => {
+  const word = state.wordAt(offset);
+  const textContent = word && (await choicesIn(state, offset)).choices.get(state.sliceDoc(word.from, word.to));
+  if (!textContent) return null;
+  return {pos: word.from, end: word.to, create: () => ({dom: Object.assign(document.createElement('p'), {textContent})})};
+});
+
+/** @param {Problem} problem */
+export const problemText = ({path, message, nearest}) => `${path && path + ': '}${message}${nearest ? ` (did you mean "${nearest}"?)` : ''}`;
+
+export class Editor {
+  #view;
+
+  /**
+   * `onPaste` returns true if it has handled the text.
+   * @param {HTMLElement} parent @param {() => void} onChange @param {(text: string) => boolean} onPaste
+   */
+  constructor(parent, onChange, onPaste) {
+    this.#view = new EditorView({parent, extensions: [
+      lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
+      StreamLanguage.define(json),  // unlike CodeMirror's JSON grammar, this mode accepts comments
+      syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions,
+      keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
+      EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
+      EditorView.updateListener.of(update => update.docChanged && onChange()),
+      EditorView.domEventHandlers({paste: event => onPaste(event.clipboardData?.getData('text/plain') ?? '')}),
+    ]});
+  }
+
+  get text() { return this.#view.state.doc.toString(); }
+
+  /** Replaces the text in one step that can be undone. */
+  set text(insert) {
+    this.#view.dispatch({changes: {from: 0, to: this.#view.state.doc.length, insert}, annotations: isolateHistory.of('full')});
+  }
+
+  /** @param {Problem[]} problems @param {'error' | 'warning'} severity */
+  mark(problems, severity) {
+    const marks = problems.filter(each => each.line).map(each => ({...this.#rangeOf(each), severity, message: problemText(each)}));
+    this.#view.dispatch(setDiagnostics(this.#view.state, marks));
+  }
+
+  /** @param {Problem} problem */
+  goTo(problem) {
+    const {from, to} = this.#rangeOf(problem);
+    this.#view.dispatch({selection: {anchor: from, head: to}, scrollIntoView: true});
+    this.#view.focus();
+  }
+
+  /** Returns the token at the problem's place. Columns count characters, not UTF-16 units. @param {Problem} problem */
+  #rangeOf(problem) {
+    const {doc} = this.#view.state;
+    const line = doc.line(Math.min(problem.line ?? 1, doc.lines));
+    const column = [...line.text].slice(0, (problem.column ?? 1) - 1).join('').length;
+    const token = line.text.slice(column).match(/^("[^"]*"|[\w.-]+|.)/u)?.[0] ?? '';
+    return {from: line.from + column, to: line.from + column + token.length};
+  }
+}

@@ -1,0 +1,149 @@
+// What the playground's worker calls. Each result is JSON, and its members that end in "html" are escaped
+// markup.
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gui/logic/board_link.hpp"
+#include "io/edit/line_diff.hpp"
+#include "io/files/embedded.hpp"
+#include "io/scenario/open_values.hpp"
+#include "report/ci/failure_diagrams.hpp"
+#include "report/html/figure_html.hpp"
+#include "report/html/page.hpp"
+#include "report/html/page_search.hpp"
+#include "report/json/problems_json.hpp"
+#include "report/text/fix_text.hpp"
+#include "verdict/run/run_words.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+namespace {
+
+std::string_view outcome_name(Conclusion conclusion) {
+  return conclusion == Conclusion::pass ? "pass" : conclusion == Conclusion::fail ? "fail" : "inconclusive";
+}
+
+// Falls back to the first variant that should pass a search, which is the one that a template recommends.
+std::size_t chosen_variant(const Scenario& scenario, const std::string& name) {
+  const std::vector<Variant>& all = scenario.variants;
+  auto found = std::find_if(all.begin(), all.end(), [&](const Variant& each) { return each.name == name; });
+  if (found == all.end())
+    found =
+        std::find_if(all.begin(), all.end(), [](const Variant& each) { return !each.search_expects_miss; });
+  return found == all.end() ? 0 : static_cast<std::size_t>(found - all.begin());
+}
+
+Json steps_json(const Board& board) {
+  Json steps = Json::object();
+  for (const Part& part : board.parts) {
+    for (const BoardStep& step : part.steps) steps[std::string(step.kind->name)] = step.kind->meaning;
+  }
+  return steps;
+}
+
+Json run_result(const Scenario& scenario, const std::string& name) {
+  const ScenarioResult result = run_scenario(scenario, {}, {});
+  const std::size_t chosen = chosen_variant(scenario, name);
+  const Variant& variant = scenario.variants[chosen];
+  const VariantResult& run = result.variants[chosen];
+  const std::vector<Sequence> diagrams = diagrams_of(variant, run, scenario.seed);
+  Json variants = Json::array();
+  for (const VariantResult& each : result.variants)
+    variants.push_back({{"name", each.name}, {"label", each.title()}});
+  std::vector<std::string> reasons = run.doubts;
+  for (const GoalResult& goal : run.report.goals) {
+    if (!goal.met) reasons.push_back(judged_goal_text(goal));
+  }
+  if (conclusion_of(run) == Conclusion::error) reasons = {attention_text(run)};
+  std::string html;
+  for (const Sequence& diagram : diagrams) html += sequence_html(diagram);
+  return {{"outcome", outcome_name(conclusion_of(run))},
+          {"reasons", reasons},
+          {"variant", scenario.states_variants ? variant.name : ""},
+          {"variants", variants},
+          {"can_search", !has_open_values(variant)},
+          {"notes", notes_json(run_notes(scenario, result))},
+          {"steps", steps_json(variant.board)},
+          {"board_html", board_figure_html(variant.board, diagrams)},
+          {"table_html", result_table_html(result)},
+          {"html", html}};
+}
+
+Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
+  const ScenarioSearch search = search_scenario(scenario, policy, {});
+  if (!search.problems.empty()) return {{"error", search.problems.front().message}};
+  const VariantSearch& searched = search.variants.front();
+  std::vector<Sequence> diagrams;
+  if (!searched.broken.empty()) diagrams.push_back(diagram_of(searched.broken.front(), scenario.seed));
+  return {{"outcome", outcome_name(conclusion_of(searched))},
+          {"verdict", verdict_words(searched, search)},
+          {"board_html", board_figure_html(searched.stated->board, diagrams)},
+          {"html", search_result_html(search, "ackboard search FILE")}};
+}
+
+// Offers the first repair. If there is none, it offers each compromise that `ackboard fix --accept` takes.
+Json fix_result(const ScenarioFile& file, const SearchPolicy& policy) {
+  const ScenarioFix fix = fix_scenario(file, policy, false, {});
+  const RepairReport& report = fix.variants.front().report;
+  Json offers = Json::array();
+  const auto offer = [&](const char* kind, const Repair& repair) {
+    const std::string text = repaired_text(file, fix, kind);
+    std::vector<std::string> reasons;
+    for (const Remedy& change : repair.changes) add_once(reasons, change.reason);
+    add_once(reasons, repair.reliance);
+    for (const MeasureList& left : {repair.screening.violated, repair.screening.violated_in_run}) {
+      if (!left.empty()) add_once(reasons, "The design still violates " + goal_labels(left) + ".");
+    }
+    offers.push_back(
+        {{"kind", kind}, {"reasons", reasons}, {"diff", diff_hunks(file.text, text)}, {"text", text}});
+  };
+  if (report.repairs.empty()) {
+    for (const DeliveryChoice& choice : report.choices)
+      offer(choice.is_at_most_once ? "at-most-once" : "at-least-once", choice.repair);
+    if (report.closest) offer("closest", *report.closest);
+  } else {
+    offer("repair", report.repairs.front());
+  }
+  return {{"offers", offers}, {"obstacles", report.obstacles}, {"report", fix_text(fix, {.columns = 76})}};
+}
+
+Json templates_result() {
+  Json templates = Json::object();
+  for (const EmbeddedFile& file : design_files()) templates[std::string(file.name)] = file.text;
+  return templates;
+}
+
+Json result_of_call(std::string_view call, const std::string& text, const std::string& variant,
+                    std::uint32_t faults) {
+  if (call == "templates") return templates_result();
+  if (call == "encode") {
+    const auto code = scenario_code({variant, text});
+    if (!code) return {{"error", "This scenario is too large for a link. Download it, and send the file."}};
+    return {{"code", *code}};
+  }
+  if (call == "decode") {
+    const DecodedScenario decoded = decode_scenario(link_parts(text).code);
+    if (!decoded.shared) return {{"error", decoded.error}};
+    return {{"text", decoded.shared->text}, {"variant", decoded.shared->variant}};
+  }
+  ReadOptions read;
+  if (call != "run" && !variant.empty()) read.variants = {variant};
+  const ScenarioFile file = scenario_of_text("scenario.json", text, read);
+  if (!file.scenario) return problems_json(file.file, file.problems);
+  if (call == "run") return run_result(*file.scenario, variant);
+  const SearchPolicy policy{.most_faults = faults, .takes_all_variants = true};
+  return call == "fix" ? fix_result(file, policy) : search_result(*file.scenario, policy);
+}
+
+}  // namespace
+}  // namespace ackboard
+
+// The result is valid until the next call.
+extern "C" const char* playground_call(const char* call, const char* text, const char* variant,
+                                       std::uint32_t faults) {
+  static std::string result;
+  result = ackboard::json_text(ackboard::result_of_call(call, text, variant, faults));
+  return result.c_str();
+}

@@ -1,0 +1,117 @@
+// Connects the playground's editor, buttons and address.
+import {Checker} from './checker.js';
+import {Editor} from './editor.js';
+import {byId, element, showProblems, showStatus} from './results.js';
+import {Simulator} from './simulator.js';
+import {storeDraft, storedDraft} from './storage.js';
+
+const kFirstTemplate = 'stripe-webhook-postgres';
+const kScenarioFragment = 'scenario=';
+
+const codec = new Simulator();  // has its own worker, so that a search does not delay a link
+const editor = new Editor(byId('editor'), () => isOpening || edited(), pasted);
+const checker = new Checker(run => {
+  editor.mark(run.errors ?? run.notes, run.errors ? 'error' : 'warning');
+  showProblems(run.errors ?? run.notes, problem => editor.goTo(problem));
+  variant = run.variant ?? variant;
+});
+let variant = '';
+let isOpening = false;
+
+const draft = () => ({text: editor.text, variant});
+
+/** @param {string} text */
+function notify(text) {
+  byId('notice').textContent = text;
+  byId('link').hidden = true;
+}
+
+const report = (/** @type {Error} */ error) => notify(error.message);
+
+// The first edit replaces the link in the address with a stored draft.
+function edited() {
+  notify(storeDraft(draft()) ? '' : 'This browser cannot store your edits. Share or download them before you leave.');
+  if (location.hash) history.replaceState(null, '', location.pathname);
+  checker.check(draft());
+}
+
+/** Shows a scenario, and leaves the stored draft alone. @param {import('./simulator.js').Draft} opened */
+function open(opened) {
+  variant = opened.variant;
+  isOpening = true;
+  editor.text = opened.text;
+  isOpening = false;
+  notify('');
+  checker.check(draft());
+}
+
+/** @param {string} link a link of the playground, the player or the manual, or only its fragment */
+async function readLink(link) {
+  const fragment = link.slice(link.indexOf('#') + 1);
+  if (fragment.startsWith('AB1_')) throw new Error('This link has a solution to a level. Open it in the player, and press Playground there.');
+  if (!fragment.startsWith(kScenarioFragment)) return codec.call('decode', {text: fragment});
+  try {
+    return {text: decodeURIComponent(fragment.slice(kScenarioFragment.length)), variant: ''};
+  } catch {
+    throw new Error('The link is damaged or cut off.');
+  }
+}
+
+/** @param {string} text */
+function pasted(text) {
+  const isLink = /^(https?:\S*#)?(ABS?\d_|scenario=)/.test(text.trim());
+  if (isLink) readLink(text.trim()).then(open).then(edited, report);
+  return isLink;
+}
+
+/** @param {string} page */
+async function linkTo(page) {
+  const {code} = await codec.call('encode', draft());
+  return new URL(`${page}#${code}`, location.href).href;
+}
+
+async function share() {
+  const link = await linkTo('playground.html');
+  const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
+  notify(isCopied ? 'The link is copied. It contains the whole scenario.' : 'Copy this link. It contains the whole scenario.');
+  const field = /** @type {HTMLInputElement} */ (byId('link'));
+  Object.assign(field, {value: link, hidden: false}).select();
+}
+
+function download() {
+  element('a', {download: 'scenario.json', href: 'data:application/json,' + encodeURIComponent(editor.text)}).click();
+}
+
+async function start() {
+  /** @type {Record<string, string>} */
+  const templates = await codec.call('templates');
+  // The path of the schema is valid only in the repository.
+  const template = (/** @type {string} */ name) => ({text: templates[name].replace(/^ *"\$schema".*\n/m, ''), variant: ''});
+  const menu = byId('template');
+  menu.append(...Object.keys(templates).map(name => new Option(name, name)));
+  menu.onchange = () => {
+    if (!menu.value) return;
+    open(template(menu.value));
+    edited();
+  };
+  // An undo in the editor brings back the stored draft that a link has replaced.
+  open(storedDraft() ?? template(kFirstTemplate));
+  const openAddress = () => location.hash && readLink(location.hash).then(open, report);
+  window.addEventListener('hashchange', openAddress);
+  await openAddress();
+}
+
+byId('variant').onchange = () => {
+  variant = byId('variant').value;
+  edited();
+};
+byId('fix').onclick = () => checker.fix(text => {
+  byId('results').focus({preventScroll: true});
+  editor.text = text;
+});
+byId('cancel').onclick = () => checker.cancel();
+byId('again').onclick = () => checker.check(draft());
+byId('share').onclick = () => share().catch(report);
+byId('player').onclick = () => linkTo('play.html').then(link => location.assign(link), report);
+byId('download').onclick = download;
+start().catch(error => showStatus('error', error.message));

@@ -1,0 +1,92 @@
+// Shows the simulator's results. Only markup that engine.cpp has escaped goes into innerHTML.
+import {problemText} from './editor.js';
+
+/** @typedef {import('./editor.js').Problem} Problem */
+/** @typedef {{kind: keyof typeof kOfferTitles, reasons: string[], diff: string, text: string}} Offer */
+
+const kOfferTitles = {
+  'repair': 'This change passes the search',
+  'at-least-once': 'No full repair: accept duplicates',
+  'at-most-once': 'No full repair: accept losses',
+  'closest': 'No full repair: the closest design',
+};
+
+/** @param {string} id */
+export const byId = id => /** @type {HTMLElement & {value: string}} */ (document.getElementById(id));
+
+/** @param {string} tag @param {object} properties @param {...(Node | string)} children */
+export function element(tag, properties, ...children) {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+}
+
+/**
+ * @param {'busy' | 'pass' | 'fail' | 'inconclusive' | 'error'} state @param {string} text
+ * @param {...string} buttons the IDs of those to show
+ */
+export function showStatus(state, text, ...buttons) {
+  byId('status').dataset.state = state;
+  byId('verdict').textContent = text;
+  for (const button of byId('status').querySelectorAll('button')) {
+    const isShown = buttons.includes(button.id);
+    if (!isShown && button === document.activeElement) byId('results').focus({preventScroll: true});
+    button.hidden = !isShown;
+  }
+}
+
+/** Dims the results of an earlier text, and withdraws its fix. */
+export function showOutdated() {
+  byId('findings').classList.add('outdated');
+  byId('repair').hidden = true;
+}
+
+/** @param {Problem[]} problems @param {(problem: Problem) => void} goTo */
+export function showProblems(problems, goTo) {
+  byId('problems').replaceChildren(...problems.map(problem => element('li', {},
+    problem.line ? element('button', {onclick: () => goTo(problem)}, `Line ${problem.line}`) : '', ' ', problemText(problem))));
+}
+
+/** @param {Record<string, any> & {variants: {name: string, label: string}[]}} run */
+export function showRun(run) {
+  byId('variant').replaceChildren(...run.variants.map(({name, label}) => new Option(label === name ? name : `${label} (${name})`, name)));
+  byId('variant').value = run.variant;
+  byId('variants').hidden = run.variants.length < 2;
+  byId('board').innerHTML = run.board_html;
+  byId('table').innerHTML = run.table_html;
+  byId('run').innerHTML = run.html;
+  byId('run').prepend(element('ul', {}, ...run.reasons.map((/** @type {string} */ reason) => element('li', {}, reason))));
+  byId('run-failure').hidden = run.outcome === 'pass';
+  byId('search').textContent = 'The search has no result yet.';
+  byId('steps').replaceChildren(...Object.entries(run.steps).flatMap(([name, meaning]) =>
+    [element('dt', {}, name), element('dd', {}, meaning.replaceAll('`', ''))]));
+  byId('findings').classList.remove('outdated');
+  byId('findings').hidden = false;
+}
+
+/** @param {Record<string, string>} search */
+export function showSearch(search) {
+  byId('search').innerHTML = search.html;
+  if (byId('run-failure').hidden) byId('board').innerHTML = search.board_html;
+}
+
+/** @param {string} diff */
+function diffElement(diff) {
+  const lines = diff.trimEnd().split('\n').map(line => element({'+': 'ins', '-': 'del'}[line[0]] ?? 'span', {}, line));
+  return element('pre', {}, ...lines);
+}
+
+/** @param {{offers: Offer[], obstacles: string[], report: string}} fix @param {(text: string) => void} apply */
+export function showFix({offers, obstacles, report}, apply) {
+  const paragraphs = (/** @type {string[]} */ texts) => texts.map(text => element('p', {}, text));
+  const panel = byId('repair');
+  panel.replaceChildren(
+    offers.length ? '' : element('h2', {}, 'No fix was found'),
+    ...paragraphs(obstacles),
+    ...offers.flatMap(offer => [element('h2', {}, kOfferTitles[offer.kind]), ...paragraphs(offer.reasons), diffElement(offer.diff),
+                                element('button', {className: 'primary', onclick: () => apply(offer.text)}, 'Apply')]),
+    element('details', {open: offers.length === 0}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
+  panel.hidden = false;
+  if (document.activeElement === byId('results')) panel.querySelector('button')?.focus({preventScroll: true});
+  panel.scrollIntoView({block: 'nearest'});
+}

@@ -1,0 +1,26 @@
+// Runs engine.cpp off the main thread. Each message brings the compiled module, a call and a port for its result.
+
+/** @param {WebAssembly.Module} module */
+async function instantiate(module) {
+  const {default: make} = await import(new URL('playground-engine.js', import.meta.url).href);
+  return make({
+    /** @param {WebAssembly.Imports} imports @param {Function} done */
+    instantiateWasm(imports, done) {
+      done(new WebAssembly.Instance(module, imports), module);
+      return {};
+    },
+  });
+}
+
+/** @type {Promise<any> | undefined} */
+let engine;
+
+self.onmessage = async ({data: {module, parameters}, ports: [port]}) => {
+  try {
+    const {ccall} = await (engine ??= instantiate(module));
+    port.postMessage(JSON.parse(ccall('playground_call', 'string', ['string', 'string', 'string', 'number'], parameters)));
+  } catch (error) {
+    engine = undefined;  // its memory may be inconsistent
+    port.postMessage({error: `The simulator stopped, perhaps because it ran out of memory (${error}).`});
+  }
+};
