@@ -32,7 +32,7 @@ std::string_view icon_path(std::string_view kind) {
 }
 
 int estimated_width(char32_t code) {
-  constexpr char32_t kFirstWide = 0x1100;
+  constexpr char32_t kFirstWide = 0x2E80;
   if (code >= kFirstWide || code == 'm' || code == 'w') return 12;
   if (code >= 'A' && code <= 'Z') return 9;
   return std::u32string_view(U" ,.:()fijlrt").find(code) != std::u32string_view::npos ? 4 : 8;

@@ -46,8 +46,7 @@ std::string arrow_label(const Board& board, const Lane& lane, const Flight& flig
     case Crossing::confirm:
       return flight.refused ? "nack" : "confirm";
     case Crossing::delivery:
-      return flight.copy > 1 ? say("copy {1}, delivery {2}", {flight.copy, flight.number})
-                             : say("delivery {1}", {flight.number});
+      return say("delivery {1}", {flight.number});
     case Crossing::acknowledgment:
       return is_webhook_part(board, link.server) ? "2xx" : say(terms_of(board).ack);
     case Crossing::request:
@@ -56,6 +55,12 @@ std::string arrow_label(const Board& board, const Lane& lane, const Flight& flig
       break;
   }
   return say("response");
+}
+
+std::string with_curly_quotes(std::string text) {
+  for (bool opens = true; text.find('`') != std::string::npos; opens = !opens)
+    text.replace(text.find('`'), 1, opens ? "“" : "”");
+  return text;
 }
 
 // Until assign_lanes(), the `from` and `to` of a row are indices of parts.
@@ -67,6 +72,8 @@ class SequenceBuilder {
         chronicle_(board_, recording.trace()),
         cause_(cause),
         job_(job) {
+    // The cause of a retry loop mentions every round.
+    if (mentioned_.size() > 20) mentioned_.erase(mentioned_.begin() + 4, mentioned_.end() - 3);
     mentioned_.push_back(cause.decided);
     std::erase(mentioned_, kNoEntry);
     for (auto id = mentioned_.rbegin(); id != mentioned_.rend() && job_ == kNoJob; ++id)
@@ -75,12 +82,14 @@ class SequenceBuilder {
 
   Sequence build() && {
     if (chronicle_.entries_of(job_).empty()) return {.cause = cause_.sentence};
+    track_ = chronicle_.track(job_);
     find_end();
     add_arrows();
     add_notes();
     mark_damage();
     merge_requests();
     shorten();
+    drop_repeated_deliveries();
     finish_texts();
     std::vector<SequenceLane> lanes = assign_lanes();
     return {std::move(lanes), std::move(rows_), cause_.sentence};
@@ -144,11 +153,14 @@ class SequenceBuilder {
                     index(link.to),
                     arrow_label(board_, lane, flight)};
     if (!lane.forwards) std::swap(row.from, row.to);
+    if (lane.kind == Crossing::delivery && flight.job == job_ && track_.messages.size() > 1)
+      row.text = say("copy {1}, delivery {2}", {track_.place_of(flight.message) + 1, flight.number});
     row.is_lost = flight.end != FlightEnd::arrived;
     if (flight.end == FlightEnd::undelivered) row.text = say("{1}, not accepted", {row.text});
     if (flight.end == FlightEnd::lost) {
       row.text = say("{1} lost", {row.text});
       row.mark = RowMark::fault;
+      row.entry = std::min(flight.sent, flight.ended);  // a request has no event until it is lost
     }
     if (is_any_event(chronicle_[flight.sent].what,
                      {What::published, What::sent, What::acknowledged, What::called}))
@@ -193,7 +205,7 @@ class SequenceBuilder {
       rows_.push_back(
           {RowKind::note, last.at, last.entry, job_, lane, lane, std::move(text), RowMark::damage});
     };
-    for (const std::uint8_t lost : lost_effects(chronicle_, chronicle_.track(job_))) {
+    for (const std::uint8_t lost : lost_effects(chronicle_, track_)) {
       if (lost >= board_.effects_of(job_).size()) break;  // the handler has no effect
       const Effect& effect = board_.effects_of(job_)[lost];
       conclude(effect.holder, say("`{1}` is missing: a lost write", {effect.name}));
@@ -244,6 +256,19 @@ class SequenceBuilder {
     }
   }
 
+  // A note needs its "(delivery 2)" only if the last delivery above it is another one.
+  void drop_repeated_deliveries() {
+    Entry latest;
+    for (SequenceRow& row : rows_) {
+      const Entry& entry = chronicle_[row.entry];
+      if (entry.what == What::sent) latest = entry;
+      if (row.kind == RowKind::gap) latest = {};
+      const bool is_latest = entry.message == latest.message && entry.delivery == latest.delivery;
+      if (is_latest && row.text.ends_with(" " + std::to_string(entry.delivery) + ")"))
+        row.text = row.text.substr(0, row.text.rfind(" ("));
+    }
+  }
+
   void finish_texts() {
     const bool has_others = std::any_of(rows_.begin(), rows_.end(), [this](const SequenceRow& row) {
       return row.job != job_ && row.job != kNoJob;
@@ -251,8 +276,7 @@ class SequenceBuilder {
     for (SequenceRow& row : rows_) {
       if (row.job != kNoJob && (has_others || &row == rows_.data()))
         row.text = say("job {1}", {job_number(row.job)}) + " · " + row.text;
-      row.text = printable(row.text);
-      std::erase(row.text, '`');
+      row.text = with_curly_quotes(printable(row.text));
     }
   }
 
@@ -281,6 +305,7 @@ class SequenceBuilder {
   const Chronicle chronicle_;
   const Cause& cause_;
   JobId job_;
+  JobTrack track_;
   std::vector<EntryId> mentioned_ = cause_.entries;
   std::vector<EntryId> drawn_;  // the events that a row already shows
   std::size_t last_ = 0;        // the last trace event to show, unless the cause mentions a later one

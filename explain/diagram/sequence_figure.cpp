@@ -20,6 +20,9 @@ class SequenceLayout {
   SequenceLayout(const Sequence& sequence, int width) : sequence_(sequence) {
     const int lanes = std::max(1, static_cast<int>(sequence.lanes.size()));
     lane_width_ = std::max(kLeastLaneWidth, (width - kTimeWidth) / lanes);
+    // A name of ordinary length stays on one line, in bold.
+    for (const SequenceLane& lane : sequence.lanes)
+      lane_width_ = std::max(lane_width_, TextBlock(lane.name, 76).width * 10 / 9 + 1);
     figure_.width = kTimeWidth + lanes * lane_width_;
   }
 
@@ -90,9 +93,12 @@ class SequenceLayout {
   int add_note(const SequenceRow& row) {
     const int top = y_;
     const bool is_gap = row.kind == SequenceRow::Kind::gap;
-    y_ += 2;
+    y_ += 4;
     add_label(row, is_gap ? (kTimeWidth + figure_.width) / 2 : x_of(row.from), lane_width_ * 4 / 3,
               tone_of(row, is_gap ? Tone::paper : Tone::rule), {6, 3});
+    // A note can cover several lanes, so a dot shows its own.
+    const int x = x_of(row.from);
+    if (!is_gap) figure_.add(Kind::box, tone_of(row, Tone::soft), {x - 2, top + 1}, {x + 2, top + 5});
     y_ += 2;
     return (top + y_) / 2;
   }

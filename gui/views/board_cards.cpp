@@ -289,7 +289,7 @@ void draw_card(const BoardDrawing& drawing, PartId id) {
   const float margin = drawing.size(11);
   const float width = drawing.layout.card.x - 2 * margin;
   draw_words(drawing, part, counts, {from.x + margin, from.y}, width);
-  draw_chips(drawing, id, {from.x + margin, to.y - drawing.size(26)}, width);
+  draw_chips(drawing, id, {from.x + margin, to.y - drawing.size(22)}, width);
   ImGui::PopID();
 }
 

@@ -75,14 +75,15 @@ void draw_boards(Player& player, ImVec2 from, ImVec2 to) {
 
 // Within `room`, whose right end is where the goals begin, which it must not cover. At least as large as
 // `least`.
-void draw_notice(const Player& player, ImVec2 room, float bottom, ImVec2 least = {}) {
+void draw_notice(const Player& player, ImVec2 room, float bottom, ImVec2 least = {}, float left = 0) {
   if (!player.notice) return;
+  room.x -= left;
   const Ui& ui = player.ui;
   if (player.notice->is_greeting && player.is_on_stage()) {
     least = {};
     ImGui::SetNextWindowPos({room.x / 2, ui.px(2)}, ImGuiCond_Always, {0.5F, 0.0F});
   } else {
-    ImGui::SetNextWindowPos({room.x / 2, bottom - ui.px(12)}, ImGuiCond_Always, {0.5F, 1.0F});
+    ImGui::SetNextWindowPos({left + room.x / 2, bottom - ui.px(12)}, ImGuiCond_Always, {0.5F, 1.0F});
   }
   ImGui::SetNextWindowSizeConstraints(least,
                                       {std::max(least.x, std::min(room.x - ui.px(40), ui.px(760))), room.y});
@@ -172,7 +173,10 @@ void draw_main(Player& player) {
       draw_side_by_side(player, {0, top}, {room.x, stage.y}, stage);
     player.boards_wanted = false;
     draw_time(player, {0, stage.y}, room);
-    draw_notice(player, room, room.y + ui.px(8));  // over the timeline, where it hides no card
+    // A notice hides no card: it stands beside the clock, or else over the timeline.
+    const bool is_beside = room.x >= ui.px(1150);
+    draw_notice(player, room, is_beside ? stage.y + ui.px(54) : room.y + ui.px(8), {},
+                is_beside ? ui.px(640) : 0);
   } else {
     draw_notice(player, room, room.y);
   }

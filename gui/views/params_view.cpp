@@ -56,7 +56,7 @@ void draw_part(Player& player, const std::string& part) {
   ImGui::Dummy({0, player.ui.px(4)});
   // The heading appears only together with its first row.
   const bool is_cut =
-      ImGui::GetCursorScreenPos().y + player.ui.px(40) > ImGui::GetWindowPos().y + ImGui::GetWindowHeight();
+      ImGui::GetCursorScreenPos().y + player.ui.px(28) > ImGui::GetWindowPos().y + ImGui::GetWindowHeight();
   wrapped(is_cut ? 0 : player.ui.theme.text, player.ui.fonts.bold, say("Parameters of {1}", {part}));
   draw_param_table(player, part, ParamsShown::all);
 }
