@@ -47,7 +47,7 @@ if(ackboard_has_player)
   ackboard_target(player)
   set_target_properties(player PROPERTIES UNITY_BUILD OFF)
   target_link_libraries(player PRIVATE ackboard_player_views)
-  target_link_options(player PRIVATE -sFILESYSTEM=1 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
+  target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
                                      -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
 
   # The player brings its own versions of these files. The linker can skip a file only if it is a unit of its own.
@@ -69,9 +69,9 @@ if(ackboard_has_player)
       COMMAND "${SUBSET_PROGRAM}" "${font_folder}/${font}" "--unicodes=${signs}" "--layout-features=" --no-hinting --no-glyph-names
               "--output-file=${PROJECT_BINARY_DIR}/${font}"
       DEPENDS "${CMAKE_CURRENT_LIST_FILE}" VERBATIM)
-    target_sources(player PRIVATE "${PROJECT_BINARY_DIR}/${font}")
-    target_link_options(player PRIVATE "--embed-file=${PROJECT_BINARY_DIR}/${font}@${font_folder}/${font}")
+    list(APPEND fonts "${PROJECT_BINARY_DIR}/${font}")
   endforeach()
+  ackboard_generate(player font_files embed_files.cmake ${fonts})
 
   # The playground has an engine of its own, with repairs and diagrams and without levels.
   add_executable(playground-engine playground/engine.cpp ../gui/logic/board_link.cpp ../gui/logic/deflate.cpp)

@@ -7,7 +7,15 @@
 #include <string>
 #include <system_error>
 
+#include "io/files/embedded.hpp"
+
 namespace ackboard {
+
+#ifdef __EMSCRIPTEN__
+std::span<const EmbeddedFile>
+font_files();  // web/CMakeLists.txt embeds them, because a page has no file system
+#endif
+
 namespace {
 
 constexpr std::array kFolders{"/usr/share/fonts/truetype/dejavu/", "/usr/share/fonts/TTF/",
@@ -33,11 +41,20 @@ constexpr float kLargest_px = 56;  // larger glyphs take too much memory
 
 ImFont* load(const char* file, float size) {
   ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
-  const std::string path = found(file);
+
   ImFontConfig config;
   config.SizePixels = std::round(std::min(size, kLargest_px));
   config.OversampleH = size < kLarge ? 2 : 1;
   config.OversampleV = 1;
+#ifdef __EMSCRIPTEN__
+  for (const EmbeddedFile& font : font_files()) {
+    if (std::string(font.name) + ".ttf" != file) continue;
+    config.FontDataOwnedByAtlas = false;
+    return atlas.AddFontFromMemoryTTF(const_cast<char*>(font.text.data()), static_cast<int>(font.text.size()),
+                                      config.SizePixels, &config, kGlyphs.data());
+  }
+#endif
+  const std::string path = found(file);
   if (path.empty()) return atlas.AddFontDefault(&config);
   return atlas.AddFontFromFileTTF(path.c_str(), config.SizePixels, &config, kGlyphs.data());
 }

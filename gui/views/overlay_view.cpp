@@ -22,10 +22,16 @@ Look look_of(Overlay overlay) {
       return {later("Settings"), {540, 320}, draw_settings};
     case Overlay::keys:
       return {later("Keys"), {880, 640}, draw_key_help};
+#ifdef __EMSCRIPTEN__
+    case Overlay::open_file:
+    case Overlay::save_file:
+      break;  // the browser shows its own dialogs
+#else
     case Overlay::open_file:
       return {later("Open a scenario"), {640, 520}, draw_open_file};
     case Overlay::save_file:
       return {later("Save the scenario"), {560, 190}, draw_save_file};
+#endif
     case Overlay::unsaved:
       return {later("Save the changes?"), {520, 170}, draw_unsaved};
     case Overlay::hint:
