@@ -33,7 +33,7 @@ bool deserves_note(What what) {
 
 std::string request_label(const Board& board, const Link& link, const Flight& flight) {
   const std::vector<BoardStep>& steps = board.parts[index(link.client)].steps;
-  if (flight.request == 0 || flight.step >= steps.size()) return "rollback";
+  if (flight.request == 0 || flight.step >= steps.size()) return say("rollback");
   const std::string name(steps[flight.step].kind->name);
   return flight.request > 1 ? say("{1} (retry)", {name}) : name;
 }
@@ -44,11 +44,11 @@ std::string arrow_label(const Board& board, const Lane& lane, const Flight& flig
     case Crossing::publish:
       return flight.copy > 1 ? say("{1} (retry)", {"publish"}) : "publish";
     case Crossing::confirm:
-      return flight.refused ? "nack" : "confirm";
+      return flight.refused ? say("nack") : say("confirm");
     case Crossing::delivery:
       return say("delivery {1}", {flight.number});
     case Crossing::acknowledgment:
-      return is_webhook_part(board, link.server) ? "2xx" : say(terms_of(board).ack);
+      return is_webhook_part(board, link.server) ? say("2xx") : say(terms_of(board).ack);
     case Crossing::request:
       return request_label(board, link, flight);
     case Crossing::answer:

@@ -26,8 +26,8 @@ bool shows_stars(const StageDrawing& drawing) {
 }
 
 bool has_room_for_diagram(const StageDrawing& drawing) {
-  return !drawing.layout.is_stacked &&
-         drawing.layout.worker.to.x - drawing.layout.queue.from.x >= drawing.px(700);
+  const Box panel{drawing.layout.queue.from, drawing.layout.worker.to};
+  return !drawing.layout.is_stacked && panel.width() * panel.height() >= drawing.px(700) * drawing.px(420);
 }
 
 // The cause whose diagram is on the screen. A small screen shows one only on request.

@@ -33,9 +33,11 @@ std::string shape_svg(const FigureShape& shape) {
   return "<path" + classes + " d=\"M" + path + "\"/>";
 }
 
+// The figure fills its container. Below three quarters of its size, it scrolls instead.
 std::string figure_svg(const Figure& figure, const std::string& layout) {
-  std::string svg = "<svg class=\"" + layout + "\"" + svg_number("width", figure.width) + " viewBox=\"0 0 " +
-                    std::to_string(figure.width) + " " + std::to_string(figure.height) + "\">";
+  std::string svg = "<svg class=\"" + layout + "\"" + svg_number("width", figure.width * 3 / 4) +
+                    " viewBox=\"0 0 " + std::to_string(figure.width) + " " + std::to_string(figure.height) +
+                    "\">";
   for (const FigureShape& shape : figure.shapes) svg += shape_svg(shape);
   return svg + "</svg>";
 }

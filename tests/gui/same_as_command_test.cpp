@@ -174,7 +174,8 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
     stage.end();
     const std::string& headline = stage.outcome().headline;
     INFO(level.name << ": " << headline);
-    const std::string expected = level.name == "the-lost-update" ? "A lost update"
+    const std::string expected = level.name == "the-lost-update"        ? "A lost update"
+                                 : level.name == "the-older-event-wins" ? "The plan has a stale value"
                                  : level.name == "the-wrong-refund"
                                      ? "Ben was refunded"
                                      : expected_headline(explained, level.untouched.board);

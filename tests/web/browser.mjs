@@ -13,7 +13,7 @@ export const program = process.env.ACKBOARD ?? join(root, 'build/release/ackboar
 // How long a test waits before it fails, in milliseconds. A busy machine draws slowly without a graphics card.
 export const kPatience = 90_000;
 
-const types = {'.html': 'text/html', '.js': 'text/javascript', '.json': 'application/json', '.wasm': 'application/wasm'};
+const types = {'.css': 'text/css', '.html': 'text/html', '.js': 'text/javascript', '.json': 'application/json', '.wasm': 'application/wasm'};
 
 // Folders by the first part of the path: {site: '/path'} is /site/...
 export async function serve(folders) {

@@ -25,6 +25,13 @@ export class Checker {
     this.#timer = window.setTimeout(() => this.#runStages(draft).catch(error => this.#report(error)), kTypingPauseMs);
   }
 
+  /** @param {Error} error */
+  abort(error) {
+    this.#stop();
+    showOutdated();
+    this.#report(error);
+  }
+
   cancel() {
     this.#stop();
     if (this.#failure) showStatus('fail', this.#failure.verdict, 'fix', 'again');

@@ -5,7 +5,7 @@ import {StreamLanguage, bracketMatching, syntaxHighlighting} from '@codemirror/l
 import {json} from '@codemirror/legacy-modes/mode/javascript';
 import {lintKeymap, setDiagnostics} from '@codemirror/lint';
 import {EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
-import {classHighlighter} from '@lezer/highlight';
+import {classHighlighter, tags} from '@lezer/highlight';
 import {choicesAt} from './schema.js';
 
 /** @typedef {{line: number | null, column: number | null, path: string, message: string, nearest?: string | null}} Problem */
@@ -62,7 +62,7 @@ export class Editor {
   constructor(parent, onChange, onPaste) {
     this.#view = new EditorView({parent, extensions: [
       lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
-      StreamLanguage.define(json),  // unlike CodeMirror's JSON grammar, this mode accepts comments
+      StreamLanguage.define({...json, tokenTable: {property: tags.propertyName}}),  // unlike CodeMirror's JSON grammar, this mode accepts comments
       syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),

@@ -9,6 +9,7 @@
 #include "io/edit/line_diff.hpp"
 #include "io/files/embedded.hpp"
 #include "io/scenario/open_values.hpp"
+#include "levels/level/level.hpp"
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/page.hpp"

@@ -31,6 +31,7 @@ const report = (/** @type {Error} */ error) => notify(error.message);
 // The first edit replaces the link in the address with a stored draft.
 function edited() {
   notify(storeDraft(draft()) ? '' : 'This browser cannot store your edits. Share or download them before you leave.');
+  if (document.activeElement !== byId('template')) byId('template').value = '';
   if (location.hash) history.replaceState(null, '', location.pathname);
   checker.check(draft());
 }
@@ -82,6 +83,14 @@ function download() {
   element('a', {download: 'scenario.json', href: 'data:application/json,' + encodeURIComponent(editor.text)}).click();
 }
 
+async function openAddress() {
+  try {
+    if (location.hash) open(await readLink(location.hash));
+  } catch (error) {
+    checker.abort(/** @type {Error} */ (error));  // a verdict on the text in the editor would seem to be about the link
+  }
+}
+
 async function start() {
   /** @type {Record<string, string>} */
   const templates = await codec.call('templates');
@@ -95,8 +104,7 @@ async function start() {
     edited();
   };
   // An undo in the editor brings back the stored draft that a link has replaced.
-  open(storedDraft() ?? template(kFirstTemplate));
-  const openAddress = () => location.hash && readLink(location.hash).then(open, report);
+  if (!editor.text) open(storedDraft() ?? template(kFirstTemplate));
   window.addEventListener('hashchange', openAddress);
   await openAddress();
 }

@@ -1,0 +1,184 @@
+// The playground in a browser, and the diagrams of the command's reports.
+//
+//   node --test tests/web/playground_test.mjs        after ./dev web --build
+import assert from 'node:assert/strict';
+import {spawnSync} from 'node:child_process';
+import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {basename, join} from 'node:path';
+import {after, before, test} from 'node:test';
+import {gzipSync} from 'node:zlib';
+import {open, program, root, serve, site, visit} from './browser.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'ackboard-playground-'));
+let server, browser;
+before(async () => {
+  server = await serve({site, folder});
+  browser = await open();
+});
+after(async () => {
+  await browser?.close();
+  server?.close();
+  rmSync(folder, {recursive: true});
+});
+
+const design = (worker = {}, more = {}, name = 'worker') => JSON.stringify({
+  version: 1, name: 'mine',
+  board: {shop: {kind: 'users', jobs: 2}, queue: {kind: 'broker'}, [name]: {kind: 'worker', handler: ['effect', 'ack'], ...worker}},
+  links: [{from: 'shop', to: 'queue', protocol: 'amqp'}, {from: 'queue', to: name, protocol: 'amqp'}],
+  goals: {duplicates: 'none'}, ...more,
+}, null, 1);
+const kSafe = {handler: ['begin', 'record', 'effect', 'commit', 'ack']};
+const kMarkup = '<img src=x onerror=alert(1)>"%%{init}```;';
+
+const fragment = text => '#scenario=' + encodeURIComponent(text);
+const playground = (rest, options, look) => visit(browser, `${server.address}/site/playground.html${rest}`,
+                                                  {permissions: ['clipboard-read', 'clipboard-write'], ...options}, look);
+const press = (page, name) => page.getByRole('button', {name, exact: true}).click();
+const command = (input, ...words) => spawnSync(program, words, {input, encoding: 'utf8'});
+
+async function outcome(page) {
+  return (await page.waitForSelector('#status[data-state]:not([data-state=busy])')).getAttribute('data-state');
+}
+
+async function downloaded(page) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+async function replaceText(page, text) {
+  await page.getByRole('textbox', {name: 'Scenario as JSON'}).press('Control+a');
+  await page.keyboard.insertText(text);
+}
+
+for (const width of [360, 1280]) {
+  test(`a new user breaks the Stripe template, fixes it and shares it at ${width} px`, () =>
+    playground(fragment(design()), {viewport: {width, height: 800}}, async page => {
+      await outcome(page);
+      await page.getByLabel('Template').selectOption('stripe-webhook-postgres');
+      await page.locator('#search').getByText('Safe while').first().waitFor();
+      await page.locator('#editor').getByText('"record"').first().click({position: {x: 1, y: 5}});
+      for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
+      assert.equal(await outcome(page), 'fail');
+      assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*delivery 2.*postgres: Damage: /);
+      assert.equal(await page.locator('#board text.damage:visible').count() > 0, true);
+      const report = JSON.parse(command(await downloaded(page), 'search', '-', '--faults', '1', '--format', 'json').stdout);
+      assert.equal(await page.locator('#search figcaption').textContent(), report.variants[0].breaks[0].causes[0].replaceAll('`', ''));
+
+      await press(page, 'Fix');
+      await page.locator('ins', {hasText: '"record"'}).waitFor();
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+      await press(page, 'Apply');
+      assert.equal(await outcome(page), 'pass');
+      const fixed = await downloaded(page);
+      assert.equal(command(fixed, 'search', '-', '--faults', '1').status, 0);
+
+      await press(page, 'Share');
+      await page.getByText('The link is copied').waitFor();
+      await visit(browser, await page.evaluate(() => navigator.clipboard.readText()), {}, async other => {
+        await other.locator('#table td').first().waitFor();
+        assert.equal(await downloaded(other), fixed);
+      });
+    }));
+}
+
+test('the playground and the player open each other\'s links', () => playground(fragment(design()), {}, async page => {
+  await outcome(page);
+  await press(page, 'Open in player');
+  await page.locator('#screen').getByText('mine').first().waitFor({state: 'attached'});
+  await press(page, 'Share');
+  await page.locator('#notice').getByText('copied').waitFor({state: 'attached'});
+  await press(page, 'Playground');
+  assert.equal(await outcome(page), 'fail');
+  await replaceText(page, '{');
+  await page.keyboard.press('Control+v');
+  await page.locator('#editor').getByText('"mine"').waitFor();
+  assert.deepEqual(JSON.parse(await downloaded(page)), JSON.parse(design()));
+}));
+
+test('an error is marked at its place, and a reload keeps the text', () => playground('', {}, async page => {
+  await page.locator('#table td').first().waitFor();
+  await replaceText(page, design({prefech: 2}));
+  await page.reload();
+  assert.equal(await outcome(page), 'error');
+  assert.equal(await page.locator('.cm-lintRange-error').textContent(), '"prefech"');
+  assert.match(await page.locator('#problems').textContent(), /did you mean "prefetch"/);
+}));
+
+test('completion offers the keys and values of the part\'s kind', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  await replaceText(page, '{"board": {"q": {"kind": "broker", ');
+  await page.keyboard.type('"pr');
+  await page.getByRole('option', {name: 'product'}).waitFor();
+  assert.equal(await page.getByRole('option', {name: 'prefetch'}).count(), 0);
+  await page.getByRole('option', {name: 'product'}).click();
+  await page.keyboard.type('sqs');
+  await page.getByRole('option', {name: 'sqs-fifo'}).click();
+  assert.equal(await downloaded(page), '{"board": {"q": {"kind": "broker", "product": "sqs-fifo"');
+}));
+
+test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(fragment(design()), {}, async page => {
+  await outcome(page);
+  for (let tabs = 0; await page.locator('#fix:focus').count() === 0; ++tabs) {
+    assert.ok(tabs < 15);
+    await page.keyboard.press('Tab');
+  }
+  await page.keyboard.press('Enter');
+  await page.locator('#repair button:focus').waitFor();
+  await page.keyboard.press('Enter');
+  assert.equal(await outcome(page), 'pass');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Control+z');
+  assert.equal(await outcome(page), 'fail');
+}));
+
+test('a cancelled search is no pass, and the next edit is checked', () =>
+  playground(fragment(design(kSafe).replace('"jobs": 2', '"jobs": 100000')), {}, async page => {
+    await page.getByText('Trying every single fault').waitFor();
+    await press(page, 'Cancel');
+    assert.equal(await outcome(page), 'inconclusive');
+    await replaceText(page, design());
+    assert.equal(await outcome(page), 'fail');
+  }));
+
+test('a failing run is no pass, although the search passes', () =>
+  playground(fragment(design(kSafe, {faults: [{kind: 'lose', what: 'delivery', every: 1}]})), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    assert.equal(await page.locator('#search .pass').count(), 1);
+    assert.ok(await page.locator('#run figure').first().isVisible());
+  }));
+
+test('text from a link stays text, and a damaged link is reported', () =>
+  playground(fragment(design({}, {variants: {a: {label: kMarkup}, b: {}}}, kMarkup)), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    await press(page, 'Fix');
+    await page.locator('ins').first().waitFor();
+    assert.ok((await page.locator('#table').textContent()).includes(kMarkup));
+    assert.equal(await page.locator('#results img').count(), 0);
+    await page.evaluate(() => { location.hash = 'ABS1_AAAA'; });
+    await page.getByText('The link is damaged').waitFor();
+  }));
+
+test('the page opens its scenario in the playground, which needs less than 1 MB', () =>
+  visit(browser, `${server.address}/site/`, {}, async (page, context) => {
+    assert.ok(await page.locator('.diagram svg:visible').count() > 0);
+    const files = new Set(['playground-worker.js', 'playground-engine.js']);
+    context.on('request', request => files.add(basename(new URL(request.url()).pathname)));
+    await page.getByRole('link', {name: 'Open this scenario'}).click();
+    await page.locator('#table td').first().waitFor();
+    const bytes = [...files].filter(name => /^(playground|scenario)/.test(name))
+      .reduce((sum, name) => sum + gzipSync(readFileSync(join(site, name))).length, 0);
+    assert.ok(files.has('playground-engine.wasm') && bytes < 1_000_000, `${bytes} bytes`);
+    assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/idempotent-consumer.json'), 'utf8'));
+  }));
+
+test('the comment and the HTML report draw a counterexample, and names stay text', () => {
+  command(design({}, {}, kMarkup), 'search', '-', '--faults', '1', '--report', `markdown=${folder}/comment.md`, '--report', `html=${folder}/index.html`);
+  const [, diagram] = readFileSync(join(folder, 'comment.md'), 'utf8').match(/^```mermaid\n([^]*?)\n```$/m);
+  assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: Fault: [^]*Note over p\d: Damage: /);
+  assert.doesNotMatch(diagram.replace(/#\d+;/g, ''), /[<%`;]/);
+  return visit(browser, `${server.address}/folder/`, {}, async page => {
+    assert.equal(await page.locator('.diagram rect.damage:visible').count(), 1);
+    assert.equal(await page.locator('img').count(), 0);
+  });
+});
