@@ -68,11 +68,16 @@ std::string valid_scenario_text(const Import& imported, const ImportedQueue& que
   throw ImportRefusal{{{problem}, imported.file, imported.file}};
 }
 
-// A mapping whose own file does not define its queue may read any queue of another file.
+// A mapping or pipe whose own file does not define its queue may read any queue of another file.
 void add_outside_readers(Import& imported, const Import& other) {
+  if (&imported == &other) return;
+  for (const PossibleReader& reader : other.possible_readers) {
+    if (reader.queue == kOutsideQueue)
+      imported.possible_readers.push_back({{reader.id, reader.place, reader.reason}, "", other.file});
+  }
   for (const ImportedQueue& outside : other.queues) {
     for (const ImportedQueue& queue : imported.queues) {
-      if (&imported == &other || !outside.queue.is_foreign || queue.queue.is_foreign) continue;
+      if (!outside.queue.is_foreign || queue.queue.is_foreign) continue;
       for (const ImportedConsumer& each : outside.consumers)
         imported.possible_readers.push_back(
             {{each.mapping.id, each.mapping.place, "it reads a queue of another stack"},
@@ -80,6 +85,23 @@ void add_outside_readers(Import& imported, const Import& other) {
              other.file});
     }
   }
+}
+
+// Whether the file has a queue with the same ID, but without an active consumer.
+bool has_idle_copy(const ImportedFile& file, const ImportedQueue& queue) {
+  return !queue.queue.is_foreign &&
+         std::any_of(file.imported.skipped.begin(), file.imported.skipped.end(),
+                     [&](const Skipped& each) { return each.id == queue.resource.id; });
+}
+
+// Whether an import named this subfolder after a file. The scenario's first comment, if it was kept, tells.
+bool is_named_after_file(const std::string& subfolder, const ScenarioFile& scenario) {
+  static const std::set<std::string> extensions{"json", "yaml", "yml", "template", "cfn"};
+  const std::vector<std::string> words = split_text(lower_case(subfolder), "-");
+  std::string line = scenario.text.substr(0, scenario.text.find('\n'));
+  std::replace_if(line.begin(), line.end(), is_word_separator, '-');
+  return words.size() > 1 && extensions.contains(words.back()) &&
+         (!scenario.text.starts_with("// Imported from ") || line.find(subfolder + ":") != std::string::npos);
 }
 
 class ImportRun {
@@ -129,6 +151,7 @@ class ImportRun {
     ProjectFolder found = scan_project_folder(result_.folder = arguments_.file);
     if (!found.error.empty()) refuse_import(in_quotes(result_.folder) + " cannot be read: " + found.error);
     result_.sources = std::move(found.sources);
+    result_.unread = std::move(found.unread);
     std::set<std::string> declared;
     for (const std::string& file : found.files) {
       const Input input = read_input(file, console_);
@@ -156,6 +179,17 @@ class ImportRun {
     return name.substr(std::min(name.find_first_not_of('-'), name.size()));
   }
 
+  // Makes the check inconclusive, unless --ignore names this file or folder.
+  void add_unverified(Drift& drift, const std::string& path, std::string why) const {
+    drift.differences.push_back({Difference::Kind::unverified, path, {1, 1}, "", "", std::move(why)});
+    drift.paths.insert(path);
+    for (const std::string& each : arguments_.ignored) {
+      if (std::error_code unknown; !fs::equivalent(each, path, unknown)) continue;
+      drift.differences.back().kind = Difference::Kind::ignored;
+      drift.paths.insert(each);
+    }
+  }
+
   // A scenario must agree with every file that has its queue, unless its subfolder names one file.
   void check_scenario(const ScenarioFile& scenario, const std::vector<std::string>& ignored) {
     std::vector<std::pair<ImportedFile*, Drift>> all;
@@ -167,12 +201,28 @@ class ImportRun {
       std::erase_if(all, [&](const auto& each) { return any && !fits(each); });
       return any;
     };
-    prefer([&](const auto& each) {
-      return subfolder_of(*each.first) == fs::path(scenario.file).parent_path().filename();
-    });
+    const fs::path folder = fs::path(scenario.file).parent_path();
+    const bool has_own_file =
+        prefer([&](const auto& each) { return subfolder_of(*each.first) == folder.filename(); });
     prefer([](const auto& each) { return !each.first->imported.queues.empty(); });
     if (!prefer([](const auto& each) { return !each.second.queues.empty(); })) all.resize(1);
     for (auto& [file, drift] : all) {
+      for (const SourceProject& source : result_.sources)
+        add_unverified(drift, source.folder, "its " + source.tool + " source code was not read");
+      for (const std::string& path : result_.unread)
+        add_unverified(drift, path, "it was not read; check it separately");
+      if (!has_own_file && !result_.folder.empty() &&
+          is_named_after_file(folder.filename().string(), scenario))
+        add_unverified(drift, folder.string(), "the file that this folder was imported from is gone");
+      for (const ImportedQueue& queue : file->imported.queues) {
+        if (has_own_file || std::count(drift.queues.begin(), drift.queues.end(), queue.full_name) == 0)
+          continue;
+        for (const ImportedFile& other : result_.files) {
+          if (has_idle_copy(other, queue))
+            add_unverified(drift, other.imported.file,
+                           "it has " + queue.name + " without an active consumer");
+        }
+      }
       compared_.insert(drift.paths.begin(), drift.paths.end());
       file->drifts.push_back(std::move(drift));
     }
@@ -236,7 +286,10 @@ class ImportRun {
     for (ImportedFile& file : result_.files) {
       for (const ImportedQueue& queue : file.imported.queues) {
         fs::path path = arguments_.out;
-        if (uses[lower_case(queue.name)] > 1) path /= subfolder_of(file);
+        const bool has_copy =
+            std::any_of(result_.files.begin(), result_.files.end(),
+                        [&](const ImportedFile& other) { return has_idle_copy(other, queue); });
+        if (uses[lower_case(queue.name)] > 1 || (has_copy && !is_one_file)) path /= subfolder_of(file);
         if (!is_one_file) path /= queue.name + ".json";
         if (!texts.try_emplace(path, valid_scenario_text(file.imported, queue)).second ||
             fs::exists(fs::symlink_status(path, failed)))
@@ -305,7 +358,7 @@ CommandAction declare_import(CLI::App& app) {
                                 "Write nothing; compare this scenario or folder with FILE (repeatable)");
   check->excludes(out)->excludes(queue);
   add_list("--ignore", arguments->ignored, "PATH",
-           "With --check, accept board.PART.KEY or a resource (repeatable)")
+           "Accept board.PART.KEY, a resource or an unread path (repeatable)")
       ->needs(check);
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(kImportFooter);

@@ -33,7 +33,13 @@ void add_axis(std::vector<SweepAxis>& axes, const std::string& text) {
   Parsed<SweepAxis> axis = parse_axis(text);
   if (!axis.value) throw CLI::ValidationError("--vary", axis.sentence);
   const std::string& path = axis.value->path;
-  if (std::any_of(axes.begin(), axes.end(), [&path](const SweepAxis& each) { return each.path == path; }))
+  const auto stored = [](std::string key) {
+    for (const KeyScope scope : {KeyScope::worker, KeyScope::goals, KeyScope::expect})
+      key = stored_key(key, scope);
+    return key;
+  };
+  if (std::any_of(axes.begin(), axes.end(),
+                  [&](const SweepAxis& each) { return stored(each.path) == stored(path); }))
     throw CLI::ValidationError("--vary", in_quotes(path) + " is varied twice; list its values in one option");
   axes.push_back(std::move(*axis.value));
 }

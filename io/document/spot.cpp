@@ -10,6 +10,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/text/usual_terms.hpp"
 
 namespace ackboard {
 namespace {
@@ -109,7 +110,12 @@ void Spot::complain_name(const Member& member, std::string sentence, std::string
 
 void Spot::complain_unknown(const Member& member, std::span<const std::string_view> right) const {
   std::string nearest = nearest_name(member.name, right);
-  std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + hint(nearest, right);
+  std::string expected = hint(nearest, right);
+  const bool is_part = path.starts_with("board.") && std::count(path.begin(), path.end(), '.') == 1;
+  if (is_part || path.ends_with("goals") || path.ends_with("expect")) {
+    for (const UsualKey& key : kUsualKeys) expected = with_usual_key(std::move(expected), key, '"');
+  }
+  std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + expected;
   complain_name(member, std::move(sentence), std::move(nearest));
 }
 

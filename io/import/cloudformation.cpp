@@ -64,10 +64,7 @@ class TemplateReader {
       if (type == "AWS::Serverless::Function") read_events(resource);
       if (type == "AWS::CloudFormation::Stack" || type == "AWS::Serverless::Application")
         skip_reader(resource, "it is a nested stack; import its own template");
-      if (type == "AWS::Pipes::Pipe") {
-        skip(resource, "EventBridge Pipes are not modeled");
-        note_reader(found_.skipped.back(), child(child(&resource.value, "Properties"), "Source"));
-      }
+      if (type == "AWS::Pipes::Pipe") skip_pipe(resource);
       if (type.ends_with("::MODULE")) skip_reader(resource, kNotExpanded);
       if (resource.name.starts_with("Fn::")) skip_generator(resource);
     }
@@ -91,6 +88,17 @@ class TemplateReader {
   void skip_reader(const Member& resource, std::string reason) {
     skip(resource, std::move(reason));
     note_reader(found_.skipped.back(), &resource.value);
+  }
+
+  void skip_pipe(const Member& resource) {
+    skip(resource, "EventBridge Pipes are not modeled");
+    const Block properties = properties_of(resource);
+    const Property arn = property(properties, "Source");
+    const Member* queue = look_up(queues_, parse_arn(arn.text).name);
+    if (queue == nullptr) note_reader(found_.skipped.back(), child(properties.value.object, "Source"));
+    if (!reads_other_source(properties, arn))
+      found_.possible_readers.push_back(
+          {found_.skipped.back(), queue != nullptr ? queue->name : kOutsideQueue});
   }
 
   // A loop builds its logical IDs, so a consumer in it may read any queue. So may one in an included file.

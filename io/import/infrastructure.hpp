@@ -73,6 +73,9 @@ struct PossibleReader : Skipped {
   std::string file{};  // empty if the reader is in the queue's own file
 };
 
+// The `queue` of a possible reader whose own file does not define its source.
+inline constexpr const char* kOutsideQueue = "(outside)";
+
 struct Infrastructure {
   std::string format;  // "cloudformation", "terraform-plan" or "terraform-state"
   bool is_from_cdk = false;

@@ -33,20 +33,44 @@ bool looks_like_hcl(std::string_view text) {
   return false;
 }
 
+// The key "Resources" may be misspelled.
+bool looks_like_template(std::string_view text) {
+  for (const char* type : {"AWS::SQS::", "AWS::Lambda::", "AWS::Serverless::", "AWS::Pipes::"}) {
+    if (mentions(text, type) &&
+        (mentions(text, " Type:") || mentions(text, "{Type:") || mentions(text, "\"Type\"")))
+      return true;
+  }
+  return mentions(text, "Resources") && mentions(text, "AWS::");
+}
+
+// A file that serverless.yml includes uses its variables outside comments.
+bool is_serverless_fragment(std::string_view text) {
+  const std::vector<std::string> lines = split_text(text, "\n");
+  return !mentions(text, "AWS::Serverless-") &&
+         std::any_of(lines.begin(), lines.end(),
+                     [](const std::string& line) { return line.find("${self:") < (" " + line).find(" #"); });
+}
+
 // Ends with a separator, or is ".", so that two spellings of a folder are equal.
 fs::path normal_folder(const fs::path& folder) { return (folder / ".").lexically_normal(); }
 
 // Dependencies, caches and CDK's assets hold other projects' templates, or copies.
 bool is_foreign_folder(const std::string& name) {
   return (name.starts_with('.') && name != ".serverless") || name.starts_with("asset.") ||
-         name == "node_modules" || name == "site-packages" || name == "vendor";
+         name == "node_modules" || name == "site-packages";
 }
 
-std::set<fs::path> files_below(const std::string& folder, std::error_code& failed) {
+std::set<fs::path> files_below(const std::string& folder, std::vector<std::string>& unread,
+                               std::error_code& failed) {
   std::set<fs::path> files;
   for (fs::recursive_directory_iterator at(folder, failed), end; !failed && at != end; at.increment(failed)) {
     std::error_code unknown;
-    if (is_foreign_folder(at->path().filename().string())) at.disable_recursion_pending();
+    const std::string name = at->path().filename().string();
+    const bool leads_outside =
+        at->is_symlink(unknown) && fs::proximate(at->path(), folder, unknown).string().starts_with(".");
+    if (is_foreign_folder(name) || name == "vendor") at.disable_recursion_pending();
+    if (!is_foreign_folder(name) && (name == "vendor" || leads_outside) && at->is_directory(unknown))
+      unread.push_back(at->path().lexically_normal().string());
     if (at->is_regular_file(unknown)) files.insert(at->path().lexically_normal());
   }
   return files;
@@ -91,13 +115,14 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
 }
 
 ProjectFolder scan_project_folder(const std::string& folder) {
-  static const std::set<std::string> extensions{".json", ".yaml", ".yml", ".template", ".tf"};
+  static const std::set<std::string> extensions{".json", ".yaml", ".yml", ".template", ".cfn", ".tf"};
   constexpr std::uintmax_t kLargestScanned = std::uintmax_t{256} << 20;
   ProjectFolder found;
   std::map<std::pair<std::string, std::string>, SourceProject> sources;  // by folder and tool
   std::map<std::string, std::set<fs::path>> covered;  // by tool: folders that need no command
   std::error_code failed, unknown;
-  for (const fs::path& file : files_below(folder, failed)) {
+  std::vector<std::string> fragments;
+  for (const fs::path& file : files_below(folder, found.unread, failed)) {
     const bool is_script = file.filename() == "serverless.ts" || file.filename() == "serverless.js";
     if (!(is_script || extensions.contains(lower_case(file.extension().string()))) ||
         fs::file_size(file, unknown) > kLargestScanned)
@@ -111,8 +136,9 @@ ProjectFolder scan_project_folder(const std::string& folder) {
     } else if (mentions(text, "\"format_version\"") && mentions(text, "\"root_module\"")) {
       found.files.push_back(file.string());
       covered["Terraform"].insert(normal_folder(file.parent_path()));
-    } else if (!bytes ||
-               (mentions(text, "Resources") && mentions(text, "AWS::") && !mentions(text, "${self:"))) {
+    } else if (looks_like_template(text) && is_serverless_fragment(text)) {
+      fragments.push_back(file.string());
+    } else if (!bytes || looks_like_template(text)) {
       found.files.push_back(file.string());
       for (fs::path above = file; above.has_relative_path(); above = above.parent_path()) {
         if (above.filename() == "cdk.out") covered["CDK"].insert(normal_folder(above.parent_path()));
@@ -122,8 +148,11 @@ ProjectFolder scan_project_folder(const std::string& folder) {
     }
   }
   for (auto& [key, source] : sources) {
+    if (source.tool == "Serverless Framework") fragments.clear();  // its output includes them
     if (!covered[source.tool].contains(source.folder)) found.sources.push_back(std::move(source));
   }
+  found.unread.insert(found.unread.end(), fragments.begin(), fragments.end());
+  std::sort(found.unread.begin(), found.unread.end());
   if (failed) found.error = failed.message();
   return found;
 }

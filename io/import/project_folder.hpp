@@ -22,6 +22,7 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
 struct ProjectFolder {
   std::vector<std::string> files;      // that look like templates, plans or states
   std::vector<SourceProject> sources;  // whose output is not among the files
+  std::vector<std::string> unread;     // folders and files that may have a template, but were skipped
   std::string error;                   // why a part of the folder cannot be read
 };
 ProjectFolder scan_project_folder(const std::string& folder);

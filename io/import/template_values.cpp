@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/document/node_edit.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/spelling.hpp"
@@ -82,7 +83,7 @@ void check_allowed(const std::string& name, const std::string& value, const Node
   const std::string type = scalar_text(child(&declaration, "Type"));
   if (type != "String" && type != "Number") return;
   if (std::none_of(allowed->items.begin(), allowed->items.end(),
-                   [&value](const Node& each) { return scalar_text(&each) == value; }))
+                   [&value](const Node& each) { return scalar_text(&each) == value || each.text == value; }))
     reject(allowed->place, "Parameters." + name,
            "The value that --parameter gives is not among these AllowedValues.");
 }
@@ -139,6 +140,7 @@ Evaluated TemplateValues::evaluate(const Node* node) {
     }
   } else {
     value = known_text(scalar_text(node));
+    if (node->text != value.text) value.other_reading = node->text;
   }
   --depth_;
   work_ += sizeof(Evaluated) * (1 + value.items.size()) + value.text.size();
@@ -158,6 +160,7 @@ Evaluated TemplateValues::member(const Evaluated& object, std::string_view name)
 Evaluated TemplateValues::call(const std::string& function, const Node& argument) {
   if (function == "Ref") {
     const Evaluated name = evaluate(&argument);
+    if (!name.other_reading.empty()) return reference(name.other_reading);
     return name.unknown.empty() ? reference(name.text) : unknown_at(argument.place, name.unknown);
   }
   if (function == "Fn::GetAtt") {
@@ -220,6 +223,9 @@ Evaluated TemplateValues::parameter(const std::string& name, const Node& declara
   Evaluated value;
   if (given_.contains(name)) {
     value = known_text(given_.at(name), "--parameter " + name);
+    for (const Node& allowed : node_at(declaration, "AllowedValues").items) {
+      if (allowed.text == value.text) value.other_reading = scalar_text(&allowed);
+    }
   } else if (type.starts_with("AWS::SSM::Parameter::Value")) {
     return placeholder(name, "parameter " + name + " comes from Parameter Store" + advice);
   } else if (standard == nullptr) {
@@ -227,6 +233,7 @@ Evaluated TemplateValues::parameter(const std::string& name, const Node& declara
   } else {
     value = known_text(scalar_text(standard),
                        "the default of parameter " + name + ", line " + std::to_string(standard->place.line));
+    if (standard->text != value.text) value.other_reading = standard->text;
   }
   value = without_dynamic_reference(std::move(value), declaration.place);
   if (!value.unknown.empty() || type.find("List") == std::string::npos) return value;
@@ -325,7 +332,8 @@ Evaluated TemplateValues::find_in_map(const Node& argument) {
   const Node* found = child(&root_, "Mappings");
   std::string path = "Mappings";
   for (std::size_t at = 0; at < 3; ++at) {
-    const Evaluated key = evaluate(&arguments[at]);
+    Evaluated key = evaluate(&arguments[at]);
+    if (child(found, key.text) == nullptr && !key.other_reading.empty()) key.text = key.other_reading;
     if (!key.unknown.empty()) return unknown_at(argument.place, key.unknown);
     if (child(found, key.text) == nullptr && child(found, "Fn::Transform") != nullptr)
       return unknown_at(argument.place, "Fn::Transform fills " + path);
@@ -377,6 +385,10 @@ Evaluated TemplateValues::compare(const Node& argument) {
     if (lower_case(left.text + "=" + right.text) == pair)
       return unknown_at(argument.place, "AWS's tools disagree on whether y and n are booleans");
   }
+  if (left.text != right.text && !left.text.empty() && !right.text.empty() &&
+      (left.other_reading == right.text || right.other_reading == left.text))
+    return unknown_at(argument.place,
+                      "an unquoted yes, no, on or off is a boolean on one side only; quote it");
   return truth(left.text == right.text);
 }
 

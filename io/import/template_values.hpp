@@ -23,6 +23,7 @@ struct Evaluated {
   std::string origin{};   // "the default of parameter Timeout, line 7"
   std::vector<Evaluated> items{};
   const Node* object = nullptr;  // TemplateValues::member() evaluates its members on demand
+  std::string other_reading{};   // "yes" if the text is "true" because of an unquoted yes, or the reverse
 };
 
 class TemplateValues {

@@ -203,6 +203,8 @@ class TerraformReader {
     const Instance* queue = source.empty() ? nullptr : queue_in(instance, source).instance;
     if (queue != nullptr || link_text(instance, source).empty())
       found_.possible_readers.push_back({found_.skipped.back(), queue != nullptr ? queue->id : ""});
+    else if (parse_arn(link_text(instance, source)).service == "sqs")
+      found_.possible_readers.push_back({found_.skipped.back(), kOutsideQueue});
   }
 
   void index_redrive_policy(const Instance& policy) {

@@ -279,12 +279,13 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
              std::vector<Problem>& problems) {
   Node document = merge_patch(base, patch);
   for (const auto& [path, text] : settings) {
-    if (auto problem = set_text(document, path, text)) problems.push_back(std::move(*problem));
+    if (auto problem = set_text(document, stored_path(document, path), text))
+      problems.push_back(std::move(*problem));
+    WrittenKeys().standardize(document, problems);
   }
   add_more_faults(document);
   if (settings.empty()) return document;
   standardize_words(document);
-  WrittenKeys().standardize(document, problems);
   return document;
 }
 

@@ -1,6 +1,7 @@
 #include "io/scenario/scenario.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "io/document/error_limit.hpp"
 #include "io/document/patch.hpp"
@@ -30,7 +31,10 @@ constexpr std::size_t kMostProblems = 20'000;  // after which no further variant
 class ScenarioReader {
  public:
   ScenarioReader(Node root, ReadOptions options) : root_(std::move(root)), options_(std::move(options)) {
-    for (Setting& setting : options_.set) setting.first = stored_path(root_, setting.first);
+    for (Setting& setting : options_.set) {
+      const std::string written = std::exchange(setting.first, stored_path(root_, setting.first));
+      written_paths_[setting.first] = written;
+    }
   }
 
   ReadResult read(std::vector<Problem> parsing) {
@@ -38,8 +42,7 @@ class ScenarioReader {
     std::vector<Problem> of_file;
     WrittenKeys keys;
     keys.standardize(root_, of_file);
-    change_file(of_file);
-    if (!options_.set.empty()) keys.standardize(root_, of_file);
+    change_file(keys, of_file);
     standardize_words(root_);
     const Spot document{root_, {}, of_file};
     document.refuse_others(scenario_members());
@@ -68,18 +71,31 @@ class ScenarioReader {
     cut_to_error_limit(result.problems);
     keys.restore(result.problems);
     keys.restore(scenario.notes);
+    for (Problem& problem : result.problems) restore_settings(problem);
+    for (Problem& note : scenario.notes) restore_settings(note);
     if (result.problems.empty()) result.scenario = std::move(scenario);
     return result;
   }
 
  private:
+  // Spells the paths of --set as the user did.
+  void restore_settings(Problem& problem) const {
+    for (const auto& [stored, written] : written_paths_) {
+      const std::size_t at = problem.message.find(stored + '=');
+      if (at == std::string::npos) continue;
+      problem.message.replace(at, stored.size(), written);
+      if (problem.path == stored) problem.path = written;
+    }
+  }
+
   // Those of --set that do not wait for the variants.
-  void change_file(std::vector<Problem>& problems) {
+  void change_file(WrittenKeys& keys, std::vector<Problem>& problems) {
     for (const auto& [path, text] : options_.set) {
       const std::string_view first = std::string_view(path).substr(0, path.find('.'));
       if (is_one_of(variable_members(), first)) continue;
       auto problem = is_one_of(scenario_members(), first) ? unknown_variant(path) : unknown_path(path, first);
-      if (!problem) problem = set_text(root_, path, text);
+      if (!problem) problem = set_text(root_, stored_path(root_, path), text);
+      keys.standardize(root_, problems);
       if (problem) problems.push_back(std::move(*problem));
     }
   }
@@ -272,6 +288,7 @@ class ScenarioReader {
 
   Node root_;
   ReadOptions options_;
+  std::map<std::string, std::string> written_paths_;  // of --set, by stored path
   ProblemList problems_;
   NoteCollector notes_;
   KnownLists lists_;

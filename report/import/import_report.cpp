@@ -277,6 +277,8 @@ std::string import_text(const ImportResult& result, const Style& style) {
     const std::string& where = result.folder.empty() ? result.files.front().imported.file : result.folder;
     text = verdict_paragraph(result.status(), "found no " + what + " in " + where + ".", style);
   }
+  if (!result.is_check || result.files.empty())
+    rest += titled_list("Not read; import these separately:", result.unread, style);
   text += rest + sources_text(result.sources, style);
   if (command.empty()) return text;
   return text + "\nReplace each \"open\", then run: " +
@@ -293,7 +295,8 @@ Json import_json(const ImportResult& result) {
     sources.push_back({{"tool", source.tool}, {"files", source.files}, {"command", source.command}});
   return {{"schema_version", kSchemaVersion}, {"engine", kEngine},
           {"folder", result.folder},          {"status", static_cast<int>(result.status())},
-          {"files", std::move(files)},        {"sources", std::move(sources)}};
+          {"files", std::move(files)},        {"sources", std::move(sources)},
+          {"unread", result.unread}};
 }
 
 }  // namespace ackboard::infra

@@ -25,6 +25,7 @@ struct ImportResult {
   std::vector<ImportedFile> files;
   std::vector<SourceProject> sources;
   std::vector<ackboard::InputError> errors;  // one for each file of the folder that is invalid
+  std::vector<std::string> unread{};
 
   [[nodiscard]] ExitStatus status() const;
 };

@@ -4,6 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -498,6 +499,14 @@ TEST_CASE("a misplaced or misspelled key never gives a default") {
       {sam("RedrivPolicy: {maxReceiveCount: 3}"), R"("nearest": "RedrivePolicy")"},
       {sam("maxReceiveCount: 3"), "in the RedrivePolicy"},
       {sam("", "VpcConfig: {Timeout: 20}"), "Properties of a function"},
+      {sam("Tags: [{Key: a, VisibilityTimeout: 9}]"), "Properties of a queue"},
+      {sam("", "", "FilterCriteria: {Filters: [{BatchSize: 4}]}"), "Properties of an SQS event"},
+      {sam("", "", "", "Globals: {Api: {Timeout: 20}}"), "Globals.Function"},
+      {replaced(sam(""), "Function", "Funtion"), "AWS::Serverless::Function"},
+      {replaced(sam(""), "Type: SQS", "Type: SQSEvent"), R"("nearest": "SQS")"},
+      {replaced(mapped("EventSourceArn: a, FunctionName: f"), "Mapping", "Maping"), "EventSourceMapping"},
+      {replaced(sam(""), "  F:", "Outputs:\n  F:"), "under Resources"},
+      {replaced(sam(""), "E: {", "H: {Type: Api, E: {") + "   }", "under Events"},
       {sam("", "", "MaximumConcurrency: 2"), "in ScalingConfig"},
       {sam("", "", "FunctionResponseTypes: [ReportBatchItemFailure]"), "unknown item"},
       {sam("", "", "", "Globals: {Timeout: 20}"), "Globals.Function"},
@@ -511,6 +520,8 @@ TEST_CASE("a misplaced or misspelled key never gives a default") {
   }
   const Imported harmless(sam("NextYearsFeature: 1", "Runtme: x, Environment: {Variables: {Timeout: 1}}"));
   CHECK(harmless.status == 0);
+  CHECK_THAT(harmless.out, Contains("sets nothing"));
+  CHECK_THAT(Imported(sam("", "Timeout: 2, Tags: {Timeout: 1}")).out, !Contains("This key"));
   CHECK_THAT(harmless.files, Contains("Q.NextYearsFeature") && Contains("Did you mean Runtime?"));
   CHECK_THAT(Imported(R"({"format_version": hunter2})").out,
              Contains("not valid JSON") && !Contains("hunter2"));
@@ -524,6 +535,12 @@ TEST_CASE("an import reads a template as AWS does") {
   CHECK(lease_for("yes") == "5 s");
   CHECK(lease_for("'yes'") == "50 s");
   CHECK(lease_for("y") == "open");
+  const std::string words =
+      "Parameters: {P: {Type: String, AllowedValues: [yes, no]}}\n"
+      "Conditions: {C: !Equals [!Ref P, yes]}\nMappings: {M: {on: {v: 7}}}";
+  const std::string chosen = sam("VisibilityTimeout: !If [C, 5, !FindInMap [M, on, v]]", "", "", words);
+  CHECK(Imported(chosen, {"--parameter=P=yes"})["Q.lease"] == "open");
+  CHECK(Imported(chosen, {"--parameter=P=no"})["Q.lease"] == "7 s");
   CHECK(Imported(nlohmann::json{{"TemplateBody", sam("VisibilityTimeout: 9")}}.dump())["Q.lease"] == "9 s");
   const auto subscribed = [](const std::string& subscription) {
     return replaced(sam("", "", "", "  T: {Type: 'AWS::SNS::Topic', Properties: {FifoTopic: true}}"),
@@ -584,7 +601,30 @@ TEST_CASE("an import of a folder names the commands for source code, and reads t
   CHECK(written.status == 0);
   CHECK_THAT(written.out, !Contains("npx") && Contains("terraform init"));
   CHECK_THAT(file_text(folder.file("out/app-cdk-out-App-template-json/Q.json")), Contains("40 s"));
+  CHECK(import_with("--check").status == 3);
+  CHECK(ackboard_says({"import", folder.path().string(), "--check", folder.file("out"), "--ignore",
+                       folder.file("my infra")})
+            .status == 0);
+  std::filesystem::remove_all(folder.file("my infra"));
   CHECK(import_with("--check").status == 0);
+  write("out/Q.json", Imported(sam("VisibilityTimeout: 40")).files);
+  const std::tuple<std::string, std::string, int> additions[] = {
+      {"b.yaml", "# ${self:service}\n" + sam(""), 1},
+      {"b.yaml", replaced(sam(""), "Resources", "Resorces"), 2},
+      {"b.yaml", sam("", "", "Enabled: false"), 3},
+      {"b.yaml", "Resources: {P: {Type: 'AWS::Pipes::Pipe', Properties: {Source: !ImportValue q}}}", 3},
+      {"b.yaml", "", 0},
+      {"vendor/b.yaml", sam(""), 3}};
+  for (const auto& [name, text, status] : additions) {
+    write("app/" + name, text);
+    CHECK(ackboard_says({"import", folder.file("app"), "--check", folder.file("out/Q.json")}).status ==
+          status);
+  }
+  for (const char* name : {"app/vendor", "out/Q.json"}) std::filesystem::remove_all(folder.file(name));
+  std::filesystem::create_directory_symlink("../mail", folder.file("app/link"));
+  CHECK_THAT(
+      ackboard_says({"import", folder.file("app"), "--check", folder.file("out"), "--format=json"}).out,
+      Contains("app/link") && Contains("imported from is gone"));
   write("other.yaml", replaced(sam(""), "!GetAtt Q.Arn", "!ImportValue shared"));
   CHECK(import_with("--check").status == 3);
   write("mail/.serverless/stack.json", sam("VisibilityTimeout: 40"));

@@ -201,6 +201,14 @@ TEST_CASE("a usual term and its stored name are one setting") {
   CHECK(
       says(run_with(R"(board.queue={"kind": "broker", "tries": 2, "max_attempts": 3})").error, "remove one"));
   CHECK(says(run_with("board.queue.max_attempts=0").error, "board.queue.max_attempts:"));
+  CHECK(says(run_with("board.queue.max_attempts=0").error, "--set board.queue.max_attempts=0"));
+  CHECK(says(run_with("board.worker.zzz=0").error, "partial_batch_response"));
+  CHECK(ackboard_says({"run", "-", R"(--set=board.queue={"kind": "broker", "max_attempts": 1})",
+                       "--set=board.queue.max_attempts=2"},
+                      kUsualTerms)
+            .status == 0);
+  CHECK(says(ackboard_says({"sweep", "-", "--vary=board.w.concurrency=1", "--vary=board.w.workers=4"}).error,
+             "varied twice"));
   CHECK(says(run_with("board.queue.max_atempts=2").error, "did you mean \"max_attempts\""));
 }
 

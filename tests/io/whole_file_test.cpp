@@ -70,7 +70,7 @@ TEST_CASE("a counterexample goes where a link points, also if nothing is there y
     put(folder.file("far/target.json"), kOld);
   }
   fs::create_symlink("round.json", folder.path() / "round.json");
-  CHECK(search_in(folder, "round.json").status == 2);
+  CHECK(search_in(folder, "round.json").status == 4);
   CHECK(fs::is_symlink(folder.path() / "round.json"));
 }
 
