@@ -142,7 +142,7 @@ test('a cancelled search is no pass, and the next edit is checked', () =>
   }));
 
 test('a failing run is no pass, although the search passes', () =>
-  playground(fragment(design(kSafe, {faults: [{kind: 'lose', what: 'delivery', every: 1}]})), {}, async page => {
+  playground(fragment(design(kSafe, {faults: [1, 2, 3, 4, 5].map(delivery => ({kind: 'lose', what: 'delivery', job: 1, delivery}))})), {}, async page => {
     assert.equal(await outcome(page), 'fail');
     assert.equal(await page.locator('#search .pass').count(), 1);
     assert.ok(await page.locator('#run figure').first().isVisible());
@@ -178,7 +178,7 @@ test('the comment and the HTML report draw a counterexample, and names stay text
   assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: Fault: [^]*Note over p\d: Damage: /);
   assert.doesNotMatch(diagram.replace(/#\d+;/g, ''), /[<%`;]/);
   return visit(browser, `${server.address}/folder/`, {}, async page => {
-    assert.equal(await page.locator('.diagram rect.damage:visible').count(), 1);
+    assert.equal(await page.locator('.diagram text:visible', {hasText: 'Damage:'}).count(), 1);
     assert.equal(await page.locator('img').count(), 0);
   });
 });
