@@ -92,6 +92,12 @@ TEST_CASE("a diagram shows only the job that was charged twice", "[diagram]") {
   }
 }
 
+TEST_CASE("the first request after a restart is not drawn as lost", "[diagram]") {
+  Driver driver;
+  driver.player.open("somebody-elses-books");
+  for (const SequenceRow& row : driver.player.failures(0).at(0).rows) CHECK_FALSE(row.is_lost);
+}
+
 TEST_CASE("every kind of part has an icon", "[diagram]") {
   const auto corners = [](std::string_view kind) {
     Figure figure;
