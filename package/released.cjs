@@ -9,7 +9,7 @@ const version = () => /project\(Ackboard VERSION ([\d.]+)/.exec(readFileSync(joi
 
 // Returns the status of the command.
 exports.run = words => {
-  const packages = (process.env.ACKBOARD_PACKAGE || `ackboard@${version()}`).split('\n').map(each => `--package=${each}`);
+  const packages = (process.env.ACKBOARD_PACKAGE || `ackboard@${version()}`).split('\n').filter(Boolean).map(each => `--package=${each}`);
   const on_windows = process.platform === 'win32';  // where npx is a script, and only a shell runs those
   const quoted = on_windows ? words.map(word => `"${word}"`) : words;
   const {status, error} = spawnSync('npx', ['--yes', ...packages, '--', 'ackboard', ...quoted], {stdio: 'inherit', shell: on_windows});

@@ -101,7 +101,10 @@ std::optional<Diagnosis> diagnosis_by_fault(const Symptom& seen) {
                      "Keep the current date out of keys and requests, and keep each record for as long as a "
                      "redelivery can come. " +
                          std::string(seen.answer.source->retry_window)};
-  if (seen.has(FaultAction::sigterm) && seen.is_loss())
+  if (seen.has(FaultAction::batch_fail) && seen.is_loss())
+    return Diagnosis{"A failed message is acknowledged with the rest of its batch.",
+                     std::string(seen.answer.source->advice_on_loss)};
+  if (seen.has(is_sigterm) && seen.is_loss())
     return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "
                      "acknowledging them. Acknowledge only after success, never in a finally block."};

@@ -17,9 +17,9 @@ namespace {
 bool is_plain_sql(const std::string& script) {
   std::string first;
   std::istringstream(script) >> first;
-  return std::ranges::any_of(
-      std::array{"select", "with", "insert", "update", "delete", "create", "call", "do"},
-      [&](const char* keyword) { return boost::iequals(first, keyword); });
+  return std::ranges::any_of(std::array{"select", "with", "insert", "update", "delete", "create", "call",
+                                        "do", "begin", "begin;", "--"},
+                             [&](const char* keyword) { return boost::iequals(first, keyword); });
 }
 
 // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.

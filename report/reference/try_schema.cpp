@@ -16,7 +16,7 @@ Json try_schema() {
     if (option.form == trial::OptionSpec::Form::pairs)
       members[option.name] = {{"description", option.schema_description},
                               {"type", "object"},
-                              {"additionalProperties", {{"type", "string"}}}};
+                              {"additionalProperties", {{"type", {"string", "integer", "boolean"}}}}};
   }
   const auto words = [](const char* description) {
     return Json{{"description", description}, {"type", "array"}, {"items", {{"type", "string"}}}};

@@ -304,7 +304,7 @@ std::string trial_text(const TrialAnswer& answer, const Style& style) {
 
 std::string fault_legend(std::size_t columns) {
   std::vector<Term> terms;
-  for (int action = 0; action <= static_cast<int>(trial::FaultAction::slow_kill); ++action)
+  for (int action = 0; action <= static_cast<int>(trial::FaultAction::batch_sigterm); ++action)
     terms.push_back(term_of(static_cast<trial::FaultAction>(action)));
   terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
   return legend_text(terms, columns);

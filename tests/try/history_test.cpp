@@ -200,19 +200,20 @@ TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill
 
 TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
   SavedTrial trial("queue-keyed");
-  CHECK(trial.planned(Stage::extras, 12) ==
-        Names{"republish after the acknowledgment of job 1", "batch after the acknowledgment of job 1"});
+  CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1",
+                                                  "batch after the acknowledgment of job 1",
+                                                  "fail in a batch before the charge of job 2"});
   CHECK(trial.planned(Stage::pairs, 13) ==
         Names{"kill after the charge of job 1, then busy before the 2nd charge of job 1"});
-  CHECK(trial.planned(Stage::concurrent_faults, 25) ==
+  CHECK(trial.planned(Stage::concurrent_faults, 27) ==
         Names{"kill before the charge of job 1", "kill after the charge of job 8",
               "cut after the charge of job 8", "kill before the acknowledgment of job 8",
               "cut before the acknowledgment of job 8"});
   CHECK(verdict_line(trial.answer()) ==
-        "PASS: 25 single faults and 1 pair caused no duplicate or missing charge.");
+        "PASS: 27 single faults and 1 pair caused no duplicate or missing charge.");
   SECTION("and --skip applies to the concurrent runs too") {
     trial.options.settings["skip"] = "kill";
-    CHECK(trial.planned(Stage::concurrent_faults, 25) ==
+    CHECK(trial.planned(Stage::concurrent_faults, 27) ==
           Names{"cut after the charge of job 8", "cut before the acknowledgment of job 8"});
   }
   SECTION("but not with exactly one mail if a concurrent run repeats it") {
@@ -224,7 +225,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
   }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
-    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 26 faults could not be injected.");
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 28 faults could not be injected.");
   }
   SECTION("unless a retry is still pending") {
     trial.only_run().awaits_retry = true;

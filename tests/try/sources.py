@@ -60,6 +60,10 @@ class Kafka(Trials):
     def test_an_automatic_commit_runs_ahead_of_the_work(self):
         self.check(LOST, "slow kill before the charge", *confluent("auto-commit"))
 
+    def test_two_members_race(self):
+        self.check((1, "payment 2 never charged"), "cross race before the charge", "--env", f"LOCK_FILE={self.folder}/lock",
+                   *confluent("skips-if-locked"))
+
     def test_a_running_broker_serves_one_trial_after_another(self):
         url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py", "other").stdout.readline().strip()
         self.check(TWICE, "kill before the offset commit", "--broker", url, *confluent("no-key"))
@@ -84,6 +88,10 @@ class KafkaClients(Trials):
         self.check(TWICE, "cut after the charge", *confluent("retry-topic", "no-key"))
         self.check(PASS, "kill before the charge", *confluent("two-members", "no-key"))
         self.check((1, "never charged"), "kill before the charge", *confluent("new-group"))
+
+    def test_work_in_flight_is_lost_with_an_early_commit(self):
+        self.check((1, "never published"), "kill after the offset commit", *confluent("forwards", "no-flush"))
+        self.check((1, "never charged"), "sigterm in a batch before the charge", *confluent("commits-at-exit"))
 
     def test_kafkajs(self):
         words = "--kafka", "payments", "--", "node", "sdk/kafka_worker.js"
@@ -111,6 +119,11 @@ class Lambda(Trials):
             self.node(PASS, "fail before the charge", handler)
         self.node((1, "payment 2 never charged"), "fail before the charge", "dropsTheRest")
         self.node(PASS, "fail before the charge", "dropsTheRest", "--function", "BatchSize=1")
+
+    def test_each_failure_of_a_batch_must_be_reported(self):
+        words = "--fault", "fail in a batch before the charge of job 2"
+        self.node(PASS, "", "parallel", *words)
+        self.node((1, "payment 2 never charged"), "", "reportsOnlyTheLast", *words)
 
     def test_only_a_publishers_duplicate_has_a_new_message_id(self):
         self.node(PASS, "twin after the charge", "messageIdKey")

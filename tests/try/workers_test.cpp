@@ -47,7 +47,7 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     options.command = {python_with_pika(), example("worker_mended.py")};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    CHECK(names_of(answer, Outcome::holds).size() == 27);
   }
   SECTION("charges twice without keys when its acknowledgment is lost") {
     options.command = {python_with_pika(), example("worker_naive.py")};
@@ -237,13 +237,13 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.tries_many_at_once = false;  // it is slow
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    CHECK(names_of(answer, Outcome::holds).size() == 27);
   }
   SECTION("may leave it to others to declare its queue") {
     options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    CHECK(names_of(answer, Outcome::holds).size() == 27);
   }
   SECTION("may read a new queue from two processes") {
     options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
@@ -251,7 +251,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.environment = {{"QUEUE", options.settings["queue"]}};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    CHECK(names_of(answer, Outcome::holds).size() == 27);
   }
   SECTION("loses the job of a child that is killed alone, unless it gives that back") {
     options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};

@@ -271,7 +271,7 @@ TrialRow judge(const History& history, const Run& run, const SourceKind& source)
   if (run.starts_with(FaultAction::related) && row.outcome == Outcome::holds &&
       ignores_second_payment(history, run))
     mark_inconclusive(row, Doubt::ignored, "payment 2 changed nothing for its customer");
-  if (!run.has_hit())
+  if (!run.has_hit() && !(run.is_one_batch() && is_break(row.outcome)))
     mark_inconclusive(row, Doubt::not_hit, "your consumer did not reach this injection point again");
   return row;
 }
@@ -413,6 +413,8 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
     if (may_be_invalid || !accepts_account(history, run))
       return "two payments of one customer (your consumer rejected them, or no counted effect showed them)";
   }
+  if (run.is_one_batch() && !run.has_hit() && !run.is_stuck && findings_in(history, run).empty())
+    return "a fault at one message of a batch (your consumer sends no request for that message alone)";
   // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
   // have expired.
   if (run.is_next_day && !run.reused_key) {

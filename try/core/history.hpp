@@ -62,6 +62,7 @@ struct FaultSchedule {
   [[nodiscard]] bool starts_with(FaultAction action) const {
     return !faults.empty() && faults[0].action == action;
   }
+  [[nodiscard]] bool is_one_batch() const { return !faults.empty() && hits_batch(faults[0].action); }
   [[nodiscard]] bool has_race() const { return !faults.empty() && is_race(faults[0].action); }
 };
 

@@ -51,10 +51,12 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
       &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
   trace(run, moment, detail,
         !hits || makes_copy(run.faults[run.hits].action) || is_error(run.faults[run.hits].action) ||
-            run.has_race() || run.starts_with(FaultAction::sigterm));
+            run.has_race() || is_sigterm(run.faults[run.hits].action));
   loop.notify();
   if (run.is_baseline()) co_await probe_.at(point, *job);
-  if (!hits && is_in_outage(point, *job)) {
+  const bool is_second_error = run.starts_with(FaultAction::batch_fail) && job->attempts == 1 &&
+                               moment == Moment{run.faults[0].moment.kind, 3};
+  if (!hits && (is_in_outage(point, *job) || is_second_error)) {
     recorder.trace(run, std::string(point_of(point, kind_).error), StoryLine::Kind::fault);
     connection->error = FaultAction::fail;
   }
@@ -124,7 +126,7 @@ Task<> Injector::kill_when_one_is_settled(Job& job, ConnectionPointer connection
 
 Task<> Injector::send_extra_before(Run& run) {
   if (!run.faults.empty() && shapes_run(run.faults.front().action)) run.hits = 1;
-  run.is_ungated = run.starts_with(FaultAction::batch);
+  run.is_ungated = run.starts_with(FaultAction::batch) || run.is_one_batch();
   if (run.faults.empty() || run.faults.front().action != FaultAction::replay) co_return;
   co_await source_->send_extra(run.jobs[run.faults.front().moment.job - 1], Extra::older_event);
   run.last_delivered = 0;
@@ -165,8 +167,11 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
       supervisor_.kill(*connection->consumer);
       co_return false;
     case FaultAction::sigterm:
+    case FaultAction::batch_sigterm:
       announce("Ackboard sends SIGTERM to your consumer.");
       co_await terminate(connection->consumer);
+      // The consumer did not wait for the response, so its request need not have arrived.
+      if (connection->consumer->is_reaped && party_at(fault.moment.kind) != Party::source) co_return false;
       break;
     case FaultAction::race:
     case FaultAction::cross_race:
@@ -191,10 +196,12 @@ Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
                    : "The provider responds that the first request is still in progress (409).");
       connection->error = fault.action;
       break;
+    case FaultAction::batch_fail:
     case FaultAction::outage:
       announce(point_of(fault.moment.kind, kind_).error);
       connection->error = FaultAction::fail;
-      outage_ = {&job, fault.moment.kind, job.attempts, loop.now() + Timeouts::kOutage};
+      if (fault.action == FaultAction::outage)
+        outage_ = {&job, fault.moment.kind, job.attempts, loop.now() + Timeouts::kOutage};
       break;
     case FaultAction::stall:
       announce("The provider delays its response.");

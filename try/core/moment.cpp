@@ -81,7 +81,11 @@ ActionWords action_words(FaultAction action) {
       ActionWords{"next day", "kill, and redeliver a day later", " was killed ",
                   ", and the payment was redelivered on the next day"},
       ActionWords{"slow kill", "kill after Kafka's commit interval", " was paused ",
-                  " for as long as an automatic offset commit takes, and then killed"}};
+                  " for as long as an automatic offset commit takes, and then killed"},
+      ActionWords{"fail in a batch", "errors for two of four messages", " received an error ",
+                  ", and for the next payment of its batch"},
+      ActionWords{"sigterm in a batch", "shutdown while messages wait", " received SIGTERM ",
+                  ", with three more payments in its batch"}};
   return kWords.at(static_cast<std::size_t>(action));
 }
 

@@ -80,6 +80,9 @@ enum class FaultAction : std::uint8_t {
   sigterm,    // the consumer is asked to stop, and killed after a grace period
   next_day,   // like `kill`, but the new process has a clock that is one day ahead
   slow_kill,  // the work takes so long that a timer may commit the offset; then the consumer is killed
+  // Four jobs arrive together. The error hits the two in the middle, and the signal the first.
+  batch_fail,
+  batch_sigterm,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -96,13 +99,20 @@ inline bool is_extra(FaultAction action) {
 inline bool is_race(FaultAction action) {
   return action >= FaultAction::race && action <= FaultAction::related_race;
 }
+inline bool hits_batch(FaultAction action) {
+  return action == FaultAction::batch_fail || action == FaultAction::batch_sigterm;
+}
+inline bool is_sigterm(FaultAction action) {
+  return action == FaultAction::sigterm || action == FaultAction::batch_sigterm;
+}
 // Whether the fault is never part of a pair, and no board has it.
 inline bool stands_alone(FaultAction action) {
-  return is_extra(action) || is_race(action) || action == FaultAction::sigterm ||
+  return is_extra(action) || is_race(action) || hits_batch(action) || action == FaultAction::sigterm ||
          action == FaultAction::next_day;
 }
 inline bool is_error(FaultAction action) {
-  return action == FaultAction::fail || action == FaultAction::busy || action == FaultAction::outage;
+  return action == FaultAction::fail || action == FaultAction::busy || action == FaultAction::outage ||
+         action == FaultAction::batch_fail;
 }
 inline bool makes_copy(FaultAction action) {
   return action == FaultAction::twin || action == FaultAction::replica;
@@ -155,7 +165,7 @@ struct FurtherFaults {
   bool sends_second_event = false, sends_older_event = false, republishes = false;  // the source's extras
   bool redelivers = true;  // false with auto-ack, where a broker has no second copy to deliver
   bool overtakes = false, batches = false;  // the source implements overtake(), and follows delivery_groups()
-  bool races_within = true, races_across = true;  // another job can reach the paused process, or a second one
+  bool races_within = true;                 // another job can reach a paused process
   bool gets_sigterm = true;
   bool relates = false, shifts_clock = false;
 };

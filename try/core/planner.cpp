@@ -95,14 +95,25 @@ struct Planner {
     if (can.batches && can.republishes && history.traits.charges_name_jobs &&
         !is_skipped(options, "republish"))
       add_alone({FaultAction::batch, {MomentKind::settled}}, 3);
+    add_in_batch(FaultAction::batch_fail, FaultAction::fail, 2);
     if (can.relates) add_alone({FaultAction::related, {MomentKind::settled}}, 2);
+  }
+
+  // Adds the fault at the job's first request, unless --skip names the same fault outside a batch.
+  void add_in_batch(FaultAction action, FaultAction alone, std::uint32_t job) {
+    const std::vector<Moment> requests = moments_of_first_job([](const InjectionPoint& point) {
+      return can_have_outage({point.kind}) || point.kind == MomentKind::aws_requested;
+    });
+    if (requests.empty() || !history.traits.further.batches || !history.traits.charges_name_jobs) return;
+    const Moment moment{requests.front().kind, job};
+    if (!is_skipped(options, fault_name({{alone, moment}}, source))) add_alone({action, moment}, 4);
   }
 
   void add_races() {
     const Traits& traits = history.traits;
     if (!traits.further.overtakes || !traits.charges_name_jobs) return;
-    const bool has_two = (source.has_queue ? options.replicas != 1 : traits.further.has_replica) &&
-                         !traits.replica_fails && traits.further.races_across;
+    const bool has_two =
+        (source.has_queue ? options.replicas != 1 : traits.further.has_replica) && !traits.replica_fails;
     const bool relates = std::ranges::any_of(finished_runs(history), [&](const Run& run) {
       return run.starts_with(FaultAction::related) && gap_of(options, history, run).empty();
     });
@@ -121,6 +132,7 @@ struct Planner {
       if (!is_skipped(options, fault_name({{FaultAction::kill, moment}}, source)))
         add_alone({FaultAction::sigterm, moment}, 2);
     }
+    add_in_batch(FaultAction::batch_sigterm, FaultAction::kill, 1);
   }
 
   void add_next_day() {

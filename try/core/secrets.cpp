@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <nlohmann/json.hpp>
 
 #include "try/core/url.hpp"
 
@@ -27,8 +28,13 @@ std::string without_secrets(const TrialOptions& options, std::string text) {
     std::vector<std::string> forms;
     boost::split(forms, value, [](char each) { return each == '\n' || each == '{' || each == '}'; });
     std::erase_if(forms, [](const std::string& part) { return part.size() < 9; });
-    const std::string escaped = boost::replace_all_copy(value, "\\", "\\\\"), login = Url(value).credentials;
-    forms.insert(forms.begin(), {value, escaped, boost::replace_all_copy(escaped, "\"", "\\\"")});
+    forms.insert(forms.begin(), {value, boost::replace_all_copy(value, "\\", "\\\\")});
+    for (const bool is_ascii : {false, true}) {
+      const std::string quoted =
+          nlohmann::json(value).dump(-1, ' ', is_ascii, nlohmann::json::error_handler_t::replace);
+      forms.push_back(quoted.substr(1, quoted.size() - 2));
+    }
+    const std::string login = Url(value).credentials;
     if (const std::size_t colon = login.find(':'); colon != login.npos && login.size() > colon + 6)
       forms.push_back(login.substr(colon + 1, login.size() - colon - 2));
     for (const std::string& form : forms) boost::replace_all(text, form, "$" + name);

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <string_view>
 
+#include "io/json/json.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/kinds.hpp"
@@ -110,8 +111,10 @@ class SectionReader {
           std::any_of(given.begin(), given.end(), [&](const auto& each) { return each.first == pair.name; });
       if (!is_pair_name(pair.name))
         add(pair.place, path, "a name must consist of letters, digits and underscores");
-      if (expect(pair.value, Node::Kind::string, path + "." + pair.name) && !is_given)
-        options_.add_pair(option.name, pair.name + "=" + pair.value.text);
+      const bool is_plain = pair.value.kind == Node::Kind::integer || pair.value.kind == Node::Kind::boolean;
+      if ((is_plain || expect(pair.value, Node::Kind::string, path + "." + pair.name)) && !is_given)
+        options_.add_pair(option.name,
+                          pair.name + "=" + (is_plain ? json_of(pair.value).dump() : pair.value.text));
     }
   }
 

@@ -5,6 +5,7 @@
 #include "io/files/whole_file.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/services/provider/live_keys.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -33,6 +34,7 @@ bool is_settings_file(std::string_view text) {
 }
 
 std::string save_settings(const std::string& path, const TrialOptions& options) {
+  if (std::string error = live_key_error(options); !error.empty()) return error;
   if (is_there(path) && !is_settings_file(read_whole_file(path).value_or("")))
     return path + " already exists and is not a settings file. Give --save another name";
   const ParsedDocument document =

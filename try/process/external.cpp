@@ -77,6 +77,11 @@ std::string external_options_error(const TrialOptions& options) {
   const std::string start = options.setting("start"), signal = options.setting("signal");
   if (start.empty())
     return signal.empty() && options.setting("kill").empty() ? "" : "--signal and --kill need --start";
+  for (const auto& [name, value] : options.environment) {
+    if (value.find('\n') != value.npos && boost::contains(start, "{env_file}"))
+      return "{env_file} cannot hold the line break in --env " + name +
+             ". Export the variable, and pass it on in --start";
+  }
   if (!options.command.empty()) return "give either --start or a command after --, not both";
   if (signal.find("{signal}") == std::string::npos)
     return "--start needs a --signal command with {signal}, such as \"docker kill --signal {signal} {name}\"";

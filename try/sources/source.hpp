@@ -50,7 +50,7 @@ inline std::vector<std::vector<Job*>> delivery_groups(Run& run) {
     return {{&run.jobs.at(0)}, {&run.jobs.at(1), &run.jobs.at(0), &run.jobs.at(2)}};
   std::vector<std::vector<Job*>> groups;
   for (Job& job : run.jobs) {
-    if (groups.empty() || run.is_serial()) groups.emplace_back();
+    if (groups.empty() || (run.is_serial() && !run.is_one_batch())) groups.emplace_back();
     groups.back().push_back(&job);
   }
   return groups;

@@ -1,6 +1,8 @@
 """A consumer that uses confluent-kafka. Its arguments name its traits; without any it is correct."""
+import fcntl
 import json
 import os
+import signal
 import sys
 import threading
 import urllib.request
@@ -18,9 +20,20 @@ def charge(order):
     urllib.request.urlopen(urllib.request.Request(os.environ["PAYMENTS_URL"] + "/v1/charges", body, headers)).close()
 
 
+def charge_unless_busy(order):
+    with open(os.environ["LOCK_FILE"], "w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return
+        charge(order)
+
+
 def produce(topic, value):
     errors = []
     producer.produce(topic, value, on_delivery=lambda error, _: errors.append(error))
+    if "no-flush" in traits:
+        return
     producer.flush()
     if errors[0] is not None and "ignores-reports" not in traits:
         raise OSError(errors)
@@ -31,12 +44,14 @@ def consume():
                          "enable.auto.commit": "auto-commit" in traits,
                          "enable.auto.offset.store": "stores" not in traits})
     consumer.subscribe(["payments", "retries"] if "retry-topic" in traits else ["payments"])
+    if "commits-at-exit" in traits:
+        signal.signal(signal.SIGTERM, lambda *_: (consumer.commit(asynchronous=False), os._exit(0)))
     while True:
         record = consumer.poll(1)
         if record is None or record.error():
             continue
         try:
-            charge(json.loads(record.value())["order_id"])
+            (charge_unless_busy if "skips-if-locked" in traits else charge)(json.loads(record.value())["order_id"])
             if "forwards" in traits:
                 produce("receipts", record.value())
         except OSError:

@@ -27,6 +27,7 @@ module.exports = {
   callback: ({Records}, context, done) => void chargeAll(Records).then(() => done(), done),
   wrongIdentifier: untilFailure(orderOf),  // Lambda retries the whole batch
   dropsTheRest: untilFailure(record => record.messageId),
+  reportsOnlyTheLast: async ({Records}) => ({batchItemFailures: (await chargeAll(Records)).batchItemFailures.slice(-1)}),
   messageIdKey: ({Records}) => chargeAll(Records, record => record.messageId),
   requestIdKey: ({Records}, context) => chargeAll(Records, record => orderOf(record) + context.awsRequestId),
   remembers: ({Records}) => chargeAll(Records.filter(record => !seen.has(record.body) && seen.add(record.body))),

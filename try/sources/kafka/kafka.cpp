@@ -15,6 +15,8 @@ using kafka::LogEntry;
 
 constexpr Millis kCommitTimer{6'000};  // outlasts auto.commit.interval.ms, which is 5 s by default
 
+constexpr Millis kFirstProduce{2'000};  // librdkafka sends its first record for a topic after up to 1 s
+
 constexpr std::array kKafkaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the fetch", "while it was fetching {}",
                    "Your consumer fetches {}", "{}", true},
@@ -41,7 +43,6 @@ class KafkaSource : public Source, private SourceContext {
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
     traits.further.republishes = traits.further.commits_on_timer = true;
     traits.further.overtakes = traits.further.batches = true;
-    traits.further.races_across = false;
     if (!is_topic_name(proxy_.input.first))
       loop.refuse(
           "--kafka takes the name of one topic, such as payments. Give an address with --broker "
@@ -69,12 +70,15 @@ class KafkaSource : public Source, private SourceContext {
     co_await until_fetching(run);
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
+    second_ = nullptr;
+    if (run.has_two_processes && can_share_) co_await share_partitions(run);
     const std::vector<std::vector<Job*>> groups = delivery_groups(run);
     for (const std::vector<Job*>& jobs : groups) {
       if (run.starts_with(FaultAction::batch)) co_await until_consumed(run);
       co_await produce(run, jobs);
     }
     co_await until_consumed(run);
+    if (run.is_baseline() && !run.is_stuck) co_await loop.sleep(kFirstProduce);
     co_return loop.is_ok() && !run.is_stuck;
   }
 
@@ -108,11 +112,11 @@ class KafkaSource : public Source, private SourceContext {
 
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
     for (LogEntry* const entry : proxy_.log_of(recorder.run_of(job)).uncommitted())
-      entry->released_to = paused;
+      entry->released_to = owner_of(*entry, paused);
     loop.notify();
-    const Elapsed end = loop.now() + Timeouts::kSlowPoll;
+    const Elapsed end = loop.now() + (second_ ? Timeouts::kIdleLimit : Timeouts::kSlowPoll);
     while (job.attempts == 0 && loop.now() < end) co_await loop.changed();
-    co_return paused;
+    co_return recorder.run_of(job).has_two_processes ? second_ : paused;
   }
 
   Task<> until_commit_timer(Job& job) override {
@@ -149,10 +153,42 @@ class KafkaSource : public Source, private SourceContext {
 
   Task<> produce(Run& run, std::vector<Job*> jobs) {
     const std::string batch = batch_of(jobs);
-    const Fields result = co_await proxy_.log_of(run).append(proxy_.input, batch, jobs, false);
+    const kafka::PartitionName target =
+        second_ && jobs.front()->number == 2 ? second_partition_ : proxy_.input;
+    const Fields result = co_await proxy_.log_of(run).append(target, batch, jobs, false);
     if (kafka::number_at(result, "error") != 0)
       loop.refuse("the broker rejects a record for " + proxy_.input.first + " (Kafka error " +
                   text_at(result, "error") + ")");
+  }
+
+  // Starts a second member of the group, and waits until each fetches a partition of its own.
+  Task<> share_partitions(Run& run) {
+    auto& partitions = proxy_.log_of(run).partitions;
+    const ConsumerPointer started = supervisor.start(run);
+    const Elapsed end = loop.now() + Timeouts::kSubscribe;
+    for (bool has_rebalanced = false; started && !started->is_dead && loop.now() < end;) {
+      co_await loop.sleep(Timeouts::kPoll);
+      if (!has_rebalanced) {
+        has_rebalanced =
+            std::ranges::any_of(partitions, [&](const auto& each) { return each.second.fetcher == started; });
+        for (auto& each : partitions) each.second.fetcher = nullptr;
+      }
+      const ConsumerPointer first = partitions.at(proxy_.input).fetcher;
+      for (const auto& [name, partition] : partitions) {
+        if (!first || !partition.fetcher || partition.fetcher == first || name.first != proxy_.input.first)
+          continue;
+        supervisor.set_current(first);
+        second_ = partition.fetcher;
+        second_partition_ = name;
+        co_return;
+      }
+    }
+    can_share_ = false;
+    if (started) supervisor.kill(*started);
+  }
+
+  [[nodiscard]] ConsumerPointer owner_of(const LogEntry& entry, const ConsumerPointer& current) const {
+    return second_ && !second_->is_dead && entry.partition->fetcher == second_ ? second_ : current;
   }
 
   Task<> until_fetching(Run& run) {
@@ -226,7 +262,7 @@ class KafkaSource : public Source, private SourceContext {
     Job* const last = run.current();
     if (run.is_serial() && last != nullptr && last != entry.job && entry.job->attempts == 0)
       co_await waiter.between_jobs(*last, *entry.job);
-    entry.released_to = consumer;
+    entry.released_to = owner_of(entry, consumer);
     loop.notify();
   }
 
@@ -234,17 +270,19 @@ class KafkaSource : public Source, private SourceContext {
   Task<bool> advance(Run& run, ConsumerPointer consumer, Millis silence) {
     const std::vector<LogEntry*> open = proxy_.log_of(run).uncommitted();
     if (open.empty()) co_return false;
-    const auto next =
-        std::ranges::find_if(open, [&](const LogEntry* each) { return each->holder != consumer; });
+    const auto next = std::ranges::find_if(
+        open, [&](const LogEntry* each) { return each->holder != owner_of(*each, consumer); });
     if (next == open.end()) {
       bool has_stopped = !run.is_duplicating && silence >= patience_at_end(run, open);
       if (has_stopped) has_stopped = co_await is_idle(run, consumer);
       if (has_stopped) co_return resolve_uncommitted(run, open, *consumer);
-    } else if ((*next)->released_to == consumer) {
+    } else if ((*next)->released_to == owner_of(**next, consumer)) {
       if (silence > Timeouts::kLease) mark_stuck(run, "it stopped fetching before " + (*next)->job->name());
     } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
       bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated;
-      if (!is_due && silence >= patience_before_next(run)) is_due = co_await is_idle(run, consumer);
+      const bool awaits_race = run.has_race() && !run.has_hit() && silence < Timeouts::kRetryTimer;
+      if (!is_due && !awaits_race && silence >= patience_before_next(run))
+        is_due = co_await is_idle(run, consumer);
       if (is_due) co_await release(run, **next, consumer);
     }
     co_await loop.changed(Timeouts::kFastPoll);
@@ -283,6 +321,9 @@ class KafkaSource : public Source, private SourceContext {
 
   kafka::Broker broker_;
   kafka::Proxy proxy_;
+  ConsumerPointer second_;  // in a race between two processes
+  kafka::PartitionName second_partition_;
+  bool can_share_ = true;
   Fields headers_ = Fields::object();
 };
 
@@ -296,8 +337,7 @@ const SourceKind Kafka::kKind{
     .board_protocol = "amqp",
     .accepted = "committed",
     .not_tested =
-        "payments on several partitions and so races between two processes, a group without committed "
-        "offsets, and broker failures",
+        "crashes with payments on several partitions, a group without committed offsets, and broker failures",
     .advice_on_loss =
         "Commit an offset only after the record's work has succeeded: turn off enable.auto.commit, or in "
         "librdkafka "

@@ -220,6 +220,10 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
       loop.now() + std::clamp(Millis(number_at(request, "wait")), Timeouts::kPoll, Timeouts::kSlowPoll);
   const std::vector<PartitionFields> wanted = partitions_in(request);
   std::vector<LogEntry*> entries;
+  for (const PartitionFields& each : wanted) {
+    Partition* const partition = co_await log_of(*consumer->run).partition(each.name);
+    partition->fetcher = consumer;
+  }
   for (ErrorCode closed; loop.is_ok() && !connection->has_hung_up();) {
     for (const PartitionFields& each : wanted) {
       const std::vector<LogEntry*> found = co_await fetch_partition(each.name, each.fields, consumer);

@@ -3,13 +3,13 @@
 namespace ackboard::trial::kafka {
 
 Task<Partition*> RunLog::partition(PartitionName name) {
-  if (!partitions_.contains(name)) {
+  if (!partitions.contains(name)) {
     const Fields latest;
     const Fields result = co_await broker_.call_partition(ApiKey::list_offsets, name, latest);
     const std::int64_t end = std::max<std::int64_t>(0, number_at(result, "offset"));
-    partitions_.try_emplace(name, Partition{end, end, end});
+    partitions.try_emplace(name, Partition{end, end, end});
   }
-  co_return &partitions_.at(name);
+  co_return &partitions.at(name);
 }
 
 Task<Fields> RunLog::append(PartitionName name, std::string batch, std::vector<Job*> jobs,

@@ -11,6 +11,7 @@ struct Partition {
   std::int64_t start = 0, end = 0, committed = 0;
   std::string group{}, metadata{};  // the group that reads it, and the text of its last commit
   ConsumerPointer reader{};         // the process that last asked for its committed offset
+  ConsumerPointer fetcher{};        // the process that last began to fetch from it
 };
 
 struct LogEntry {
@@ -40,11 +41,11 @@ class RunLog {
   void update(Job& job);
 
   std::deque<LogEntry> entries;  // in the order in which they were produced
+  std::map<PartitionName, Partition> partitions;
 
  private:
   Loop& loop_;
   Broker& broker_;
-  std::map<PartitionName, Partition> partitions_;
 };
 
 }  // namespace ackboard::trial::kafka

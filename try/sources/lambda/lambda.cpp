@@ -32,6 +32,9 @@ class LambdaSource : public Source, private SourceContext {
     traits.further.batches = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
     traits.further.races_within = traits.further.gets_sigterm = false;
+    if (!options.setting("headers").empty() &&
+        !Fields::parse(options.setting("headers"), nullptr, false).is_object())
+      loop.refuse("--headers must be a JSON object of names and values");
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
     if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));
     for (const std::filesystem::path name : {"python_runtime.py", "node_runtime.cjs"}) {
@@ -140,7 +143,7 @@ class LambdaSource : public Source, private SourceContext {
   // until the fault, except that later ones accompany a message that is about to meet an error.
   [[nodiscard]] bool fills_batch(const Run& run) const {
     if (run.is_baseline() || run.account || !traits.charges_name_jobs) return false;
-    if (!run.is_serial() || run.hits == run.faults.size()) return true;
+    if (!run.is_serial() || run.is_one_batch() || run.hits == run.faults.size()) return true;
     const TrialFault& fault = run.faults[run.hits];
     const MomentKind point = fault.moment.kind;
     return run.faults.size() == 1 && fault.moment.job == queue_.front()->job->number &&

@@ -60,7 +60,9 @@ std::set<std::string> LambdaFunction::failures_in(const std::string& response,
 std::string choose_lambda_runtime(TrialOptions& options) {
   const std::string handler = options.setting("lambda"), module = handler.substr(0, handler.rfind('.'));
   std::vector<std::string>& command = options.command;
-  if (handler.empty() || command.size() > 1) return "";
+  const auto is_flag = [](const std::string& word) { return word.starts_with('-'); };
+  if (handler.empty() || (!command.empty() && !std::all_of(command.begin() + 1, command.end(), is_flag)))
+    return "";
   if (command.empty()) {
     if (module == handler || is_there(handler))
       return "--lambda takes MODULE.HANDLER, such as app.handler for the function handler in app.py";

@@ -6,6 +6,7 @@
 #include <boost/algorithm/hex.hpp>
 #include <random>
 
+#include "try/process/shifted_clock.hpp"
 #include "try/services/provider/fields.hpp"
 
 namespace ackboard::trial {
@@ -19,6 +20,16 @@ std::string md5_hex(const std::string& text) {
 
 std::string unix_millis_in(Elapsed time) {
   return std::to_string((std::chrono::system_clock::now().time_since_epoch() + time) / Millis(1));
+}
+
+Fields message_attributes(const TrialOptions& options, JobId id) {
+  Fields attributes = request_fields(fill_template(options.setting("headers"), id));
+  for (Fields& value : attributes)
+    value = {{"stringValue", plain_text(value)},
+             {"dataType", value.is_number() ? "Number" : "String"},
+             {"stringListValues", Fields::array()},
+             {"binaryListValues", Fields::array()}};
+  return attributes.is_object() ? attributes : Fields::object();
 }
 
 std::vector<Job*> jobs_of(const LambdaBatch& batch) {
@@ -74,7 +85,7 @@ HttpAnswer RuntimeApi::event_of(const Invocation& invocation, const std::string&
                                 {"receiptHandle", random_uuid()},
                                 {"body", message->body},
                                 {"attributes", attributes},
-                                {"messageAttributes", Fields::object()},
+                                {"messageAttributes", message_attributes(options, message->job->id)},
                                 {"md5OfBody", md5_hex(message->body)},
                                 {"eventSource", "aws:sqs"},
                                 {"eventSourceARN", "arn:aws:sqs:" + region + ":123456789012:payments"},
@@ -83,7 +94,9 @@ HttpAnswer RuntimeApi::event_of(const Invocation& invocation, const std::string&
   return {200,
           json_text(event),
           {{"Lambda-Runtime-Aws-Request-Id", invocation.id},
-           {"Lambda-Runtime-Deadline-Ms", unix_millis_in(std::chrono::seconds(function.timeout_seconds))},
+           {"Lambda-Runtime-Deadline-Ms",
+            unix_millis_in(std::chrono::seconds(function.timeout_seconds +
+                                                (history.runs.back().is_next_day ? kClockShift : 0)))},
            {"Lambda-Runtime-Invoked-Function-Arn",
             "arn:aws:lambda:" + region + ":123456789012:function:ackboard"},
            {"Lambda-Runtime-Trace-Id",
