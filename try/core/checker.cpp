@@ -429,7 +429,7 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
       return "a redelivery on the next day (with the shifted clock, your consumer did not finish the "
              "payment)";
   }
-  return run.gap;
+  return run.has_race() && (run.is_stuck || !findings_in(history, run).empty()) ? "" : run.gap;
 }
 
 std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {

@@ -253,7 +253,7 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
       std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
   if (receiver) co_await waiter_.until_idle(receiver, window, Timeouts::kIdleLimit, is_over);
   if (run.has_two_processes && (!receiver || other.seen.empty() || paused->last_job == &other))
-    traits.gaps.insert("some races between two processes (the second process did not receive the payment)");
+    run.gap = "some races between two processes (the second process did not receive the payment)";
   recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
   run.is_stalled = paused->is_paused = false;
   run.last_delivered = job.number;

@@ -30,6 +30,6 @@ library.rd_kafka_new.restype = library.rd_kafka_mock_cluster_new.restype = ctype
 library.rd_kafka_mock_cluster_bootstraps.restype = ctypes.c_char_p
 client = ctypes.c_void_p(library.rd_kafka_new(0, None, None, ctypes.c_size_t(0)))
 cluster = ctypes.c_void_p(library.rd_kafka_mock_cluster_new(client, 1))
-library.rd_kafka_mock_topic_create(cluster, sys.argv[1].encode(), 1, 1)
+library.rd_kafka_mock_topic_create(cluster, sys.argv[1].encode(), 2, 1)  # a partition for each of two members
 print("kafka://" + library.rd_kafka_mock_cluster_bootstraps(cluster).decode(), flush=True)
 signal.pause()
