@@ -119,7 +119,7 @@ std::optional<Diagnosis> diagnosis_by_fault(const Symptom& seen) {
   }
   if (seen.row.was_overtaken)
     return Diagnosis{"Concurrent payments share a transaction or an acknowledgment.",
-                     "Give each payment its own database connection, and acknowledge each one separately."};
+                     "Acknowledge each payment separately, and let no two share a database connection."};
   if (seen.has(FaultAction::outage) && seen.is_loss())
     return Diagnosis{"The payment is dropped after its last retry.",
                      "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you "
@@ -191,7 +191,11 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
     return {"A duplicate is accepted while its first copy can still fail.",
             "Do not accept a duplicate while the first copy is still in progress. Make it wait for the first "
             "copy, or have it redelivered."};
-  if (!is_crash && !seen.row.was_redelivered && !seen.has(makes_copy)) {
+  // A client may send its request again after a reset, and then find its own mark.
+  const bool is_retried =
+      seen.row.was_redelivered || (seen.has(FaultAction::cut) && seen.ends_at(MomentKind::called) &&
+                                   !seen.passes_with(FaultAction::kill));
+  if (!is_crash && !is_retried && !seen.has(makes_copy)) {
     const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
                              seen.ends_at(MomentKind::committing);
     return {"An error does not lead to a redelivery.",
@@ -207,7 +211,7 @@ Diagnosis diagnosis_of_loss(const Symptom& seen) {
     return {"The payment is marked as done before its message is published.",
             "Write the message to an outbox in the same transaction as the effect, and publish it from "
             "there. Alternatively, publish it again on every redelivery."};
-  if (!seen.row.was_redelivered) return {"The message is acknowledged before the work is done.", of_source};
+  if (!is_retried) return {"The message is acknowledged before the work is done.", of_source};
   if (seen.harm == Harm::missing_charge && answer.has_keys)
     return {"The redelivery is skipped, although the provider was not called.",
             "Mark a payment as done only after the provider has responded, and resume an unfinished one with "

@@ -20,7 +20,9 @@ def seconds(program: str, consumer: list[str], status: int) -> float:
     with tempfile.TemporaryDirectory() as folder:
         start = time.monotonic()
         command = [program, "try", "--webhook", "/webhook", "--", *consumer]
-        done = subprocess.run(command, env={**os.environ, "SHOP_DB": folder + "/shop.db"}, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            command, env={**os.environ, "SHOP_DB": folder + "/shop.db"}, capture_output=True, text=True, check=False
+        )
         if done.returncode != status:
             sys.exit(done.stdout + done.stderr)
         return time.monotonic() - start

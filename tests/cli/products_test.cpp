@@ -53,7 +53,7 @@ TEST_CASE("a product has its values where the file says nothing, and the catalog
             tries("board.broker={\"kind\": \"broker\", \"tries\": 1, \"dead_letter_queue\": true}") ==
         20);
   const Answer listed = ackboard_says({"catalog", "rabbitmq-4.3-quorum"});
-  CHECK(says(listed.out, "sets: `tries` 21"));
+  CHECK(says(listed.out, "sets: `max_attempts` 21"));
   CHECK(says(listed.out, "source: rabbitmq-website"));
   CHECK(ackboard_says({"catalog", "sqs-fifi"}).error.find("sqs-fifo") != std::string::npos);
 }

@@ -200,9 +200,9 @@ TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill
 
 TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
   SavedTrial trial("queue-keyed");
-  CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1",
-                                                  "batch after the acknowledgment of job 1",
-                                                  "fail in a batch before the charge of job 2"});
+  CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1"});
+  CHECK(trial.planned(Stage::batches, 17) ==
+        Names{"batch after the acknowledgment of job 1", "fail in a batch before the charge of job 2"});
   CHECK(trial.planned(Stage::pairs, 13) ==
         Names{"kill after the charge of job 1, then busy before the 2nd charge of job 1"});
   CHECK(trial.planned(Stage::concurrent_faults, 27) ==

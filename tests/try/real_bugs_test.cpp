@@ -35,6 +35,7 @@ const std::vector<Case>& cases() {
        {{"effects", credits}, {"event", "invoice.paid"}}},
       {"customer_lock", "related race before the charge", "share a variable, a lock"},
       {"wallet_key", "related after the answer", "taken for a duplicate"},
+      {"draining", "sigterm before the charge", "The shutdown acknowledges"},
       {"date_key", "next day after the charge", "contains the date"},
       {"expiring", "next day before the answer", "record expires", {{"effects", credits}}},
       {"binary",
@@ -152,7 +153,7 @@ TEST_CASE("a subscription in RESP3 shifts no reply, and Redis gets its own fix a
   options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
   options.settings["effects"] = "redis-cli -p " + redis.port + " lrange credits 0 -1";
   const TrialAnswer answer = run_trial(options);
-  CHECK(answer.rows.at(0).request == "SET to redis");
+  CHECK(answer.rows.at(0).request == "EVAL to redis");
   CHECK(answer.rows.at(0).found == "payment 1 never counted");
   CHECK(has(advice_for(answer).at(0), "Lua script"));
   CHECK(answer.notes.at(0).starts_with("The Redis key seen:pi_{id} expires after 1 hour."));

@@ -61,8 +61,8 @@ class Kafka(Trials):
         self.check(LOST, "slow kill before the charge", *confluent("auto-commit"))
 
     def test_two_members_race(self):
-        self.check((1, "payment 2 never charged"), "cross race before the charge", "--env", f"LOCK_FILE={self.folder}/lock",
-                   *confluent("skips-if-locked"))
+        self.check((1, "payment 2 never charged"), "cross race before the charge",
+                   "--env", f"LOCK_FILE={self.folder}/lock", *confluent("skips-if-locked"))
 
     def test_a_running_broker_serves_one_trial_after_another(self):
         url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py", "other").stdout.readline().strip()

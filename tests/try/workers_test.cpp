@@ -191,6 +191,7 @@ TEST_CASE_METHOD(Worker, "a worker that does several things at once", "[rabbitmq
   use_broker();
   SECTION("loses what it acknowledged together with another job") {
     options.command = {python_with_pika(), guest_program("worker.py"), "together"};
+    options.settings["skip"] = "fail in a batch, sigterm";  // these can find it before the concurrent runs
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());

@@ -230,9 +230,18 @@ Task<> Injector::terminate(ConsumerPointer consumer) {
   supervisor_.terminate(*consumer);
   const Condition has_exited = [&] { return consumer->is_reaped; };
   const Millis window = std::clamp(options.wait, Timeouts::kBlocked, Timeouts::kHold);
-  consumer->run->is_stalled = true;
+  Run& run = *consumer->run;
+  run.is_stalled = true;
+  // Messages keep coming until the consumer stops them.
+  if (!run.is_ungated && traits.charges_name_jobs &&
+      party_at(run.faults.front().moment.kind) != Party::source) {
+    co_await waiter_.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kGrace, has_exited);
+    run.is_ungated = !has_exited();
+    loop.notify();
+    if (run.is_ungated) co_await source_->overtake(run.jobs.back(), consumer);
+  }
   co_await waiter_.until_idle(consumer, window, std::max(window, Timeouts::kGrace), has_exited);
-  consumer->run->is_stalled = false;
+  run.is_stalled = false;
   loop.notify();
   loop.spawn(waiter_.end_grace_period(consumer));
 }

@@ -92,10 +92,6 @@ struct Planner {
   void add_extras() {
     const FurtherFaults& can = history.traits.further;
     for (const TrialFault& fault : extra_faults(source, can)) add({fault});
-    if (can.batches && can.republishes && history.traits.charges_name_jobs &&
-        !is_skipped(options, "republish"))
-      add_alone({FaultAction::batch, {MomentKind::settled}}, 3);
-    add_in_batch(FaultAction::batch_fail, FaultAction::fail, 2);
     if (can.relates) add_alone({FaultAction::related, {MomentKind::settled}}, 2);
   }
 
@@ -123,6 +119,15 @@ struct Planner {
       if (relates || (traits.further.relates && !options.fault.empty()))
         add_alone({FaultAction::related_race, moment}, 2, has_two);
     }
+  }
+
+  // These follow the races, because a race would break them too.
+  void add_batches() {
+    const FurtherFaults& can = history.traits.further;
+    if (can.batches && can.republishes && history.traits.charges_name_jobs &&
+        !is_skipped(options, "republish"))
+      add_alone({FaultAction::batch, {MomentKind::settled}}, 3);
+    add_in_batch(FaultAction::batch_fail, FaultAction::fail, 2);
   }
 
   void add_deployments() {
@@ -299,6 +304,7 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
         planner.add_extras();
         planner.add_all_outages();
         planner.add_races();
+        planner.add_batches();
         planner.add_deployments();
         planner.add_next_day();
         if (can_attribute) planner.add_saturated();
@@ -313,6 +319,9 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
       break;
     case Stage::races:
       if (looks_further) planner.add_races();
+      break;
+    case Stage::batches:
+      if (looks_further) planner.add_batches();
       break;
     case Stage::deployments:
       if (looks_further) planner.add_deployments();

@@ -13,6 +13,7 @@ enum class Stage : std::uint8_t {
   late_errors,
   extras,
   races,
+  batches,
   deployments,
   pairs,
   concurrent,
@@ -20,9 +21,10 @@ enum class Stage : std::uint8_t {
   next_day
 };
 // The next day comes last, because its runs leave timestamps of the future in the consumer's stores.
-inline constexpr std::array kStages{Stage::singles,    Stage::late_errors,       Stage::extras,
-                                    Stage::races,      Stage::deployments,       Stage::pairs,
-                                    Stage::concurrent, Stage::concurrent_faults, Stage::next_day};
+inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::extras,
+                                    Stage::races,   Stage::batches,     Stage::deployments,
+                                    Stage::pairs,   Stage::concurrent,  Stage::concurrent_faults,
+                                    Stage::next_day};
 
 struct Plan {
   std::vector<FaultSchedule> schedules;

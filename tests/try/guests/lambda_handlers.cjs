@@ -27,7 +27,11 @@ module.exports = {
   callback: ({Records}, context, done) => void chargeAll(Records).then(() => done(), done),
   wrongIdentifier: untilFailure(orderOf),  // Lambda retries the whole batch
   dropsTheRest: untilFailure(record => record.messageId),
-  reportsOnlyTheLast: async ({Records}) => ({batchItemFailures: (await chargeAll(Records)).batchItemFailures.slice(-1)}),
+  reportsOnlyTheLast: async ({Records}) => {
+    let batchItemFailures = [];
+    for (const record of Records) await chargeAll([record]).catch(() => (batchItemFailures = [{itemIdentifier: record.messageId}]));
+    return {batchItemFailures};
+  },
   messageIdKey: ({Records}) => chargeAll(Records, record => record.messageId),
   requestIdKey: ({Records}, context) => chargeAll(Records, record => orderOf(record) + context.awsRequestId),
   remembers: ({Records}) => chargeAll(Records.filter(record => !seen.has(record.body) && seen.add(record.body))),

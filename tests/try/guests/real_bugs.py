@@ -13,7 +13,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.request import Request, urlopen
 
 BROKEN = sys.argv[2] == "broken"
-LOCKS, OWNERS = {}, {}
+LOCKS, OWNERS, STOPPING = {}, {}, threading.Event()
+if sys.argv[1] == "draining":
+    signal.signal(signal.SIGTERM, lambda *_: STOPPING.set())
 
 
 @contextmanager
@@ -53,7 +55,10 @@ def renewal(invoice):
 
 def one_row_for_each_customer(payment):
     with transaction() as sql:
-        sql.execute("insert into seen values (%s) on conflict (id) do " + ("nothing" if BROKEN else "update set at = now()"), (payment["customer"],))
+        sql.execute(
+            "insert into seen values (%s) on conflict (id) do " + ("nothing" if BROKEN else "update set at = now()"),
+            (payment["customer"],),
+        )
 
 
 def customer_lock(payment):
@@ -65,15 +70,24 @@ def customer_lock(payment):
         charge({"payment": payment["id"]}, {"Idempotency-Key": payment["id"]})
 
 
+def draining(payment):
+    if not (BROKEN and STOPPING.is_set()):
+        charge({"payment": payment["id"]}, {"Idempotency-Key": payment["id"]})
+
+
 def wallet_key(payment):
-    charge({}, {"Idempotency-Key": payment["customer" if BROKEN else "id"]}, f"/v1/wallets/{payment['customer']}/credits")
+    charge(
+        {}, {"Idempotency-Key": payment["customer" if BROKEN else "id"]}, f"/v1/wallets/{payment['customer']}/credits"
+    )
 
 
 def date_key(payment):
     # Some settings of libfaketime break one of these two waits.
     time.sleep(0.001)
     threading.Event().wait(0.001)
-    charge({"payment": payment["id"]}, {"Idempotency-Key": payment["id"] + (str(datetime.date.today()) if BROKEN else "")})
+    charge(
+        {"payment": payment["id"]}, {"Idempotency-Key": payment["id"] + (str(datetime.date.today()) if BROKEN else "")}
+    )
 
 
 def expiring(payment):
@@ -103,7 +117,12 @@ def one_string(payment):
 
     with transaction() as sql:
         try:
-            sql.execute("insert into seen values (%(id)s);" + ("commit; begin;" if BROKEN else "") + "insert into credits values (%(id)s)", payment)
+            sql.execute(
+                "insert into seen values (%(id)s);"
+                + ("commit; begin;" if BROKEN else "")
+                + "insert into credits values (%(id)s)",
+                payment,
+            )
         except psycopg2.errors.UniqueViolation:
             pass
 
@@ -111,7 +130,9 @@ def one_string(payment):
 def pooled_begin(payment):
     import psycopg2
 
-    with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as one, closing(psycopg2.connect(os.environ["DATABASE_URL"])) as other:
+    with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as one, closing(
+        psycopg2.connect(os.environ["DATABASE_URL"])
+    ) as other:
         one.autocommit = other.autocommit = True
         one.cursor().execute("begin")
         sql = (other if BROKEN else one).cursor()
@@ -130,7 +151,10 @@ def checkout(payment):
 
 
 def paypal(payment):
-    assert charge({}, {"PayPal-Request-Id": payment["id"].ljust(109 if BROKEN else 108, "x")}, "/v2/checkout/orders") == 201
+    assert (
+        charge({}, {"PayPal-Request-Id": payment["id"].ljust(109 if BROKEN else 108, "x")}, "/v2/checkout/orders")
+        == 201
+    )
 
 
 def subscribed_redis(payment):
@@ -142,7 +166,8 @@ def subscribed_redis(payment):
 
         call("HELLO", "3")
         call("SUBSCRIBE", "news")
-        if call("SET", "seen:" + payment["id"], "1", "NX", "EX", "3600") == b"+OK\r\n":
+        script = "return redis.call('SET', KEYS[1], 1, 'NX', 'EX', 3600)"
+        if call("EVAL", script, "1", "seen:" + payment["id"]) == b"+OK\r\n":
             call("RPUSH", "credits", payment["id"])
 
 
@@ -192,7 +217,11 @@ def worker_order(channel):
     for method, _, body in channel.consume("payments"):
         with transaction() as sql:
             condition = "" if BROKEN else " where orders.status <> 'paid'"
-            sql.execute("insert into orders values (%(id)s, %(status)s) on conflict (id) do update set status = excluded.status" + condition, json.loads(body))
+            sql.execute(
+                "insert into orders values (%(id)s, %(status)s) on conflict (id) do update set status = excluded.status"
+                + condition,
+                json.loads(body),
+            )
         channel.basic_ack(method.delivery_tag)
 
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
-#include <boost/algorithm/string/predicate.hpp>
 #include <charconv>
 #include <vector>
 
@@ -44,29 +43,14 @@ bool is_resp_housekeeping(const std::string& name) {
   return kNames.find(" " + name + " ") != kNames.npos;
 }
 
-void track_expiry(std::string_view command, std::map<std::string, std::chrono::milliseconds>& keys) {
-  const std::string name = resp_command(command);
+std::vector<std::string> resp_words(std::string_view command) {
   std::vector<std::string> words;
   for (command.remove_prefix(command.find('\n') + 1); command.starts_with('$') && resp_size(command) > 0;
        command.remove_prefix(resp_size(command))) {
     const std::size_t start = command.find('\n') + 1;
     words.emplace_back(command.substr(start, resp_size(command) - start - 2));
   }
-  const auto expire = [&](std::size_t at, bool in_seconds) {
-    if (at < words.size())
-      keys[words[1]] = std::chrono::milliseconds(std::strtoll(words[at].substr(0, 15).c_str(), nullptr, 10) *
-                                                 (in_seconds ? 1000 : 1));
-  };
-  // A script that names the key usually releases a lock.
-  if (name == "DEL" || name == "UNLINK" || name == "PERSIST" || name.starts_with("EVAL")) {
-    for (const std::string& key : words) keys.erase(key);
-  }
-  if (name == "SET" && words.size() > 2 && !boost::iequals(words.back(), "KEEPTTL")) keys.erase(words[1]);
-  if (name.ends_with("SETEX") || name.ends_with("EXPIRE")) expire(2, !name.starts_with('P'));
-  for (std::size_t at = 3; name == "SET" && at < words.size(); ++at) {
-    if (boost::iequals(words[at], "EX") || boost::iequals(words[at], "PX"))
-      expire(at + 1, boost::iequals(words[at], "EX"));
-  }
+  return words;
 }
 
 }  // namespace ackboard::trial

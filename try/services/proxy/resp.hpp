@@ -1,10 +1,9 @@
 // Finds the commands and replies in a stream of Redis's protocol, RESP2 or RESP3.
 #pragma once
 
-#include <chrono>
-#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ackboard::trial {
 
@@ -17,7 +16,7 @@ std::string resp_command(std::string_view command);
 // Whether the command only sets up or checks the connection.
 bool is_resp_housekeeping(const std::string& name);
 
-// Updates the lifetimes of the keys that have one, as a complete command does.
-void track_expiry(std::string_view command, std::map<std::string, std::chrono::milliseconds>& keys);
+// The name and the arguments of a complete command.
+std::vector<std::string> resp_words(std::string_view command);
 
 }  // namespace ackboard::trial

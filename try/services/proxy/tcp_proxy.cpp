@@ -86,6 +86,7 @@ struct ProxyLink {
   struct Request {
     Job* job = nullptr;  // nullptr if the request is no injection point
     Sight sight{MomentKind::called};
+    std::string probed_key{};  // set if the proxy itself asks for this key's lifetime
   };
 
   ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
@@ -101,6 +102,8 @@ struct ProxyLink {
   ProxiedServer& target;
   tcp::socket server;
   bool is_redis = target.is_redis, is_http = false;
+  bool is_in_multi = false;
+  std::set<std::string> unprobed_keys;
   std::deque<Request> unanswered;
   Job* uncommitted = nullptr;  // named on this connection since its last commit
 };
@@ -216,6 +219,29 @@ class AnyProxy : public Service, private ServiceContext {
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
   }
 
+  // Returns a PTTL command for each argument that names a job. A transaction would queue them, so they follow
+  // it.
+  std::string expiry_probes(ProxyLink& link, std::string_view request, const std::string& command) {
+    for (const std::string& word : resp_words(request)) {
+      if (recorder.job_named_in(word) != nullptr) link.unprobed_keys.insert(word);
+    }
+    link.is_in_multi = command == "MULTI" || (link.is_in_multi && command != "EXEC" && command != "DISCARD");
+    std::string probes;
+    if (link.is_in_multi) return probes;
+    for (const std::string& key : std::exchange(link.unprobed_keys, {})) {
+      probes.append("*2\r\n$4\r\nPTTL\r\n$").append(std::to_string(key.size())).append("\r\n").append(key) +=
+          "\r\n";
+      link.unanswered.push_back({.probed_key = key});
+    }
+    return probes;
+  }
+
+  void record_expiry(const std::string& key, const std::string& reply) {
+    const Millis left(reply.starts_with(':') ? std::strtoll(reply.c_str() + 1, nullptr, 10) : 0);
+    traits.expiring_keys[key] = std::chrono::ceil<std::chrono::seconds>(left);
+    if (left <= Millis(0)) traits.expiring_keys.erase(key);
+  }
+
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
     // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
     const bool continues = !link->is_redis && !link->unanswered.empty();
@@ -223,8 +249,7 @@ class AnyProxy : public Service, private ServiceContext {
     // A subscription is confirmed by messages that are no replies, one for each channel.
     if (command.ends_with("SUBSCRIBE")) co_return co_await write_bytes(link->server, bytes);
     traits.uses_redis = traits.uses_redis || link->is_redis;
-    if (link->is_redis && link->client->consumer->run->is_baseline())
-      track_expiry(bytes, traits.expiring_keys);
+
     ProxyLink::Request request;
     request.sight.operation = (link->is_redis ? command : request_name(bytes)) + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
@@ -237,6 +262,8 @@ class AnyProxy : public Service, private ServiceContext {
     if (!may_pass) co_return false;
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
+    if (link->is_redis && link->client->consumer->run->is_baseline())
+      bytes += expiry_probes(*link, bytes, command);
     co_return co_await write_bytes(link->server, bytes);
   }
 
@@ -278,6 +305,10 @@ class AnyProxy : public Service, private ServiceContext {
         const std::string bytes = buffer.substr(0, size);
         buffer.erase(0, size);
         const ProxyLink::Request request = request_for(*link, bytes);
+        if (!request.probed_key.empty()) {
+          record_expiry(request.probed_key, bytes);
+          continue;
+        }
         const bool may_pass = co_await pass(MomentKind::called, request, link->client);
         if (!may_pass) co_return link->close();
         co_await write_bytes(link->client->socket, bytes);

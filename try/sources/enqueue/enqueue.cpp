@@ -92,7 +92,8 @@ class EnqueueSource : public Source, private SourceContext {
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
     co_await enqueue(job);
     const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
-    while (job.seen.empty() && !receiver->is_dead && loop.now() < end) co_await loop.changed();
+    while (job.seen.empty() && !receiver->is_dead && !receiver->is_reaped && loop.now() < end)
+      co_await loop.changed();
     if (receiver != paused) supervisor.send_signal(*paused, SIGCONT);
     co_return receiver;
   }
