@@ -93,7 +93,8 @@ def date_key(payment):
 def expiring(payment):
     with transaction() as sql:
         sql.execute(
-            "insert into seen values (%s) on conflict (id) do update set at = now() where seen.at < now() - interval %s",
+            "insert into seen values (%s) on conflict (id) do update set at = now() "
+            "where seen.at < now() - interval %s",
             (payment["id"], "60 s" if BROKEN else "30 days"),
         )
         if sql.rowcount:
