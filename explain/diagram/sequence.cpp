@@ -84,6 +84,7 @@ class SequenceBuilder {
     if (chronicle_.entries_of(job_).empty()) return {.cause = cause_.sentence};
     track_ = chronicle_.track(job_);
     find_end();
+    mention_crashes_during_work();
     add_arrows();
     add_notes();
     mark_damage();
@@ -107,6 +108,18 @@ class SequenceBuilder {
     is_cut_ = own.size() > kMostEvents;
     last_ = is_cut_ ? index(own[kMostEvents]) : recording_.trace().size();
     if (ends_with_duplicate()) last_ = std::min<std::size_t>(last_, index(cause_.decided));
+  }
+
+  // A service that crashes drops the requests in progress, and no event of their jobs records that.
+  void mention_crashes_during_work() {
+    std::vector<PartId> working;
+    for (std::uint32_t at = 1; at <= last_; ++at) {
+      const Entry& entry = chronicle_[EntryId{at}];
+      const bool is_crash = entry.what == What::crashed;
+      if (!is_crash && (entry.job != job_ || entry.what == What::still_busy)) continue;
+      if (std::erase(working, entry.part) > 0 && is_crash) mentioned_.push_back(EntryId{at});
+      if (entry.what == What::work_begun) working.push_back(entry.part);
+    }
   }
 
   [[nodiscard]] bool ends_with_duplicate() const {
@@ -148,6 +161,17 @@ class SequenceBuilder {
     }
   }
 
+  // A request is recorded after the simulation step that sent it, and that step may end with a crash.
+  [[nodiscard]] EntryId before_crash_of_sender(const SequenceRow& row) const {
+    for (auto at = static_cast<std::uint32_t>(index(row.entry)); at > 1; --at) {
+      const Entry& entry = chronicle_[EntryId{at}];
+      const bool is_sender = index(entry.part) == row.from;
+      if (entry.at != row.at || (is_sender && entry.what == What::restarted)) break;
+      if (is_sender && entry.what == What::crashed) return EntryId{at - 1};
+    }
+    return row.entry;
+  }
+
   void add_arrow(const Lane& lane, const Flight& flight) {
     const Link& link = board_.links[index(lane.link)];
     SequenceRow row{lane.forwards ? RowKind::message : RowKind::response,
@@ -167,6 +191,7 @@ class SequenceBuilder {
       row.mark = RowMark::fault;
       row.entry = std::min(flight.sent, flight.ended);  // a request has no event until it is lost
     }
+    if (lane.kind == Crossing::request) row.entry = before_crash_of_sender(row);
     if (is_any_event(chronicle_[flight.sent].what,
                      {What::published, What::sent, What::acknowledged, What::called}))
       drawn_.push_back(flight.sent);
