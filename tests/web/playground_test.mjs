@@ -51,13 +51,27 @@ async function replaceText(page, text) {
   await page.keyboard.insertText(text);
 }
 
+async function isWithin(page, inner, outer) {
+  const [box, frame] = await Promise.all([inner, outer].map(selector => page.locator(selector).first().boundingBox()));
+  return box.y >= frame.y && box.y + box.height <= frame.y + frame.height;
+}
+
+// Single faults are harmless here, but a crash of the worker and then one of the bank lose the charge.
+const kCall = {step: 'call', key: 'business_id', on_409: 'ack', timeout: '80 s'};
+function bankDesign(handler, more = {}) {
+  const scenario = JSON.parse(design({handler, requeue_after: '2 s'}, {goals: {duplicates: 'none', lost_writes: 'none'}, ...more}));
+  Object.assign(scenario.board, {shop: {kind: 'users', jobs: 1}, queue: {kind: 'broker', product: 'rabbitmq-3.13-classic'}, bank: {kind: 'payment_provider'}});
+  scenario.links.push({from: 'worker', to: 'bank', protocol: 'http1'});
+  return JSON.stringify(scenario, null, 1);
+}
+
 for (const width of [360, 1280]) {
   test(`a new user breaks the Stripe template, fixes it and shares it at ${width} px`, () =>
     playground(fragment(design()), {viewport: {width, height: 800}}, async page => {
       await outcome(page);
       await page.getByLabel('Template').selectOption('stripe-webhook-postgres');
       await page.locator('#search').getByText('Safe while').first().waitFor();
-      await page.locator('#editor').getByText('"record"').first().click({position: {x: 1, y: 5}});
+      await page.locator('#editor').getByText('"record"', {exact: true}).first().click({position: {x: 1, y: 5}});
       for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
       assert.equal(await outcome(page), 'fail');
       assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*delivery 2.*postgres: Damage: /);
@@ -70,6 +84,7 @@ for (const width of [360, 1280]) {
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
       await press(page, 'Apply');
       assert.equal(await outcome(page), 'pass');
+      assert.ok(await isWithin(page, '#editor .changed', '#editor'));
       const fixed = await downloaded(page);
       assert.equal(command(fixed, 'search', '-', '--faults', '1').status, 0);
 
@@ -146,6 +161,79 @@ test('a failing run is no pass, although the search passes', () =>
     assert.equal(await outcome(page), 'fail');
     assert.equal(await page.locator('#search .pass').count(), 1);
     assert.ok(await page.locator('#run figure').first().isVisible());
+  }));
+
+test('the fix for a single fault also passes pairs', () => playground(fragment(bankDesign(['ack', kCall])), {}, async page => {
+  await page.getByText('fails under a single fault').waitFor();
+  await press(page, 'Fix');
+  await press(page, 'Apply');
+  assert.equal(await outcome(page), 'pass');
+  assert.equal(command(await downloaded(page), 'search', '-').status, 0);
+}));
+
+test('a file passes only if the command passes all its variants', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  const board = {worker: {handler: ['effect', 'ack']}};
+  for (const [proposed, expected] of [[{board}, 'fail'], [{}, 'pass'], [{board, search: {expect: 'fail'}}, 'pass'], [{expect: 'fail'}, 'fail']]) {
+    const text = design(kSafe, {variants: {today: {}, proposed}});
+    await replaceText(page, text);
+    assert.equal(await outcome(page), expected, JSON.stringify(proposed));
+    assert.equal(command(text, 'search', '-').status || command(text, 'run', '-').status, expected === 'pass' ? 0 : 1);
+    if (expected === 'fail') assert.match(await page.locator('#verdict').textContent(), /“proposed”/);
+  }
+}));
+
+test('pairs are searched although the run fails, and both crashes are drawn in order', () => {
+  const text = bankDesign([kCall, 'ack'], {faults: [{kind: 'crash', part: 'worker', after: 'delivery', job: 1, delivery: 1, restart_after: '135.5 ms'},
+                                                    {kind: 'crash', part: 'bank', at: '144.6 ms'}]});
+  assert.equal(command(text, 'search', '-', '--faults', '1').status, 0);
+  return playground(fragment(text), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    assert.match(await page.locator('#verdict').textContent(), /own run/);
+    assert.equal(await page.locator('#search .pass').count(), 0);
+    for (const section of ['#run', '#search']) {
+      assert.match(await page.locator(`${section} [role=img]`).first().getAttribute('aria-label'),
+                   /delivery 1\. worker to bank: call\. worker: Fault: crashed.*bank: Fault: crashed/);
+    }
+  });
+});
+
+test('undo after a reload keeps the draft', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  await replaceText(page, design());
+  await page.reload();
+  await outcome(page);
+  await page.getByRole('textbox', {name: 'Scenario as JSON'}).press('Control+z');
+  assert.equal(await downloaded(page), design());
+}));
+
+test('the menu keeps the drafts that templates and links replace', () => playground(fragment('{'), {}, async page => {
+  const drafts = ['// first\n' + design(), '// second\n' + design()], menu = page.getByLabel('Template');
+  await outcome(page);
+  await replaceText(page, drafts[0]);
+  await menu.selectOption('kafka-outbox');
+  await menu.selectOption('stripe-webhook-postgres');
+  await replaceText(page, drafts[1]);
+  await page.goto(`${server.address}/site/playground.html?reloaded${fragment('{')}`);
+  await page.getByText('Your earlier draft is in').waitFor();
+  await replaceText(page, '{}');
+  await page.reload();
+  await outcome(page);
+  assert.equal(await menu.locator('optgroup option').count(), 2);
+  for (const [at, text] of drafts.entries()) {
+    await menu.selectOption({label: `Draft ${at + 1}: mine`});
+    assert.equal(await downloaded(page), text);
+  }
+}));
+
+test('the damage scrolls into view, and results beside invalid text are labelled and inert', () =>
+  playground(fragment(design()), {viewport: {width: 1280, height: 400}}, async page => {
+    await outcome(page);
+    assert.ok(await isWithin(page, '#search rect.damage:visible', '#results'));
+    await replaceText(page, '{');
+    assert.equal(await outcome(page), 'error');
+    assert.ok(await isWithin(page, '#outdated', '#results'));
+    assert.equal(await page.locator('[inert] #search').count(), 1);
   }));
 
 test('text from a link stays text, and a damaged link is reported', () =>

@@ -1,16 +1,18 @@
 // Checks a draft in stages: a run, a search of single faults, and then the command's default search of pairs.
-import {showFix, showOutdated, showRun, showSearch, showStatus} from './results.js';
+// If the selected variant passes, the other variants follow.
+import {scrollToDamage, showFix, showOutdated, showRun, showSearch, showStatus} from './results.js';
 import {Cancelled, Simulator} from './simulator.js';
 
 /** @typedef {import('./simulator.js').Draft} Draft */
 
 const kTypingPauseMs = 300;
+const kMostFaults = 2;  // the default of `ackboard search` and `ackboard fix`
 
 export class Checker {
   #simulator = new Simulator();
   #timer = 0;
   #onRun;
-  /** What a fix must repair. @type {{draft: Draft, faults: number, verdict: string} | undefined} */
+  /** What a fix must repair. @type {{draft: Draft, verdict: string} | undefined} */
   #failure;
 
   /** @param {(run: any) => void} onRun gets each run's result, or its errors */
@@ -41,10 +43,10 @@ export class Checker {
   /** @param {(text: string) => void} apply */
   fix(apply) {
     if (!this.#failure) return;
-    const {draft, faults, verdict} = this.#failure;
+    const {draft, verdict} = this.#failure;
     this.#stop();
     showStatus('busy', 'Looking for a fix…', 'cancel');
-    this.#simulator.call('fix', draft, faults).then(fix => {
+    this.#simulator.call('fix', draft, kMostFaults).then(fix => {
       showStatus('fail', verdict);
       showFix(fix, apply);
     }, error => this.#report(error));
@@ -69,20 +71,48 @@ export class Checker {
     if (!run.can_search) return showStatus('inconclusive', 'Inconclusive: some values are still open.');
     draft = {...draft, variant: run.variant};
     // A search leaves out the scenario's own faults, so it can pass although the run fails.
-    if (run.outcome === 'fail') this.#failure = {draft, faults: 1, verdict: 'This design violates a goal in the scenario’s own run.'};
-    let search = await this.#search(draft, 1, 'Trying every single fault…');
-    if (search.outcome === 'pass' && !this.#failure) search = await this.#search(draft, 2, 'Single faults pass. Trying pairs of faults…');
-    if (this.#failure) showStatus('fail', this.#failure.verdict, 'fix');
-    else if (run.outcome === 'pass' && search.outcome === 'pass') showStatus('pass', `This design ${search.verdict}.`);
-    else showStatus('inconclusive', 'Inconclusive. The reasons are below.');
+    if (run.outcome === 'fail') {
+      this.#failure = {draft, verdict: 'This design violates a goal in the scenario’s own run.'};
+      scrollToDamage('run');
+    }
+    const search = await this.#search(draft, '');
+    showSearch(search);
+    if (search.outcome === 'fail' && !this.#failure) {
+      this.#failure = {draft, verdict: `This design ${search.verdict}.`};
+      scrollToDamage('search');
+    }
+    if (this.#failure) return showStatus('fail', this.#failure.verdict, 'fix');
+    if (run.outcome !== 'pass' || search.outcome !== 'pass') return showStatus('inconclusive', 'Inconclusive. The reasons are below.');
+    const objection = await this.#objectionToFile(draft, run.variants);
+    if (objection) showStatus(objection.state, `The selected variant passes the search, but variant “${objection.name}” ${objection.text}.`);
+    else if (run.search_error) showStatus('inconclusive', run.search_error);
+    else showStatus('pass', `This design ${search.verdict}.`);
   }
 
-  /** @param {Draft} draft @param {number} faults @param {string} progress */
-  async #search(draft, faults, progress) {
-    showStatus('busy', progress, 'cancel');
-    const search = await this.#simulator.call('search', draft, faults);
-    showSearch(search);
-    if (search.outcome === 'fail') this.#failure ??= {draft, faults, verdict: `This design ${search.verdict}.`};
-    return search;
+  /**
+   * Finds a variant for which `ackboard run` or `ackboard search` would not pass the file. A failure outranks other reasons.
+   * @param {Draft} draft @param {Record<string, any>[]} variants
+   * @returns {Promise<{state: 'fail' | 'inconclusive', name: string, text: string} | undefined>}
+   */
+  async #objectionToFile(draft, variants) {
+    let undecided;
+    for (const {name, objection, outcome, can_search, must_pass} of variants) {
+      if (objection && outcome !== 'inconclusive') return {state: 'fail', name, text: objection};
+      if (objection || !can_search) undecided ??= {name, text: objection || 'has open values'};
+      if (!must_pass || !can_search || !draft.variant || name === draft.variant) continue;
+      const search = await this.#search({...draft, variant: name}, `Variant “${name}”: `);
+      if (search.outcome === 'fail') return {state: 'fail', name, text: search.verdict};
+      if (search.outcome !== 'pass') undecided ??= {name, text: 'is inconclusive'};
+    }
+    return undecided && {state: 'inconclusive', ...undecided};
+  }
+
+  /** Single faults come first because they find most failures sooner. @param {Draft} draft @param {string} prefix */
+  async #search(draft, prefix) {
+    showStatus('busy', prefix + 'Trying every single fault…', 'cancel');
+    const singles = await this.#simulator.call('search', draft, 1);
+    if (singles.outcome === 'fail') return singles;
+    showStatus('busy', prefix + 'Trying pairs of faults…', 'cancel');
+    return this.#simulator.call('search', draft, kMostFaults);
   }
 }

@@ -4,7 +4,8 @@ import {defaultKeymap, history, historyKeymap, isolateHistory} from '@codemirror
 import {StreamLanguage, bracketMatching, syntaxHighlighting} from '@codemirror/language';
 import {json} from '@codemirror/legacy-modes/mode/javascript';
 import {lintKeymap, setDiagnostics} from '@codemirror/lint';
-import {EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
+import {StateField, Transaction} from '@codemirror/state';
+import {Decoration, EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter, tags} from '@lezer/highlight';
 import {choicesAt} from './schema.js';
 
@@ -49,6 +50,17 @@ const descriptions = hoverTooltip(async ({state}, offset) => {
   return {pos: word.from, end: word.to, create: () => ({dom: Object.assign(document.createElement('p'), {textContent})})};
 });
 
+// Highlights what a fix has changed, until the next edit.
+const fixHighlight = StateField.define({
+  create: () => Decoration.none,
+  update(marks, transaction) {
+    if (!transaction.docChanged) return marks;
+    const {from, to} = transaction.newSelection.main;
+    return Decoration.set(transaction.isUserEvent('fix') && from < to ? Decoration.mark({class: 'changed'}).range(from, to) : []);
+  },
+  provide: field => EditorView.decorations.from(field),
+});
+
 /** @param {Problem} problem */
 export const problemText = ({path, message, nearest}) => `${path && path + ': '}${message}${nearest ? ` (did you mean "${nearest}"?)` : ''}`;
 
@@ -63,7 +75,7 @@ export class Editor {
     this.#view = new EditorView({parent, extensions: [
       lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
       StreamLanguage.define({...json, tokenTable: {property: tags.propertyName}}),  // unlike CodeMirror's JSON grammar, this mode accepts comments
-      syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions,
+      syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
       EditorView.updateListener.of(update => update.docChanged && onChange()),
@@ -73,9 +85,23 @@ export class Editor {
 
   get text() { return this.#view.state.doc.toString(); }
 
-  /** Replaces the text in one step that can be undone. */
+  /** Replaces the text in one step. The step can be undone, unless that would empty the editor. */
   set text(insert) {
-    this.#view.dispatch({changes: {from: 0, to: this.#view.state.doc.length, insert}, annotations: isolateHistory.of('full')});
+    const to = this.#view.state.doc.length;
+    this.#view.dispatch({changes: {from: 0, to, insert}, annotations: [isolateHistory.of('full'), Transaction.addToHistory.of(to > 0)]});
+  }
+
+  /** Replaces the part of the text that differs, and scrolls to it. @param {string} fixed */
+  applyFix(fixed) {
+    const old = this.text;
+    let from = 0, to = old.length, end = fixed.length;
+    while (from < to && old[from] === fixed[from]) ++from;
+    for (; Math.min(to, end) > from && old[to - 1] === fixed[end - 1]; --end) --to;
+    this.#view.dispatch({
+      changes: {from, to, insert: fixed.slice(from, end)}, selection: {anchor: end, head: from}, userEvent: 'fix',
+      effects: EditorView.scrollIntoView(from, {y: 'center'}), annotations: isolateHistory.of('full'),
+    });
+    this.#view.dispatch({selection: {anchor: from}});  // the next key must not overwrite the fix
   }
 
   /** @param {Problem[]} problems @param {'error' | 'warning'} severity */

@@ -44,15 +44,29 @@ Json steps_json(const Board& board) {
   return steps;
 }
 
+// Lists what `ackboard run` objects to in each variant, and whether `ackboard search` includes the variant.
+Json variants_json(const Scenario& scenario, const ScenarioResult& result, const ScenarioSearch& plan) {
+  Json variants = Json::array();
+  for (std::size_t at = 0; at < result.variants.size(); ++at) {
+    const VariantResult& run = result.variants[at];
+    const auto is_this = [&](const VariantSearch& each) { return each.stated->name == run.name; };
+    variants.push_back({{"name", run.name},
+                        {"label", run.title()},
+                        {"objection", attention_text(run)},
+                        {"outcome", outcome_name(conclusion_of(run))},
+                        {"can_search", !has_open_values(scenario.variants[at])},
+                        {"must_pass", std::any_of(plan.variants.begin(), plan.variants.end(), is_this)}});
+  }
+  return variants;
+}
+
 Json run_result(const Scenario& scenario, const std::string& name) {
   const ScenarioResult result = run_scenario(scenario, {}, {});
   const std::size_t chosen = chosen_variant(scenario, name);
   const Variant& variant = scenario.variants[chosen];
   const VariantResult& run = result.variants[chosen];
   const std::vector<Sequence> diagrams = diagrams_of(variant, run, scenario.seed);
-  Json variants = Json::array();
-  for (const VariantResult& each : result.variants)
-    variants.push_back({{"name", each.name}, {"label", each.title()}});
+  const ScenarioSearch plan = plan_search(scenario, {}, {});
   std::vector<std::string> reasons = run.doubts;
   for (const GoalResult& goal : run.report.goals) {
     if (!goal.met) reasons.push_back(judged_goal_text(goal));
@@ -63,7 +77,8 @@ Json run_result(const Scenario& scenario, const std::string& name) {
   return {{"outcome", outcome_name(conclusion_of(run))},
           {"reasons", reasons},
           {"variant", scenario.states_variants ? variant.name : ""},
-          {"variants", variants},
+          {"variants", variants_json(scenario, result, plan)},
+          {"search_error", plan.problems.empty() ? "" : plan.problems.front().message},
           {"can_search", !has_open_values(variant)},
           {"notes", notes_json(run_notes(scenario, result))},
           {"steps", steps_json(variant.board)},

@@ -1,6 +1,7 @@
 // Connects the playground's editor, buttons and address.
 import {Checker} from './checker.js';
 import {Editor} from './editor.js';
+import {Menu} from './menu.js';
 import {byId, element, showProblems, showStatus} from './results.js';
 import {Simulator} from './simulator.js';
 import {storeDraft, storedDraft} from './storage.js';
@@ -15,6 +16,7 @@ const checker = new Checker(run => {
   showProblems(run.errors ?? run.notes, problem => editor.goTo(problem));
   variant = run.variant ?? variant;
 });
+const menu = new Menu(chosen => edited(open(chosen)));
 let variant = '';
 let isOpening = false;
 
@@ -29,21 +31,23 @@ function notify(text) {
 const report = (/** @type {Error} */ error) => notify(error.message);
 
 // The first edit replaces the link in the address with a stored draft.
-function edited() {
-  notify(storeDraft(draft()) ? '' : 'This browser cannot store your edits. Share or download them before you leave.');
+function edited(notice = '') {
+  notify(storeDraft(draft()) ? notice : 'This browser cannot store your edits. Share or download them before you leave.');
   if (document.activeElement !== byId('template')) byId('template').value = '';
   if (location.hash) history.replaceState(null, '', location.pathname);
   checker.check(draft());
 }
 
-/** Shows a scenario, and leaves the stored draft alone. @param {import('./simulator.js').Draft} opened */
+/** Shows a scenario, and leaves the stored draft alone. Returns its notice. @param {import('./simulator.js').Draft} opened */
 function open(opened) {
+  const notice = opened.text === editor.text ? '' : menu.keep(draft());
   variant = opened.variant;
   isOpening = true;
   editor.text = opened.text;
   isOpening = false;
-  notify('');
+  notify(notice);
   checker.check(draft());
+  return notice;
 }
 
 /** @param {string} link a link of the playground, the player or the manual, or only its fragment */
@@ -92,19 +96,10 @@ async function openAddress() {
 }
 
 async function start() {
-  /** @type {Record<string, string>} */
-  const templates = await codec.call('templates');
-  // The path of the schema is valid only in the repository.
-  const template = (/** @type {string} */ name) => ({text: templates[name].replace(/^ *"\$schema".*\n/m, ''), variant: ''});
-  const menu = byId('template');
-  menu.append(...Object.keys(templates).map(name => new Option(name, name)));
-  menu.onchange = () => {
-    if (!menu.value) return;
-    open(template(menu.value));
-    edited();
-  };
-  // An undo in the editor brings back the stored draft that a link has replaced.
-  if (!editor.text) open(storedDraft() ?? template(kFirstTemplate));
+  menu.addTemplates(await codec.call('templates'));
+  // The stored draft opens before a link does, so that the menu keeps it.
+  const first = storedDraft() ?? menu.templates.get(kFirstTemplate);
+  if (first && !editor.text) open(first);
   window.addEventListener('hashchange', openAddress);
   await openAddress();
 }
@@ -115,7 +110,7 @@ byId('variant').onchange = () => {
 };
 byId('fix').onclick = () => checker.fix(text => {
   byId('results').focus({preventScroll: true});
-  editor.text = text;
+  editor.applyFix(text);
 });
 byId('cancel').onclick = () => checker.cancel();
 byId('again').onclick = () => checker.check(draft());

@@ -4,6 +4,7 @@ import {problemText} from './editor.js';
 /** @typedef {import('./editor.js').Problem} Problem */
 /** @typedef {{kind: keyof typeof kOfferTitles, reasons: string[], diff: string, text: string}} Offer */
 
+const kScrollMargin = 8;
 const kOfferTitles = {
   'repair': 'This change passes the search',
   'at-least-once': 'No full repair: accept duplicates',
@@ -28,6 +29,7 @@ export function element(tag, properties, ...children) {
 export function showStatus(state, text, ...buttons) {
   byId('status').dataset.state = state;
   byId('verdict').textContent = text;
+  if (state === 'error') byId('results').scrollTop = 0;
   for (const button of byId('status').querySelectorAll('button')) {
     const isShown = buttons.includes(button.id);
     if (!isShown && button === document.activeElement) byId('results').focus({preventScroll: true});
@@ -35,9 +37,38 @@ export function showStatus(state, text, ...buttons) {
   }
 }
 
-/** Dims the results of an earlier text, and withdraws its fix. */
+/** The variant menu stays active, so that it keeps the focus after a choice. @param {boolean} isOutdated */
+function setOutdated(isOutdated) {
+  const findings = byId('findings');
+  findings.classList.toggle('outdated', isOutdated);
+  for (const child of findings.children) child.toggleAttribute('inert', isOutdated && child.id !== 'variants');
+  byId('outdated').hidden = !isOutdated || findings.hidden;
+}
+
+/** @param {Element | null} figure */
+const damageIn = figure => [...figure?.querySelectorAll('rect.damage') ?? []].map(mark => mark.getBoundingClientRect()).find(box => box.height > 0);
+
+/** Scrolls each figure that is wider than the pane sideways to its damage. */
+function panToDamage() {
+  for (const frame of byId('findings').querySelectorAll('.diagram > div')) {
+    const damage = damageIn(frame);
+    if (damage) frame.scrollLeft += damage.right + kScrollMargin - frame.getBoundingClientRect().right;
+  }
+}
+
+/** Scrolls only the result pane, so the editor never moves while the user types. @param {'run' | 'search'} section */
+export function scrollToDamage(section) {
+  const figure = byId(section).querySelector('figure'), pane = byId('results');
+  const damage = damageIn(figure), bottom = pane.getBoundingClientRect().bottom;
+  if (!figure || !damage || damage.bottom <= bottom) return;
+  // The cause beneath the diagram comes into view too, unless that would hide the damage.
+  const top = byId('status').getBoundingClientRect().bottom;
+  pane.scrollTop += Math.min(figure.getBoundingClientRect().bottom + kScrollMargin - bottom, damage.top - kScrollMargin - top);
+}
+
+/** Labels and disables the results of an earlier text, and withdraws its fix. */
 export function showOutdated() {
-  byId('findings').classList.add('outdated');
+  setOutdated(true);
   byId('repair').hidden = true;
 }
 
@@ -60,14 +91,17 @@ export function showRun(run) {
   byId('search').textContent = 'The search has no result yet.';
   byId('steps').replaceChildren(...Object.entries(run.steps).flatMap(([name, meaning]) =>
     [element('dt', {}, name), element('dd', {}, meaning.replaceAll('`', ''))]));
-  byId('findings').classList.remove('outdated');
+  setOutdated(false);
+  byId('results').scrollTop = 0;
   byId('findings').hidden = false;
+  panToDamage();
 }
 
 /** @param {Record<string, string>} search */
 export function showSearch(search) {
   byId('search').innerHTML = search.html;
   if (byId('run-failure').hidden) byId('board').innerHTML = search.board_html;
+  panToDamage();
 }
 
 /** @param {string} diff */

@@ -2,7 +2,8 @@
 
 /** @typedef {import('./simulator.js').Draft} Draft */
 
-const kKey = 'ackboard:playground';
+const kKey = 'ackboard:playground', kReplacedKey = kKey + ':replaced';
+const kMostReplaced = 20, kMostReplacedCharacters = 1_500_000;  // leaves room for the draft in a quota of 5 MB
 
 /** @returns {Draft | undefined} */
 export function storedDraft() {
@@ -18,6 +19,27 @@ export function storedDraft() {
 export function storeDraft(draft) {
   try {
     for (const storage of [sessionStorage, localStorage]) storage.setItem(kKey, JSON.stringify(draft));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the drafts that a template or a link has replaced, oldest first. @returns {Draft[]} */
+export function replacedDrafts() {
+  try {
+    return [...JSON.parse(localStorage.getItem(kReplacedKey) ?? '[]')].filter(each => typeof each?.text === 'string' && typeof each.variant === 'string');
+  } catch {
+    return [];
+  }
+}
+
+/** Returns false if the browser's storage is disabled or full. @param {Draft} draft */
+export function storeReplaced(draft) {
+  const drafts = [...replacedDrafts().filter(each => each.text !== draft.text), draft].slice(-kMostReplaced);
+  while (drafts.length > 1 && JSON.stringify(drafts).length > kMostReplacedCharacters) drafts.shift();
+  try {
+    localStorage.setItem(kReplacedKey, JSON.stringify(drafts));
     return true;
   } catch {
     return false;
