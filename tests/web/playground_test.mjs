@@ -51,6 +51,13 @@ async function replaceText(page, text) {
   await page.keyboard.insertText(text);
 }
 
+// An edit removes the link from the address. A reload before that would open the link again.
+async function reloadDraft(page) {
+  await page.waitForURL(address => !address.hash);
+  await outcome(page);
+  await page.reload();
+}
+
 async function isWithin(page, inner, outer) {
   const [box, frame] = await Promise.all([inner, outer].map(selector => page.locator(selector).first().boundingBox()));
   return box.y >= frame.y && box.y + box.height <= frame.y + frame.height;
@@ -114,7 +121,7 @@ test('the playground and the player open each other\'s links', () => playground(
 test('an error is marked at its place, and a reload keeps the text', () => playground('', {}, async page => {
   await page.locator('#table td').first().waitFor();
   await replaceText(page, design({prefech: 2}));
-  await page.reload();
+  await reloadDraft(page);
   assert.equal(await outcome(page), 'error');
   assert.equal(await page.locator('.cm-lintRange-error').textContent(), '"prefech"');
   assert.match(await page.locator('#problems').textContent(), /did you mean "prefetch"/);
@@ -201,7 +208,7 @@ test('pairs are searched although the run fails, and both crashes are drawn in o
 test('undo after a reload keeps the draft', () => playground(fragment('{'), {}, async page => {
   await outcome(page);
   await replaceText(page, design());
-  await page.reload();
+  await reloadDraft(page);
   await outcome(page);
   await page.getByRole('textbox', {name: 'Scenario as JSON'}).press('Control+z');
   assert.equal(await downloaded(page), design());
@@ -217,7 +224,7 @@ test('the menu keeps the drafts that templates and links replace', () => playgro
   await page.goto(`${server.address}/site/playground.html?reloaded${fragment('{')}`);
   await page.getByText('Your earlier draft is in').waitFor();
   await replaceText(page, '{}');
-  await page.reload();
+  await reloadDraft(page);
   await outcome(page);
   assert.equal(await menu.locator('optgroup option').count(), 2);
   for (const [at, text] of drafts.entries()) {
