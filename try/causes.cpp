@@ -256,8 +256,8 @@ Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
 
 std::vector<Cause> causes_of(const TrialAnswer& answer) {
   std::vector<const TrialRow*> runs = runs_of(answer);
-  std::ranges::stable_partition(
-      runs, [first = first_failure(answer)](const TrialRow* row) { return row == first; });
+  std::stable_partition(runs.begin(), runs.end(),
+                        [first = first_failure(answer)](const TrialRow* row) { return row == first; });
   std::vector<Cause> causes;
   for (const TrialRow* const row : runs) {
     if (!is_break(row->outcome)) continue;
