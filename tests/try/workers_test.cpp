@@ -252,7 +252,10 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.environment = {{"QUEUE", options.settings["queue"]}};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 27);
+    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    // The broker gives both payments to the readers of the first command.
+    CHECK(std::ranges::any_of(answer.not_tested,
+                              [](const std::string& gap) { return gap.starts_with("some races"); }));
   }
   SECTION("loses the job of a child that is killed alone, unless it gives that back") {
     options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};

@@ -44,8 +44,10 @@ Task<Fields> Coordinator::join(Fields request, ConnectionPointer connection) {
   if (id.empty()) id = "member-" + std::to_string(++member_count_);
   group.members[id] = GroupMember{process, request};
   group.is_rebalancing = true;
+  // Like group.initial.rebalance.delay.ms, this saves two processes that start together a second rebalance.
+  const Elapsed alone_until = loop_.now() + (process->run->has_two_processes ? Timeouts::kGrace : Millis(0));
   while (group_of(request).members.contains(id)) {
-    elect_if_complete(group);
+    if (group.members.size() > 1 || loop_.now() >= alone_until) elect_if_complete(group);
     if (!group.members.at(id).is_joining) {
       Fields response = group.election;
       response["member"] = id;

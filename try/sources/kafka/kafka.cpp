@@ -67,11 +67,11 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   Task<bool> deliver(Run& run) override {
+    second_ = nullptr;
+    if (run.has_two_processes && can_share_) co_await share_partitions(run);
     co_await until_fetching(run);
     if (!loop.is_ok() || run.is_stuck) co_return false;
     if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    second_ = nullptr;
-    if (run.has_two_processes && can_share_) co_await share_partitions(run);
     const std::vector<std::vector<Job*>> groups = delivery_groups(run);
     for (const std::vector<Job*>& jobs : groups) {
       if (run.starts_with(FaultAction::batch)) co_await until_consumed(run);
@@ -161,9 +161,10 @@ class KafkaSource : public Source, private SourceContext {
                   text_at(result, "error") + ")");
   }
 
-  // Starts a second member of the group, and waits until each fetches a partition of its own.
+  // Starts two members of the group, and waits until each fetches a partition of its own.
   Task<> share_partitions(Run& run) {
     auto& partitions = proxy_.log_of(run).partitions;
+    co_await supervisor.running(run);
     const ConsumerPointer started = supervisor.start(run);
     const Elapsed end = loop.now() + Timeouts::kSubscribe;
     for (bool has_rebalanced = false; started && !started->is_dead && loop.now() < end;) {
@@ -171,9 +172,13 @@ class KafkaSource : public Source, private SourceContext {
       if (!has_rebalanced) {
         has_rebalanced =
             std::ranges::any_of(partitions, [&](const auto& each) { return each.second.fetcher == started; });
-        for (auto& each : partitions) each.second.fetcher = nullptr;
+        // A fetch from before a rebalance says nothing about who has the partition now.
+        for (auto& each : partitions) {
+          if (each.second.fetcher != started) each.second.fetcher = nullptr;
+        }
       }
-      const ConsumerPointer first = partitions.at(proxy_.input).fetcher;
+      const ConsumerPointer first =
+          partitions.contains(proxy_.input) ? partitions.at(proxy_.input).fetcher : nullptr;
       for (const auto& [name, partition] : partitions) {
         if (!first || !partition.fetcher || partition.fetcher == first || name.first != proxy_.input.first)
           continue;

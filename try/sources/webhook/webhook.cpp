@@ -283,7 +283,10 @@ class WebhookSender : public Source, private SourceContext {
     while (!job.is_settled && loop.is_ok() && (has_attempts() || waiter.may_wait_for_lease(job))) {
       if (!has_attempts()) co_await loop.sleep(Timeouts::kSlowAttempt);
       const ConsumerPointer previous = supervisor.current();
-      const Millis window = std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
+      // A process is reused only if its work ends with its response.
+      const bool is_prompt = run.is_reused && job.attempts == 1;
+      const Millis window = is_prompt ? Timeouts::kBetweenJobs
+                                      : std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
       if (job.attempts++ > 0 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
