@@ -216,9 +216,15 @@ Task<std::vector<LogEntry*>> Proxy::fetch_partition(PartitionName name, Fields& 
 Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
   constexpr std::uint32_t kQuickDeliveries = 4;
   const ConsumerPointer consumer = connection->consumer;
-  const Elapsed end =
-      loop.now() + std::clamp(Millis(number_at(request, "wait")), Timeouts::kPoll, Timeouts::kSlowPoll);
   const std::vector<PartitionFields> wanted = partitions_in(request);
+  // After a start or a seek, librdkafka first polls without that partition, and adds it only to the next
+  // request.
+  polls_without_input_ =
+      std::ranges::count(wanted, input, &PartitionFields::name) > 0 ? 0 : polls_without_input_ + 1;
+  const Elapsed end =
+      loop.now() + (polls_without_input_ == 1 ? Timeouts::kFastPoll
+                                              : std::clamp(Millis(number_at(request, "wait")),
+                                                           Timeouts::kPoll, Timeouts::kSlowPoll));
   std::vector<LogEntry*> entries;
   for (const PartitionFields& each : wanted) {
     Partition* const partition = co_await log_of(*consumer->run).partition(each.name);

@@ -36,6 +36,7 @@ class Proxy : private SourceContext {
   [[nodiscard]] Fields own_address(const Connection& connection) const;
 
   Broker& broker_;
+  std::size_t polls_without_input_ = 0;  // in a row
   Coordinator coordinator_{loop};
   std::map<std::size_t, RunLog> logs_;
 };
