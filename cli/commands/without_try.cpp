@@ -18,7 +18,8 @@ CommandAction declare_missing_try(CLI::App& app) {
   app.footer("This build of Ackboard is without its `try` command.");
   return [words](Console& console) {
     return report_bad_input(
-        "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional dependencies), or build from source with "
+        "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional "
+        "dependencies), or build from source with "
         "Boost.Asio, OpenSSL and g++, which `./dev setup try` installs",
         "", Format::text, console);
   };

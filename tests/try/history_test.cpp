@@ -223,6 +223,13 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
     }
     CHECK(verdict_line(trial.answer()).ends_with("and no lost mail."));
   }
+  SECTION("and a retry that comes too late for its 409 is listed as not tested") {
+    for (Run& run : trial.history.runs) run.hits = std::min<std::size_t>(run.hits, 1);
+    const TrialAnswer answer = trial.answer();
+    CHECK(answer.pairs.empty());
+    CHECK(std::ranges::any_of(answer.not_tested,
+                              [](const std::string& gap) { return gap.starts_with("a 409"); }));
+  }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
     CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 28 faults could not be injected.");

@@ -415,6 +415,9 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
   }
   if (run.is_one_batch() && !run.has_hit() && !run.is_stuck && findings_in(history, run).empty())
     return "a fault at one message of a batch (your consumer sends no request for that message alone)";
+  if (run.hits == 1 && run.faults.back().action == FaultAction::busy && !run.is_stuck &&
+      findings_in(history, run).empty())
+    return "a 409 for the retry after a crash (your consumer retries only after the run has ended)";
   // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
   // have expired.
   if (run.is_next_day && !run.reused_key) {
