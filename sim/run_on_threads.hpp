@@ -1,9 +1,11 @@
 // Several threads at one piece of work.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <exception>
+#include <map>
 #include <mutex>
 #include <new>
 #include <system_error>
@@ -54,6 +56,30 @@ bool for_each_task(std::size_t threads, std::size_t tasks, const Work& work) {
     next = tasks;
   });
   return passed == tasks;
+}
+
+// For tasks that depend on earlier ones. prepare(thread, task) runs in parallel and may rely on outdated
+// data. commit(thread, task, prepared) runs for one task at a time, in order, until it returns false; it must
+// redo whatever was outdated.
+template <class Prepare, class Commit>
+void for_each_in_order(std::size_t threads, std::size_t tasks, const Prepare& prepare, const Commit& commit) {
+  std::mutex mutex;
+  std::map<std::size_t, decltype(prepare(0, 0))> ready;
+  std::size_t next = 0;
+  bool goes_on = true;
+  for_each_task(std::min(threads, tasks), tasks, [&](std::size_t thread, std::size_t task) {
+    auto prepared = prepare(thread, task);
+    std::unique_lock lock(mutex);
+    ready.emplace(task, std::move(prepared));
+    for (; goes_on && !ready.empty() && ready.begin()->first == next; ++next) {
+      auto node = ready.extract(ready.begin());
+      lock.unlock();
+      const bool is_committed = commit(thread, node.key(), node.mapped());
+      lock.lock();
+      goes_on = is_committed;
+    }
+    return goes_on;
+  });
 }
 
 }  // namespace ackboard

@@ -1,13 +1,11 @@
 #include "verdict/search_verdict.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <functional>
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/scenario/open_values.hpp"
-#include "sim/run_on_threads.hpp"
 #include "sim/search/timed_pairs.hpp"
 #include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
@@ -119,7 +117,9 @@ class StagedSearch {
     if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
     if (passes()) search_burst();
-    if (passes()) search_pairs_and_margins();
+    if (passes() && options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
+    if (passes() && options_.most_faults >= 2) search_pairs_in_time();
+    if (passes()) add_margins();
     judged_.coverage = coverage_;
     return std::move(judged_);
   }
@@ -358,60 +358,28 @@ class StagedSearch {
         });
   }
 
-  // Each round can only lower the margins of the round before it. A round that was stopped has no value.
-  using MarginRounds = std::vector<std::optional<std::vector<Margin>>>;
-
-  // Timed pairs and margins each use one thread, so a second thread measures the margins in advance.
-  void search_pairs_and_margins() {
-    const bool is_parallel = options_.threads > 1;
-    std::atomic<bool> has_failed{false};
-    SearchOptions ahead = options_;
-    ahead.stage = nullptr;
-    ahead.progress = nullptr;
-    ahead.stop = [&] { return has_failed || options_.is_stopped(); };
-    MarginRounds rounds;
-    run_on_threads(is_parallel ? 2 : 1, [&](std::size_t thread) {
-      if (thread > 0) {
-        rounds = measure_margins(ahead);
-        return;
-      }
-      if (options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
-      if (passes() && options_.most_faults >= 2) search_pairs_in_time();
-      has_failed = !passes();
-      if (passes() && is_parallel && options_.stage) options_.stage("margins", 1);
-    });
-    if (passes() && is_parallel && options_.progress) options_.progress(1);
-    if (passes()) add_margins(rounds.empty() ? measure_margins(options_) : rounds);
-  }
-
-  [[nodiscard]] bool has_small_start() const { return size_.is_large && first_.variant != nullptr; }
-
-  [[nodiscard]] MarginRounds measure_margins(const SearchOptions& options) const {
-    const Variant& start = has_small_start() ? *first_.variant : file_;
-    MarginRounds rounds{find_margins(start.board, start.goals, options, margin_plan(start.board, options))};
-    const auto add_round = [&](decltype(&margin_plan_over_time) plan) {
-      if (const std::optional<std::vector<Margin>> known = rounds.back())
-        rounds.push_back(find_margins(file_.board, file_.goals, options, plan(file_.board, options, *known)));
-    };
-    if (has_small_start()) add_round(margin_plan_of_traffic);
-    if (file_.board.jobs > 2) add_round(margin_plan_over_time);
-    return rounds;
-  }
-
-  void add_margins(const MarginRounds& rounds) {
-    for (std::size_t at = 0; at < rounds.size() && passes(); ++at)
-      lower_margins(at == 0 && has_small_start() ? first_ : file(), rounds[at]);
+  // Each round can only lower the margins of the round before it.
+  void add_margins() {
+    const bool starts_small = size_.is_large && first_.variant != nullptr;
+    const Stage start = starts_small ? first_ : file();
+    std::vector<Margin> known = lower_margins(start, margin_plan(start.variant->board, options_));
+    if (passes() && starts_small)
+      known = lower_margins(file(), margin_plan_of_traffic(file_.board, options_, known));
+    if (passes() && file_.board.jobs > 2)
+      lower_margins(file(), margin_plan_over_time(file_.board, options_, known));
     if (!passes()) judged_.margins.clear();
     std::stable_sort(
         judged_.margins.begin(), judged_.margins.end(),
         [](const Margin& one, const Margin& other) { return one.safe_up_to < other.safe_up_to; });
   }
 
-  void lower_margins(const Stage& stage, const std::optional<std::vector<Margin>>& margins) {
+  std::vector<Margin> lower_margins(const Stage& stage, const MarginPlan& plan) {
     const Variant& variant = *stage.variant;
+    const std::optional<std::vector<Margin>> margins =
+        find_margins(variant.board, variant.goals, options_, plan);
     const std::size_t known = judged_.margins.size();
     judged_.result.exhausted = margins.has_value();
-    if (!margins) return;
+    if (!margins) return {};
     judged_.margins.resize(margins->size());
     for (std::size_t at = 0; at < margins->size(); ++at) {
       const Margin& margin = (*margins)[at];
@@ -432,6 +400,7 @@ class StagedSearch {
       judged_.scope = stage.scope;
       judged_.in_scope = explained.in_scope;
     }
+    return *margins;
   }
 
   const Variant& file_;

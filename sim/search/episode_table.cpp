@@ -11,10 +11,11 @@ constexpr std::uint64_t kMostEpisodeEvents = 20'000;
 class EpisodeSimulator {
  public:
   EpisodeSimulator(const Board& board, const JobCycle& cycle, const SearchOptions& options,
-                   std::span<const Injection> faults, RunJudge& judge)
+                   std::span<const Injection> faults, RunJudge& judge, bool only_lists)
       : board_(board),
         cycle_(cycle),
         judge_(judge),
+        only_lists_(only_lists),
         menu_(board, options, faults),
         first_faults_(faults),
         schedule_(faults.begin(), faults.end()),
@@ -67,7 +68,7 @@ class EpisodeSimulator {
   bool fork_until_arrival(std::vector<EpisodeTable::Fault>& faults) {
     do {
       if (judge_.ask_to_stop()) return false;
-      trunk_.save(before_);
+      if (!only_lists_) trunk_.save(before_);
       const std::size_t asked_before = points_.size();
       if (!trunk_.step()) return false;
       if (trunk_.injections_hit() < first_faults_.size()) continue;
@@ -82,13 +83,14 @@ class EpisodeSimulator {
   }
 
   EpisodeTable::Fault fork(const Injection& injection, const FaultKind& kind) {
+    if (only_lists_) return {.injection = injection, .kind = &kind, .arrived = cycle_.arrived(trunk_)};
     ++table_.simulated;
     schedule_.back() = injection;
     branch_.restore(before_);
     branch_.inject(schedule_);
-    tail_.inject(schedule_);
     const std::size_t first = table_.results.size();
     branch_.step();
+    branch_.inject({});  // all have hit, and a run without faults asks no questions
     if (has_arrivals_) {
       follow_branch();
     } else {
@@ -156,6 +158,7 @@ class EpisodeSimulator {
   const Board& board_;
   const JobCycle& cycle_;
   RunJudge& judge_;
+  bool only_lists_;
   FaultMenu menu_;
   std::span<const Injection> first_faults_;
   std::vector<Injection> schedule_;  // those, and the fault that is being added
@@ -173,8 +176,9 @@ class EpisodeSimulator {
 }  // namespace
 
 EpisodeTable simulate_episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options,
-                               std::size_t phase, std::span<const Injection> faults, RunJudge& judge) {
-  return EpisodeSimulator(board, cycle, options, faults, judge).run(cycle.phases()[phase].start);
+                               std::size_t phase, std::span<const Injection> faults, RunJudge& judge,
+                               bool only_lists) {
+  return EpisodeSimulator(board, cycle, options, faults, judge, only_lists).run(cycle.phases()[phase].start);
 }
 
 }  // namespace ackboard

@@ -48,14 +48,17 @@ struct EpisodeTable {
 
   // Null if that run was too long.
   [[nodiscard]] const Outcome* outcome_of(const Fault& fault, std::uint32_t jobs) const {
+    if (fault.size == 0) return nullptr;
     const std::uint16_t result = results[fault.first + std::min(jobs - fault.arrived, fault.size - 1)];
     return result == kUnknown ? nullptr : &outcomes[result];
   }
 };
 
 // Simulates the episode that starts in that phase with `faults`, and each fault that can be added to it.
-// `judge` only supplies the options of a run and says when to stop.
+// `judge` only supplies the options of a run and says when to stop. With `only_lists`, the faults get no
+// results.
 EpisodeTable simulate_episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options,
-                               std::size_t phase, std::span<const Injection> faults, RunJudge& judge);
+                               std::size_t phase, std::span<const Injection> faults, RunJudge& judge,
+                               bool only_lists);
 
 }  // namespace ackboard

@@ -12,8 +12,12 @@ Injection shifted(Injection fault, std::uint32_t jobs) {
 
 }  // namespace
 
-Episodes::Episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options)
-    : board_(board), cycle_(cycle), options_(options), singles_(cycle.phases().size()) {
+Episodes::Episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options, bool only_lists)
+    : board_(board),
+      cycle_(cycle),
+      options_(options),
+      only_lists_(only_lists),
+      singles_(cycle.phases().size()) {
   std::size_t phase = 0;
   std::uint64_t events = 0;
   for (std::uint32_t job = 0; job < board.jobs; ++job) {
@@ -29,8 +33,8 @@ const EpisodeTable* Episodes::table_in(Slot& slot, std::size_t phase, std::span<
                                        RunJudge& judge) {
   const std::scoped_lock lock(slot.mutex);
   if (slot.table == nullptr) {
-    slot.table =
-        std::make_unique<EpisodeTable>(simulate_episodes(board_, cycle_, options_, phase, faults, judge));
+    slot.table = std::make_unique<EpisodeTable>(
+        simulate_episodes(board_, cycle_, options_, phase, faults, judge, only_lists_));
     if (faults.empty()) slot.pairs = std::vector<Slot>(slot.table->faults.size());
     if (slot.table->is_complete) simulated_.at(faults.size()) += slot.table->simulated;
     judge.report_fault(slot.table->engine_fault);

@@ -24,7 +24,8 @@ namespace ackboard {
 // Shared by the threads of a search.
 class Episodes {
  public:
-  Episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options);
+  // With `only_lists`, it finds the faults without judging them, which is enough to count them.
+  Episodes(const Board& board, const JobCycle& cycle, const SearchOptions& options, bool only_lists = false);
 
   struct Found {
     Injection fault;
@@ -58,6 +59,7 @@ class Episodes {
   const Board& board_;
   const JobCycle& cycle_;
   const SearchOptions& options_;
+  bool only_lists_;
   std::vector<std::size_t> phase_of_job_;
   std::vector<std::uint64_t> events_before_job_;
   std::vector<Slot> singles_;  // by phase

@@ -80,8 +80,10 @@ class Explorer {
     return events;
   }
 
-  std::uint64_t count_children(const Task& task) {
+  std::uint64_t count_children(const Task& task, Episodes* listed = nullptr) {
     std::uint64_t children = 0;
+    const auto count = [&children](const Episodes::Found&) { return ++children > 0; };
+    if (listed != nullptr && listed->for_each_fault(task.faults, task.event, judge_, count)) return children;
     for_each_fault(task, false,
                    [&](const Injection&, std::uint8_t, std::uint32_t) { return ++children > 0; });
     return children;

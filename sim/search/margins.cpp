@@ -1,7 +1,10 @@
 #include "sim/search/margins.hpp"
 
 #include <algorithm>
+#include <memory>
+#include <mutex>
 
+#include "sim/run_on_threads.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
@@ -12,41 +15,37 @@ constexpr Duration kRoundDurations[] = {10s, 1min, 10min, 2h, 24h, 7 * 24h, kLon
 
 constexpr int kWaitsAfterDeadline = 4;
 
-class MarginFinder {
+// Each thread has its own.
+class MarginProber {
  public:
-  MarginFinder(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
+  MarginProber(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+               bool tries_deadlines)
       : board_(board),
         goals_(goals),
         assumed_(options.assumed(board)),
-        options_(options),
+        tries_deadlines_(tries_deadlines),
         judge_(board, goals, options) {}
 
-  std::optional<std::vector<Margin>> find(const MarginPlan& plan) {
-    margins_ = plan.known;
-    tries_deadlines_ = plan.known.empty();
-    if (options_.stage) options_.stage("margins", plan.probes.size() + plan.redrives.size());
-    for (std::size_t at = 0;
-         at < plan.probes.size() && (at < plan.required || judge_.work() < plan.most_events); ++at)
-      add({plan.probes[at].fault}, plan.probes[at].at);
-    for (const Schedule& redrive : plan.redrives) add(redrive, redrive.back().at - redrive.back().amount);
-    if (judge_.ask_to_stop()) return std::nullopt;
-    // A duration just past a timer, such as 86401 s, is rounded down.
-    for (Margin& margin : margins_) {
-      const Duration safe = margin.safe_up_to, assumed = (assumed_.*margin.assumption).value_or(0s);
-      margin.safe_up_to = std::max(safe - safe % resolution_at(safe), safe >= assumed ? assumed : 0s);
-    }
-    return std::move(margins_);
+  struct Result {
+    Margin before, after;
+    std::uint64_t work = 0;
+    bool was_stopped = false;
+  };
+
+  Result probe(const Schedule& schedule, Time at, const Margin& margin) {
+    Result result{margin, margin};
+    const std::uint64_t work = judge_.work();
+    if (!judge_.ask_to_stop()) lower(schedule, at, result.after);
+    result.work = judge_.work() - work;
+    result.was_stopped = judge_.was_stopped();
+    return result;
   }
 
  private:
   // Lowers the margin that this schedule belongs to, if its last fault violates a goal sooner. A fault can do
   // harm that a longer one does not, so it also ends on each side of each deadline.
-  void add(const Schedule& schedule, Time at) {
-    if (options_.progress) options_.progress(1);
-    const Assumption assumption = assumption_of(schedule.back());
-    if (assumption == nullptr || assumed_.*assumption >= kLongestMargin || judge_.ask_to_stop()) return;
-    Margin& margin = margin_of(assumption, component_of(board_, schedule.back()));
-    const Duration assumed = (assumed_.*assumption).value_or(0s);
+  void lower(const Schedule& schedule, Time at, Margin& margin) {
+    const Duration assumed = (assumed_.*margin.assumption).value_or(0s);
     at_ = at;
     std::vector<Duration> durations;
     if (judge(schedule, margin.safe_up_to, tries_deadlines_ ? &durations : nullptr) != MissedGoals{0}) {
@@ -70,14 +69,6 @@ class MarginFinder {
       }
       safe = duration;
     }
-  }
-
-  Margin& margin_of(Assumption assumption, const std::string& where) {
-    for (Margin& margin : margins_) {
-      if (margin.assumption == assumption && margin.where == where) return margin;
-    }
-    margins_.push_back({assumption, where, kLongestMargin, {}});
-    return margins_.back();
   }
 
   // Nothing if the run takes too many events, or `until` ends it.
@@ -113,11 +104,97 @@ class MarginFinder {
   const Board& board_;
   const std::vector<Goal>& goals_;
   Assumptions assumed_;
-  const SearchOptions& options_;
   Time at_{};  // when the present fault begins
-  bool tries_deadlines_ = true;
+  bool tries_deadlines_;
   RunJudge judge_;
+};
+
+// Few faults lower a margin, so the threads rarely start from an outdated one.
+class MarginFinder {
+ public:
+  MarginFinder(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+               const MarginPlan& plan)
+      : board_(board),
+        goals_(goals),
+        assumed_(options.assumed(board)),
+        options_(options),
+        plan_(plan),
+        margins_(plan.known),
+        probers_(std::max(options.threads, 1U)) {}
+
+  std::optional<std::vector<Margin>> find() {
+    if (options_.stage) options_.stage("margins", plan_.probes.size() + plan_.redrives.size());
+    for_each_in_order(
+        probers_.size(), plan_.probes.size() + plan_.redrives.size(),
+        [this](std::size_t thread, std::size_t task) { return probe(thread, task); },
+        [this](std::size_t thread, std::size_t task, const Probed& result) {
+          return commit(thread, task, result);
+        });
+    if (was_stopped_ || options_.is_stopped()) return std::nullopt;
+    // A duration just past a timer, such as 86401 s, is rounded down.
+    for (Margin& margin : margins_) {
+      const Duration safe = margin.safe_up_to, assumed = (assumed_.*margin.assumption).value_or(0s);
+      margin.safe_up_to = std::max(safe - safe % resolution_at(safe), safe >= assumed ? assumed : 0s);
+    }
+    return std::move(margins_);
+  }
+
+ private:
+  using Probed = std::optional<MarginProber::Result>;
+
+  [[nodiscard]] bool is_left_out(std::size_t task) const {
+    return task >= plan_.required && task < plan_.probes.size() && work_ >= plan_.most_events;
+  }
+
+  auto find_margin(const Margin& like) {
+    return std::find_if(margins_.begin(), margins_.end(), [&like](const Margin& each) {
+      return each.assumption == like.assumption && each.where == like.where;
+    });
+  }
+
+  // The tasks are the plan's probes, and then its redrives.
+  Probed probe(std::size_t thread, std::size_t task) {
+    if (is_left_out(task)) return std::nullopt;
+    const bool is_redrive = task >= plan_.probes.size();
+    const Schedule schedule =
+        is_redrive ? plan_.redrives[task - plan_.probes.size()] : Schedule{plan_.probes[task].fault};
+    const Injection& last = schedule.back();
+    Margin margin{assumption_of(last), component_of(board_, last), kLongestMargin};
+    if (margin.assumption == nullptr || assumed_.*margin.assumption >= kLongestMargin) return std::nullopt;
+    if (const std::scoped_lock lock(mutex_); find_margin(margin) != margins_.end())
+      margin = *find_margin(margin);
+    if (!probers_[thread])
+      probers_[thread] = std::make_unique<MarginProber>(board_, goals_, options_, plan_.known.empty());
+    return probers_[thread]->probe(schedule, is_redrive ? last.at - last.amount : plan_.probes[task].at,
+                                   margin);
+  }
+
+  bool commit(std::size_t thread, std::size_t task, const Probed& result) {
+    if (is_left_out(task)) return !plan_.redrives.empty();
+    if (result) {
+      const auto known = find_margin(result->before);
+      if (known != margins_.end() && (known->safe_up_to != result->before.safe_up_to ||
+                                      known->limit.faults != result->before.limit.faults))
+        return commit(thread, task, probe(thread, task));
+      const std::scoped_lock lock(mutex_);
+      (known == margins_.end() ? margins_.emplace_back() : *known) = result->after;
+      work_ += result->work;
+      was_stopped_ = result->was_stopped;
+    }
+    if (options_.progress) options_.progress(1);
+    return !was_stopped_;
+  }
+
+  const Board& board_;
+  const std::vector<Goal>& goals_;
+  Assumptions assumed_;
+  const SearchOptions& options_;
+  const MarginPlan& plan_;
+  std::mutex mutex_;  // guards `margins_`, which only commit() changes
   std::vector<Margin> margins_;
+  std::vector<std::unique_ptr<MarginProber>> probers_;
+  std::atomic<std::uint64_t> work_{0};
+  bool was_stopped_ = false;
 };
 
 }  // namespace
@@ -138,7 +215,7 @@ std::string component_of(const Board& board, const Injection& fault) {
 std::optional<std::vector<Margin>> find_margins(const Board& board, const std::vector<Goal>& goals,
                                                 SearchOptions options, const MarginPlan& plan) {
   options.excuses_pauses = false;
-  return MarginFinder(board, goals, options).find(plan);
+  return MarginFinder(board, goals, options, plan).find();
 }
 
 }  // namespace ackboard

@@ -1,10 +1,12 @@
 #include "sim/search/probes.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/run_on_threads.hpp"
 #include "sim/search/fault_menu.hpp"
 #include "sim/search/timers.hpp"
 
@@ -266,18 +268,9 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
   if (!is_searched_kind(options, "redrive") ||
       std::none_of(board.parts.begin(), board.parts.end(), has_dead_letter_queue))
     return schedules;
-  Simulation simulation(board);
-  bool is_stopped = false;
-  const auto add = [&](Injection fault, bool is_persistent) {
-    is_stopped = is_stopped || options.is_stopped();
-    if (is_stopped) return;
-    if (is_persistent) fault.at = kNever - 1ns;
-    const std::optional<Injection> redrive = redrive_after(simulation, options.seed, fault, is_persistent);
-    if (!redrive || !options.allows(redrive->point)) return;
-    if (is_persistent) fault.at = redrive->at;
-    schedules.push_back(with_duration({fault, *redrive}, options.assumed(board).redrive_within.value_or(0s)));
-  };
-  for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) add(probe.fault, false);
+  Schedule faults;
+  for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) faults.push_back(probe.fault);
+  const std::size_t first_persistent = faults.size();
   SearchOptions failures;
   failures.seed = options.seed;
   failures.kinds = {find_fault_kind("fail")};
@@ -286,8 +279,23 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
   if (has_batches(board) && job_number(jobs.back()) < board.jobs) jobs.push_back(JobId{board.jobs - 1});
   for (const Probe& probe : probes_at(board, failures, jobs)) {
     const FaultPoint& point = probe.fault.point;
-    if (board.parts[point.place].role == Role::consumer && point.number == 1) add(probe.fault, true);
+    if (board.parts[point.place].role == Role::consumer && point.number == 1)
+      faults.push_back({point, probe.fault.amount, kNever - 1ns});
   }
+
+  schedules.resize(faults.size());
+  std::vector<std::unique_ptr<Simulation>> simulations(std::max(options.threads, 1U));
+  for_each_task(simulations.size(), faults.size(), [&](std::size_t thread, std::size_t at) {
+    if (options.is_stopped()) return false;
+    if (!simulations[thread]) simulations[thread] = std::make_unique<Simulation>(board);
+    const std::optional<Injection> redrive =
+        redrive_after(*simulations[thread], options.seed, faults[at], at >= first_persistent);
+    if (!redrive || !options.allows(redrive->point)) return true;
+    if (at >= first_persistent) faults[at].at = redrive->at;
+    schedules[at] = with_duration({faults[at], *redrive}, options.assumed(board).redrive_within.value_or(0s));
+    return true;
+  });
+  std::erase(schedules, Schedule{});
   return schedules;
 }
 

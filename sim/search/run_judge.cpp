@@ -45,12 +45,12 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
   simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
   // Copying and summing up the state takes time too.
   work_ += 4 * std::uint64_t{board_.jobs} + board_.workers / 4 + 30;
-  if (how.seen != nullptr) {
+  if (how.is_new) {
     const Duration wait = shortest_wait(board_);
     while (simulation_.state().queue.has_until(later(std::max(simulation_.now(), how.last_hits_at), wait)) &&
            simulation_.step())
       ++work_;
-    if (!how.seen->insert(situation_of(simulation_, {})).second) return std::nullopt;
+    if (!how.is_new(situation_of(simulation_, {}))) return std::nullopt;
   }
   if (how.shorter != nullptr)
     *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back(), how.waits);

@@ -44,7 +44,9 @@ class RunJudge {
     std::uint64_t most_events = 0;             // if set, a longer run has no result
     std::vector<Duration>* shorter = nullptr;  // gets durations_around_deadlines() for the last fault
     int waits = 1;
-    Situations* seen = nullptr;  // no result if the first wait after the last fault is in a known situation
+    // If set, it gets the situation at the first wait after the last fault. False ends the run without a
+    // result.
+    std::function<bool(std::uint64_t)> is_new{};
   };
   // These return nothing if the search was stopped. judge_rest() continues simulation() from its present
   // state.

@@ -106,16 +106,29 @@ class Search {
     std::sort(frontier.begin(), frontier.end(),
               [](const SearchNode& one, const SearchNode& other) { return one.rank < other.rank; });
     std::uint64_t total = 0;
-    for (SearchNode& node : frontier) {
-      const std::uint64_t used = std::min(total, allowed);
-      if (total > most || total - used > kMostUntriedToCount || (total > 0 && options_.is_stopped()))
-        return {total, false};
-      const std::uint64_t children = explorers_.front()->count_children(task_of(node));
-      node.most_children =
-          static_cast<std::uint32_t>(std::min(children, (allowed - used) / node.schedules()));
-      total += children * node.schedules();
-    }
-    return {total, !explorers_.front()->was_stopped()};
+    std::size_t counted = 0;
+    const auto listed =
+        episodes_ != nullptr ? std::make_unique<Episodes>(board_, *cycle_, options_, true) : nullptr;
+    for_each_in_order(
+        explorers_.size(), frontier.size(),
+        [&](std::size_t thread, std::size_t at) {
+          return explorers_[thread]->count_children(task_of(frontier[at]), listed.get());
+        },
+        [&](std::size_t, std::size_t at, std::uint64_t children) {
+          SearchNode& node = frontier[at];
+          node.most_children = static_cast<std::uint32_t>(
+              std::min(children, (allowed - std::min(total, allowed)) / node.schedules()));
+          total += children * node.schedules();
+          return ++counted < frontier.size() && total <= most &&
+                 total - std::min(total, allowed) <= kMostUntriedToCount &&
+                 !(total > 0 && options_.is_stopped());
+        });
+    return {total, counted == frontier.size() && !was_stopped()};
+  }
+
+  [[nodiscard]] bool was_stopped() const {
+    return std::any_of(explorers_.begin(), explorers_.end(),
+                       [](const auto& each) { return each->was_stopped(); });
   }
 
   // The run without a fault; nothing if the search was stopped within it.
@@ -200,7 +213,7 @@ class Search {
     }
     for (std::size_t i = 1; i < sums.size(); ++i) sums.front().add(sums[i]);
     add_sums(sums.front(), faults);
-    return complete && !explorers_.front()->was_stopped();
+    return complete && !was_stopped();
   }
 
   // Schedules with the same state share a node only if the same kinds of faults may follow them.

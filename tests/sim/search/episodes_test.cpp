@@ -204,6 +204,8 @@ void compare_on_board(std::uint64_t number, std::uint64_t most_singles, Coverage
   options.reuses_episodes = false;
   const SearchResult naive = search(variant.board, variant.goals, options);
   check_same(reused, naive);
+  for (std::size_t faults = 0; faults < naive.depths.size(); ++faults)
+    CHECK(reused.depths.at(faults).total == naive.depths[faults].total);
   coverage.reduced += simulated(reused) < simulated(naive) ? 1U : 0U;
 }
 
