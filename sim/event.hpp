@@ -58,6 +58,18 @@ enum class Signal : std::uint8_t {
   heartbeats_missed,  // the server of a link: its client has been frozen or cut off for too long
 };
 
+// Whether Event::subject is a row of State::deliveries.
+constexpr bool is_about_delivery(Signal signal) {
+  return signal == Signal::delivery_arrives || signal == Signal::acknowledgment_arrives ||
+         signal == Signal::response_overdue || signal == Signal::retry_due;
+}
+
+// Whether Event::subject is a row of State::calls.
+constexpr bool is_about_call(Signal signal) {
+  return signal == Signal::request_arrives || signal == Signal::answer_arrives ||
+         signal == Signal::work_done || signal == Signal::store_timer;
+}
+
 struct Event {
   PartId part{};
   Signal signal{};

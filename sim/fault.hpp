@@ -110,8 +110,9 @@ struct Injection {
   [[nodiscard]] bool hits_all_replicas() const {
     return point.question == Question::moment && point.copy == kAllReplicas;
   }
-  [[nodiscard]] bool hits(FaultPoint asked, Time now) const {
-    if (at == kNever) return asked == point;
+  [[nodiscard]] bool hits(const FaultPoint& here, Time now) const {
+    if (at == kNever) return here == point;
+    FaultPoint asked = here;
     asked.number = std::min(asked.number, point.number);
     asked.place = point.place;  // whichever consumer has the delivery
     return asked == point && now < at;

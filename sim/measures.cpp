@@ -26,15 +26,28 @@ Amount amount(const std::optional<Time>& moment) {
 }
 
 // The nearest rank: the least latency that at least that many thousandths of the applied jobs do not exceed.
+// It bisects the range of values, because a sorted copy would take 8 bytes more for each job.
 template <std::size_t PerMille>
 Amount latency(const Tally& tally, const Board&) {
   if (tally.latencies.empty()) return std::nullopt;
-  if (PerMille == 1000) return std::max_element(tally.latencies.begin(), tally.latencies.end())->count();
-  std::vector<Duration> sorted = tally.latencies;
-  const std::size_t rank = std::max<std::size_t>((sorted.size() * PerMille + 999) / 1000, 1);
-  const auto at = sorted.begin() + static_cast<std::ptrdiff_t>(rank - 1);
-  std::nth_element(sorted.begin(), at, sorted.end());
-  return at->count();
+  const std::uint64_t rank = (std::uint64_t{tally.latencies.size()} * PerMille + 999) / 1000;
+  Duration low = kEndless, high = Duration::min();
+  for (const Duration each : tally.latencies) {
+    low = std::min(low, each);
+    high = std::max(high, each);
+  }
+  while (PerMille < 1000 && low < high) {
+    const Duration middle = low + (high - low) / 2;
+    Duration below = low, above = high;
+    std::uint64_t count = 0;
+    for (const Duration each : tally.latencies) {
+      count += std::uint64_t{each <= middle};
+      below = std::max(below, each <= middle ? each : low);
+      above = std::min(above, each <= middle ? high : each);
+    }
+    count >= rank ? high = below : low = above;
+  }
+  return high.count();
 }
 
 // A board that charges nobody cannot show that nobody is charged twice.

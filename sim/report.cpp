@@ -14,11 +14,22 @@ RunProgress progress_of(const Simulation& simulation) {
 RunReport run_to_report(const Board& board, const RunOptions& options, const std::vector<Goal>& goals,
                         const KeepGoing& keep_going) {
   constexpr std::uint64_t kEventsBetweenQuestions = 65'536;
+  constexpr std::size_t kRowsWorthDropping = 16'384;
   bool interrupted = false;
   Simulation simulation(board);
   simulation.reset(options);
-  while (!interrupted && simulation.step(kEventsBetweenQuestions))
+  const State& state = simulation.state();
+  const auto rows = [&state] {
+    return state.deliveries.size() - state.deliveries.first() + state.calls.size() - state.calls.first();
+  };
+  // Waiting until the rows have doubled keeps the cost of moving the others linear.
+  for (std::size_t most_rows = kRowsWorthDropping;
+       !interrupted && simulation.step(kEventsBetweenQuestions);) {
     interrupted = keep_going && !keep_going(progress_of(simulation));
+    if (rows() < most_rows) continue;
+    simulation.drop_finished_rows();
+    most_rows = kRowsWorthDropping + 2 * rows();
+  }
   RunReport report = report_of(simulation, goals);
   report.interrupted = interrupted;
   return report;

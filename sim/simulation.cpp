@@ -27,11 +27,12 @@ Simulation::Simulation(const Board& board) : board_(board) {
   if (board.until != kEndless) deadline_ = later(kStart, board.until);
   std::size_t bytes = 0;
   for (const Part& part : board.parts) {
-    part_at_.push_back(bytes);
+    const LinkId link = part.links.empty() ? kNoLink : part.links.front();
+    views_.push_back({&part, part.kind->params_at(part.params), part.kind->on_event, bytes,
+                      link == kNoLink ? nullptr : &board.links[index(link)], link});
     bytes += aligned(part.kind->state_bytes);
-    params_.push_back(part.kind->params_at(part.params));
-    handlers_.push_back(part.kind->on_event);
   }
+  for (const Link& link : board.links) client_steps_.push_back(board.parts[index(link.client)].steps.data());
   initial_.part_bytes.resize(bytes);
   if (board.has_undos || board.has_minimum)
     initial_.undos.resize(std::size_t{board.jobs} * board.most_effects);
@@ -83,6 +84,7 @@ void Simulation::reset_jobs() {
 void Simulation::reset(const RunOptions& options) {
   state_ = initial_;
   reset_jobs();
+  dropped_deliveries_ = {};
   entries_.clear();
   if (watched_ != nullptr || !injections_.empty()) {
     watched_ = nullptr;

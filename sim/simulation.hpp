@@ -92,6 +92,9 @@ class Simulation {
   const Tally& finish();                        // sums up; may be called at any moment between events
   void give_up() { end(Ending::event_limit); }  // it would go on for ever
 
+  // Saves memory in a long run, and changes no result. The state cannot be saved or hashed afterwards.
+  void drop_finished_rows();
+
   [[nodiscard]] const Board& board() const { return board_; }
   [[nodiscard]] Time now() const { return state_.now; }
   [[nodiscard]] const State& state() const { return state_; }
@@ -165,18 +168,31 @@ class Simulation {
   }
 
   State& state() { return state_; }
+
+  // What most events need of their part. Reaching it through the board takes up to five dependent loads.
+  struct alignas(64) PartView {
+    const Part* part;
+    const void* params;
+    decltype(PartKind::on_event) on_event;
+    std::size_t state_at;  // in State::part_bytes
+    const Link* first_link;
+    LinkId first_link_id;
+  };
+  [[nodiscard]] const PartView& view(PartId part) const { return views_[index(part)]; }
+  [[nodiscard]] const BoardStep* client_steps(LinkId link) const { return client_steps_[index(link)]; }
+
   [[nodiscard]] bool has_long_faults() const { return has_long_faults_; }
   template <class T>
   T& part_state(PartId part) {
-    return *reinterpret_cast<T*>(state_.part_bytes.data() + part_at_[index(part)]);
+    return *reinterpret_cast<T*>(state_.part_bytes.data() + view(part).state_at);
   }
   template <class T>
   const T& part_state(PartId part) const {
-    return *reinterpret_cast<const T*>(state_.part_bytes.data() + part_at_[index(part)]);
+    return *reinterpret_cast<const T*>(state_.part_bytes.data() + view(part).state_at);
   }
   template <class Params>
   const Params& params(PartId part) const {
-    return *static_cast<const Params*>(params_[index(part)]);
+    return *static_cast<const Params*>(view(part).params);
   }
 
   ACKBOARD_INLINE std::uint32_t schedule(Duration after, const Event& event) {
@@ -323,7 +339,7 @@ class Simulation {
   void reset_jobs();
   void handle(const Event& event) {
     if (event.signal < Signal::connected) {
-      handlers_[index(event.part)](*this, event.part, event);
+      view(event.part).on_event(*this, event.part, event);
     } else {
       handle_for_any_part(event);
     }
@@ -345,8 +361,8 @@ class Simulation {
   EntryId take_for_dead(LinkId link, EntryId cause);
   void fall_silent(LinkId link, Duration lasts, EntryId cause);
   [[gnu::noinline]] Sent send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry);
-  Sent send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost, Event& event,
-                         EntryId& entry);
+  Sent send_over_trouble(Crossing what, const Passage& passage, FaultPoint& point, Verdict& lost,
+                         Event& event, EntryId& entry);
   Duration way_of(const Link& link, const Passage& passage);
   void arrive(Crossing what, Duration way, const Event& event);
   [[nodiscard]] bool is_dead(LinkId link) const;
@@ -408,14 +424,14 @@ class Simulation {
   State state_;
   State initial_;  // without the tables that reset_jobs() fills
   Tally tally_;
+  std::array<std::uint64_t, 4> dropped_deliveries_{};  // by BrokerSide
   std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect, while summing up
   std::vector<Entry> entries_;
-  std::vector<std::size_t> part_at_;  // offset of a part's state in State::part_bytes
-  std::vector<const void*> params_;
-  std::vector<decltype(PartKind::on_event)> handlers_;  // by part
-  std::size_t parts_asked_at_ = 0;                      // places: the crossings of each link, then the parts
-  std::vector<Questions> asked_of_board_;  // by place: what faults of the board want to be asked there
-  std::vector<Questions> asked_;           // the same, of whoever wants to be
+  std::vector<PartView> views_;
+  std::vector<const BoardStep*> client_steps_;  // by link
+  std::size_t parts_asked_at_ = 0;              // places: the crossings of each link, then the parts
+  std::vector<Questions> asked_of_board_;       // by place: what faults of the board want to be asked there
+  std::vector<Questions> asked_;                // the same, of whoever wants to be
   std::uint64_t targets_of_board_ = 0, targets_ = 0;  // the target_bit() of each point that a fault can hit
   Questions watched_questions_ = 0;
   std::span<const Injection> injections_;

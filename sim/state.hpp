@@ -14,6 +14,7 @@
 #include "sim/event_queue.hpp"
 #include "sim/ids.hpp"
 #include "sim/ready_set.hpp"
+#include "sim/row_tables.hpp"
 #include "sim/tally.hpp"
 #include "sim/time.hpp"
 #include "sim/totals.hpp"
@@ -298,7 +299,8 @@ struct KeptRow {  // a key that will be forgotten, in the order in which they we
   std::uint64_t key = 0;
   Time at{};
   std::uint32_t next = kNone;  // of the same part
-  std::uint32_t delivery = kNone;
+  MessageId message{};
+  std::uint32_t number = 0;  // of the delivery that stored the key
   EntryId entry = kNoEntry;
   void hash(StateHasher& to) const {
     to.add(key);
@@ -395,31 +397,6 @@ struct ScanRow {              // one for each scheduler and job
 };
 static_assert(sizeof(ScanRow) == 16);
 
-// A search copies the state for each schedule. Most of its tables are empty or have one row, and need no
-// call.
-template <class Row>
-struct RowVector : std::vector<Row> {
-  using std::vector<Row>::vector;
-  RowVector(const RowVector&) = default;
-  RowVector(RowVector&&) noexcept = default;
-  RowVector& operator=(RowVector&&) noexcept = default;
-  ~RowVector() = default;
-
-  ACKBOARD_INLINE RowVector& operator=(const RowVector& other) {
-    if (other.empty()) {
-      this->clear();
-    } else if (other.size() > this->size()) {
-      std::vector<Row>::operator=(other);
-    } else if (other.size() == 1) {
-      this->front() = other.front();
-      this->erase(this->begin() + 1, this->end());
-    } else {
-      this->erase(std::copy(other.begin(), other.end(), this->begin()), this->end());
-    }
-    return *this;
-  }
-};
-
 struct State {
   Time now{};
   Duration skipped{};  // in rounds of a loop that a search did not simulate; it only ages keys
@@ -436,11 +413,11 @@ struct State {
   RowVector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
   RowVector<MessageRow> messages;
   RowVector<MessageId> places;  // of all queues, in the order in which they were taken
-  RowVector<DeliveryRow> deliveries;
+  RowLog<DeliveryRow> deliveries;
   RowVector<AttemptRow> attempts;          // of all consumers
   RowVector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
   RowVector<WaitingRow> waiting;           // for keys, in the order in which they came
-  RowVector<CallRow> calls;
+  RowLog<CallRow> calls;
   RowVector<std::uint32_t> record;  // key space x job: keys that are business ids; then entity x effect
   RowVector<KeyRow> keys;           // all others, sorted
   RowVector<KeptRow> kept;

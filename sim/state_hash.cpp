@@ -20,12 +20,8 @@ void hash_event(const PendingEvent& pending, const State& state, StateHasher& ha
                               ? session == state.parts[index(part)].crashes
                               : link != kNoLink && session == state.links[index(link)].client_session;
   hash.add(pending.at, part, signal, aux, link, is_current, hash.history(session), hash.history(number));
-  if (signal == Signal::delivery_arrives || signal == Signal::acknowledgment_arrives ||
-      signal == Signal::response_overdue || signal == Signal::retry_due)
-    return hash.add_delivery(subject);
-  const bool is_call = signal == Signal::request_arrives || signal == Signal::answer_arrives ||
-                       signal == Signal::work_done || signal == Signal::store_timer;
-  is_call ? hash.add_call(subject) : hash.add(subject);
+  if (is_about_delivery(signal)) return hash.add_delivery(subject);
+  is_about_call(signal) ? hash.add_call(subject) : hash.add(subject);
 }
 
 bool may_miss_heartbeats(const Board& board) {
@@ -69,7 +65,7 @@ void StateHasher::add_delivery(const DeliveryRow& row) {
   const State& state = simulation_.state();
   if (state.totals.empty()) return;
   const std::size_t effects = simulation_.board().most_effects;
-  const std::size_t first = static_cast<std::size_t>(&row - state.deliveries.data()) * effects;
+  const std::size_t first = static_cast<std::size_t>(&row - &state.deliveries[0]) * effects;
   for (std::size_t at = first; at < first + effects; ++at) add(at < state.reads.size() ? state.reads[at] : 0);
 }
 
@@ -82,7 +78,7 @@ void StateHasher::add_call(std::uint32_t call) {
 }
 
 void StateHasher::add_batch(std::uint32_t first) {
-  const std::vector<DeliveryRow>& deliveries = simulation_.state().deliveries;
+  const RowLog<DeliveryRow>& deliveries = simulation_.state().deliveries;
   for (std::uint32_t at = first; at != kNone; at = deliveries[at].next_buffered) {
     add_delivery(deliveries[at]);
     add(deliveries[at].in_batch);
@@ -121,7 +117,9 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   hash.add_exact(hash.history(now - kStart), skipped, failed_check != nullptr);
   hash_tables(hash, jobs, submissions, effects, undos, totals, scans, relayed, outbox, messages, attempts,
               transactions, waiting, keys, kept, store_rows, staged, partitions, members, positions, links,
-              parts, std::span(deliveries).subspan(first_delivery));
+              parts,
+              std::span(deliveries.size() == 0 ? nullptr : &deliveries[0], deliveries.size())
+                  .subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
   for (const Time first : known) hash.add_exact(first);
   for (const Time until : load) hash.add(std::max(until, now));
@@ -131,7 +129,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
     if (board_.faults[at].select.nth) hash.add_exact(fault_hits[at]);  // no other selector looks back
   }
   for (std::size_t at = 0; at < parts.size(); ++at)
-    board_.parts[at].kind->hash_state(part_bytes.data() + part_at_[at], hash);
+    board_.parts[at].kind->hash_state(part_bytes.data() + views_[at].state_at, hash);
   if (kind != StateHasher::Kind::situation) counters.hash(hash);
   const XXH128_hash_t result =
       XXH3_128bits(hashed_bytes_.data(), static_cast<std::size_t>(hash.next_ - hashed_bytes_.data()));

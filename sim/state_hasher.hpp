@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "sim/ids.hpp"
+#include "sim/inlining.hpp"
 #include "sim/time.hpp"
 
 namespace ackboard {
@@ -34,7 +35,7 @@ class StateHasher {
 
   // Adds integers, enums, durations and times to all hashes. A time counts from now.
   template <class... Values>
-  void add(Values... values) {
+  ACKBOARD_INLINE void add(Values... values) {
     constexpr std::size_t kBytes = (sizeof(Values) + ...);
     if (static_cast<std::size_t>(end_ - next_) < kBytes) [[unlikely]]
       grow();

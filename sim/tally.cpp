@@ -290,7 +290,7 @@ PartId Simulation::broker_behind(PartId store) const {
 }
 
 void Simulation::count_deliveries() {
-  std::array<std::uint64_t, 4> by_side{};
+  std::array<std::uint64_t, 4> by_side = dropped_deliveries_;
   for (const DeliveryRow& row : state_.deliveries) {
     tally_.deliveries_running += std::uint64_t{row.client_side == ClientSide::running};
     ++by_side[index(row.broker_side)];

@@ -14,19 +14,21 @@ namespace ackboard {
 Sent Simulation::send_asked(Crossing what, const Passage& passage, Event& event, EntryId& entry) {
   const Link& link = board_.links[index(event.link)];
   const Questions asked_here = asked_[crossing_place(what, event.link)];
-  const FaultPoint point{Question::crossing,
-                         static_cast<std::uint8_t>(what),
-                         false,
-                         passage.step,
-                         static_cast<std::uint16_t>(event.link),
-                         passage.request,
-                         passage.queue,
-                         passage.job,
-                         passage.copy,
-                         passage.number};
+  FaultPoint point{Question::crossing,
+                   static_cast<std::uint8_t>(what),
+                   false,
+                   passage.step,
+                   static_cast<std::uint16_t>(event.link),
+                   passage.request,
+                   passage.queue,
+                   passage.job,
+                   passage.copy,
+                   passage.number};
   event.part = goes_to_server(what) ? link.server : link.client;
   event.cause = entry;
-  const Verdict lost = (asked_here & only(Question::crossing)) != 0 ? hit(point) : Verdict{};
+  Verdict lost = (asked_here & only(Question::crossing)) != 0 && may_hit(point.job, point.number)
+                     ? first_hit(point)
+                     : Verdict{};
   if (lost.hits || asked_here != only(Question::crossing))
     return send_over_trouble(what, passage, point, lost, event, entry);
   schedule(link.way, event);
@@ -34,7 +36,7 @@ Sent Simulation::send_asked(Crossing what, const Passage& passage, Event& event,
 }
 
 // `lost`: what was answered to whether it is.
-Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultPoint point, Verdict lost,
+Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultPoint& point, Verdict& lost,
                                    Event& event, EntryId& entry) {
   const Link& link = board_.links[index(event.link)];
   const PartId from = goes_to_server(what) ? link.client : link.server;
@@ -42,7 +44,8 @@ Sent Simulation::send_over_trouble(Crossing what, const Passage& passage, FaultP
   const std::uint32_t number = passage.message == kNoMessage ? passage.copy : passage.number;
   const auto asked = [&](Question question) {
     point.question = question;
-    return (asked_[place] & only(question)) != 0 ? hit(point) : Verdict{};
+    return (asked_[place] & only(question)) != 0 && may_hit(point.job, point.number) ? first_hit(point)
+                                                                                     : Verdict{};
   };
   const bool is_lost_alone = lost.hits && link.loses_one_alone;
   if (!lost.hits && link.loses_one_alone) lost = asked(Question::connection);

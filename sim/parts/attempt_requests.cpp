@@ -38,15 +38,16 @@ void Attempt::ask() {
 
 // Runs a custom step in the worker's memory. The step's time has passed already.
 void Attempt::ask_itself(std::uint8_t step) {
-  std::vector<CallRow>& calls = simulation_.state().calls;
+  RowLog<CallRow>& calls = simulation_.state().calls;
   row_.call = static_cast<std::uint32_t>(calls.size());
-  calls.push_back({.key = key_of(part_.steps[step], row_.call),
-                   .attempt = id_,
-                   .delivery = row_.delivery,
-                   .entry = row_.entry,
-                   .link = link_id_,
-                   .step = step,
-                   .request = row_.phase == AttemptPhase::failing ? Request::kCleanup : std::uint8_t{1}});
+  calls.emplace_back() = {
+      .key = key_of(part_.steps[step], row_.call),
+      .attempt = id_,
+      .delivery = row_.delivery,
+      .entry = row_.entry,
+      .link = link_id_,
+      .step = step,
+      .request = row_.phase == AttemptPhase::failing ? Request::kCleanup : std::uint8_t{1}};
   on_own_request({.part = part_id_, .signal = Signal::work_done, .subject = row_.call});
 }
 
@@ -57,9 +58,9 @@ void Attempt::on_own_request(const Event& event) {
 }
 
 // Returns false if the connection is down. A rollback gets no response.
-bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
+ACKBOARD_INLINE bool Attempt::send_request(LinkId over, std::uint8_t step, bool rolls_back) {
   if (!link_row(over).client_up) return false;
-  std::vector<CallRow>& calls = simulation_.state().calls;
+  RowLog<CallRow>& calls = simulation_.state().calls;
   const auto id = static_cast<std::uint32_t>(calls.size());
   if (row_.first_call == kNone) row_.first_call = id;
   CallRow& call = calls.emplace_back();
@@ -176,7 +177,7 @@ void Attempt::on_connection_up(LinkId link) {
 // Losing a store's connection fails the attempts that were using it. A request to another part is retried.
 void Attempt::on_connection_lost(LinkId link, EntryId cause) {
   if (!row_.is_active()) return;
-  const std::vector<CallRow>& calls = simulation_.state().calls;
+  const RowLog<CallRow>& calls = simulation_.state().calls;
   const bool asks = row_.call != kNone && calls[row_.call].link == link;
   if (row_.phase == AttemptPhase::failing) return asks ? clean_up(calls[row_.call].step) : void();
   if (!is_store(link)) return asks ? ask_again() : void();

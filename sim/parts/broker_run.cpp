@@ -10,7 +10,7 @@ namespace ackboard {
 ACKBOARD_INLINE Broker::Broker(Simulation& simulation, PartId part)
     : simulation_(simulation),
       part_id_(part),
-      part_(simulation.board().parts[index(part)]),
+      part_(*simulation.view(part).part),
       params_(simulation.params<BrokerParams>(part)),
       kind_(*part_.queue_kind),
       state_(simulation.part_state<BrokerState>(part)) {}

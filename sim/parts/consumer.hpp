@@ -121,11 +121,11 @@ class ConsumerContext {
  public:
   ConsumerContext(Simulation& simulation, PartId part)
       : simulation_(simulation),
-        part_(simulation.board().parts[index(part)]),
+        part_(*simulation.view(part).part),
         part_id_(part),
-        link_id_(part_.links.front()),
+        link_id_(simulation.view(part).first_link_id),
         asked_(simulation.asked_at(part)),
-        link_(simulation.board().links[index(link_id_)]),
+        link_(*simulation.view(part).first_link),
         params_(simulation.params<ConsumerParams>(part)),
         state_(simulation.part_state<ConsumerState>(part)) {}
   // The default copy reads 16 bytes at once, which stalls the processor because the fields were just written.

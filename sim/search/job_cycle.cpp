@@ -221,7 +221,7 @@ bool JobCycle::find_phases(const RunOptions& run) {
   while (simulation.step()) {
   }
   const Tally& tally = simulation.finish();
-  const std::vector<CallRow>& calls = simulation.state().calls;
+  const RowLog<CallRow>& calls = simulation.state().calls;
   // No call needs a retry, and no key expires during an episode, which is shorter than ten fault-free runs
   // and an hour.
   ignores_waiting_ =

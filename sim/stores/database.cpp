@@ -212,7 +212,8 @@ void keep_key(Simulation& simulation, PartId keeper, std::uint64_t key, std::uin
   const auto id = static_cast<std::uint32_t>(state.kept.size());
   (part.newest_key == kNone ? part.oldest_key : state.kept[part.newest_key].next) = id;
   part.newest_key = id;
-  state.kept.push_back({key, later(state.now, state.skipped), kNone, delivery, entry});
+  const DeliveryRow& row = state.deliveries[delivery];
+  state.kept.push_back({key, later(state.now, state.skipped), kNone, row.message, row.number, entry});
 }
 
 std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration kept_for, bool is_unique) {
@@ -226,7 +227,8 @@ std::uint32_t forget_old_keys(Simulation& simulation, PartId keeper, Duration ke
         !is_unique && std::any_of(state.kept.begin() + part.oldest_key + 1, state.kept.end(),
                                   [&oldest](const KeptRow& row) { return row.key == oldest.key; });
     if (!is_there_again) simulation.key_row(oldest.key) = kNoRow;
-    simulation.note_of(What::key_forgotten, keeper, oldest.delivery, oldest.entry);
+    simulation.note(What::key_forgotten, keeper, state.messages[index(oldest.message)].job, oldest.message,
+                    oldest.number, oldest.entry);
     part.oldest_key = oldest.next;
     if (part.oldest_key == kNone) part.newest_key = kNone;
   }
@@ -376,7 +378,7 @@ class Database {
 
   ACKBOARD_INLINE void work(const Request& request) {
     CallRow& call = request.call();
-    const BoardStep* steps = request.client().steps.data();
+    const BoardStep* steps = simulation_.client_steps(call.link);
     const Errand errand{part_id_,    call.attempt, call.delivery,       steps,
                         &call.entry, request.id,   transaction_of(call)};
     if (call.rolls_back) {

@@ -24,7 +24,8 @@ void lay_out_load(Board& board, PartId id, const LoadLimits& limits) {
   board.load_rows += 1 + part.concurrency;
 }
 
-bool is_throttled(const Request& request) {
+ACKBOARD_INLINE bool is_throttled(const Request& request) {
+  if (request.simulation.state().load.empty()) return false;
   const Part& part = request.simulation.board().parts[index(request.part)];
   if (part.request_gap == Duration::zero() || request.call().rolls_back) return false;
   const Time now = request.simulation.now();
@@ -39,7 +40,8 @@ bool is_throttled(const Request& request) {
   return true;
 }
 
-Duration time_under_load(const Request& request, Duration work) {
+ACKBOARD_INLINE Duration time_under_load(const Request& request, Duration work) {
+  if (request.simulation.state().load.empty()) return work;
   const std::span<Time> slots = slots_of(request.simulation, request.part);
   if (slots.empty() || request.call().rolls_back) return work;
   const Time now = request.simulation.now();

@@ -15,7 +15,7 @@ Time key_clock(const State& state) { return later(state.now, state.skipped); }
 
 }  // namespace
 
-void Request::answer(Answer what) const {
+ACKBOARD_INLINE void Request::answer(Answer what) const {
   CallRow& row = call();
   if (is_in_worker(simulation, row)) {
     return void(simulation.schedule(Duration::zero(), {.part = part,

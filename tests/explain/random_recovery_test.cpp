@@ -108,6 +108,10 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
     const std::string wrong = tally.fault + wrong_measures(simulation.trace(), board, tally);
     INFO(wrong);
     REQUIRE(wrong.empty());
+    Simulation dropping(board);
+    dropping.reset({.seed = number, .keep = Keep::fingerprint, .event_limit = 3'000});
+    while (dropping.step()) dropping.drop_finished_rows();
+    REQUIRE(dropping.fingerprint() == simulation.fingerprint());
     for (const Entry& entry : simulation.trace()) ++seen[entry.what];
     std::map<StoryKind, std::uint64_t> stories;
     for (const Story& story : tell_stories(board, simulation.trace())) ++stories[story.kind];

@@ -44,12 +44,11 @@ class Sample {
     simulation.reset({});
     state.submissions[0].state = SubmissionState::unconfirmed;
     state.messages.resize(3, {.deliveries = 2, .broker = PartId{1}});
-    state.deliveries = {{.lease_sequence = 1, .client_side = ClientSide::buffered},
-                        {.message = MessageId{1}},
-                        {.message = MessageId{2}}};
+    state.deliveries.emplace_back() = {.lease_sequence = 1, .client_side = ClientSide::buffered};
+    for (const std::uint32_t at : {1U, 2U}) state.deliveries.emplace_back().message = MessageId{at};
     state.queue.clear();
     state.queue.push(kStart, 1, {});
-    state.calls = {{.delivery = 0}, {.delivery = 1}};
+    for (const std::uint32_t at : {0U, 1U}) state.calls.emplace_back().delivery = at;
     state.queue.push(kStart + 1h, {.signal = Signal::request_arrives, .subject = 0});
     state.attempts[0] = {.delivery = 0, .call = 0, .phase = AttemptPhase::running};
     state.transactions[0] = {.delivery = 0, .is_open = true, .has_key = true};
@@ -160,7 +159,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.
-  FIELDS(state.kept[0], "next delivery entry", "at", key, at, next, delivery, entry);
+  FIELDS(state.kept[0], "next message number entry", "at", key, at, next, message, number, entry);
   // `store` follows from the key. Each store kind hashes its own bytes.
   auto& [row_key, row_store, expires, hash_bytes, bytes] = sample.state.store_rows[0];
   sample.check("store", "expires", "key, store, expires", row_key, row_store, expires);
@@ -203,8 +202,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
 
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {
   Sample sample;
-  std::vector<DeliveryRow>& rows = sample.state.deliveries;
-  for (DeliveryRow& row : rows) row.client_side = ClientSide::buffered;
+  RowLog<DeliveryRow>& rows = sample.state.deliveries;
+  for (std::size_t at = 0; at < rows.size(); ++at) rows[at].client_side = ClientSide::buffered;
   rows[0].next_buffered = 1;
   rows[1].next_buffered = 2;
   const auto before = sample.hashes();

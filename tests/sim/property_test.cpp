@@ -47,6 +47,27 @@ TEST_CASE("going event by event gives what running gives") {
   must_hold(stepping_gives_what_running_gives, Of::chains);
 }
 
+TEST_CASE("dropping finished rows changes nothing in a run") {
+  must_hold(dropping_rows_changes_nothing, Of::chains);
+}
+
+TEST_CASE("a finished run can drop all its requests, and its deliveries unless it can reopen them") {
+  std::uint64_t finished = 0, without_deliveries = 0;
+  for (std::uint64_t number = kDesigns; number < kDesigns + 200; ++number) {
+    const Sample sample(number);
+    Simulation simulation(sample.board);
+    const State& state = simulation.state();
+    if (!simulation.run(sample.options(Keep::tally)).drained_at || !state.queue.empty() ||
+        state.calls.size() == 0 || sample.board.positions > 0)
+      continue;
+    simulation.drop_finished_rows();
+    CHECK(state.calls.first() == state.calls.size());
+    ++finished;
+    without_deliveries += state.deliveries.first() == state.deliveries.size() ? 1U : 0U;
+  }
+  CHECK(2 * without_deliveries > finished);
+}
+
 TEST_CASE("what is kept of a run changes nothing in it") {
   must_hold(keeping_a_trace_changes_nothing, Of::chains);
 }

@@ -20,7 +20,8 @@ void let_two_things_meet(Simulation& simulation, bool lease_first) {
   simulation.reset({});
   State& state = simulation.state();
   while (state.messages.size() < 3) simulation.step();
-  DeliveryRow& second = state.deliveries.at(1);
+  REQUIRE(state.deliveries.size() > 1);
+  DeliveryRow& second = state.deliveries[1];
   const std::uint64_t before = state.queue.reserve_sequence();
   const std::uint64_t acknowledgment = state.queue.reserve_sequence();
   const std::uint64_t after = state.queue.reserve_sequence();
@@ -42,7 +43,8 @@ std::uint32_t message_sent_next(Simulation& simulation) {
   const std::size_t sent = simulation.state().deliveries.size();
   while (simulation.state().deliveries.size() == sent && simulation.step()) {
   }
-  return static_cast<std::uint32_t>(simulation.state().deliveries.at(sent).message);
+  REQUIRE(simulation.state().deliveries.size() > sent);
+  return static_cast<std::uint32_t>(simulation.state().deliveries[sent].message);
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ std::string same_seed_gives_same_run(const Sample& sample);
 std::string reset_gives_what_fresh_gives(const Sample& sample);
 std::string copy_goes_on_as_the_run(const Sample& sample);
 std::string stepping_gives_what_running_gives(const Sample& sample);
+std::string dropping_rows_changes_nothing(const Sample& sample);
 std::string keeping_a_trace_changes_nothing(const Sample& sample);
 
 // properties_of_traces.cpp

@@ -165,6 +165,21 @@ std::string copy_goes_on_as_the_run(const Sample& sample) {
   return {};
 }
 
+std::string dropping_rows_changes_nothing(const Sample& sample) {
+  Simulation whole(sample.board), dropping(sample.board);
+  const Ended expected = run_to_the_end(whole, sample.options());
+  dropping.reset(sample.options());
+  while (dropping.step()) {
+    const std::uint64_t events = dropping.state().counters.events;
+    if (events < 1000 || events % 64 == 0) dropping.drop_finished_rows();
+  }
+  if (words_of(dropping.finish()) != expected.words) return "the tallies differ";
+  if (!std::equal(expected.trace.begin(), expected.trace.end(), dropping.trace().begin(),
+                  dropping.trace().end(), same))
+    return "the traces differ";
+  return dropping.check_books();
+}
+
 std::string stepping_gives_what_running_gives(const Sample& sample) {
   Simulation running(sample.board), stepping(sample.board);
   const Ended expected = run_to_the_end(running, sample.options());

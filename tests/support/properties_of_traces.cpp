@@ -335,6 +335,7 @@ std::span<const Property> all_properties() {
       reset_gives_what_fresh_gives,
       copy_goes_on_as_the_run,
       stepping_gives_what_running_gives,
+      dropping_rows_changes_nothing,
       keeping_a_trace_changes_nothing,
       handler_changes_no_arrival_and_no_latency,
       added_fault_changes_no_arrival_and_no_latency,
