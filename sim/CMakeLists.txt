@@ -2,11 +2,14 @@
 # the rest of the product. That keeps the first build short and the browser's download small.
 set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cpp products.cpp
           broker.cpp broker_sources.cpp consumer_layout.cpp consumer_order.cpp effect_layout.cpp machine.cpp users.cpp
-          assumptions.cpp fault_places.cpp margins.cpp search_options.cpp timings.cpp)
+          assumptions.cpp fault_places.cpp margins.cpp timings.cpp)
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
-if(EMSCRIPTEN)
-  set(speed $<IF:$<BOOL:${ACKBOARD_FOR_NODE}>,-O2,-Os>)
+if(ACKBOARD_FOR_NODE)
+  # Without bulk memory, each large copy calls JavaScript. Node has all three extensions from version 16.4.
+  set(speed -O3 -mbulk-memory -msign-ext -msimd128)
+elseif(EMSCRIPTEN)
+  set(speed -Os)
 else()
   set(speed $<IF:$<CONFIG:Release>,-O3,$<$<NOT:$<BOOL:${ACKBOARD_OPTIMIZE_ALL}>>:-O1>>)
 endif()
@@ -15,13 +18,20 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # ACKBOARD_INLINE needs the first two on a function that other files call too. g++ otherwise stops inlining too early.
   target_compile_options(ackboard_sim PRIVATE -Wno-attributes -fno-semantic-interposition
                          "$<$<CONFIG:Release>:--param=max-inline-insns-auto=60;--param=inline-unit-growth=100>")
+  # `./dev package` builds the engine twice: to record a profile, and then to optimize with it.
+  if(ACKBOARD_PROFILE STREQUAL "record")
+    target_compile_options(ackboard_sim PRIVATE -fprofile-generate)
+    target_link_options(ackboard_sim INTERFACE -fprofile-generate)
+  elseif(ACKBOARD_PROFILE STREQUAL "use")
+    target_compile_options(ackboard_sim PRIVATE -fprofile-use -fprofile-partial-training -Wno-error=coverage-mismatch)
+  endif()
 endif()
 target_sources(ackboard_sim PRIVATE $<TARGET_OBJECTS:ackboard_sim_setup>)
 
 # The event loop and the parts are one translation unit, so that the compiler can inline across their files.
 get_target_property(in_loop ackboard_sim SOURCES)
 list(FILTER in_loop INCLUDE REGEX "[.]cpp$")
-file(GLOB around_loop search/*.cpp bookkeeping.cpp goals.cpp measures.cpp report.cpp tally.cpp)
+file(GLOB around_loop search/*.cpp bookkeeping.cpp finished_rows.cpp goals.cpp measures.cpp report.cpp tally.cpp)
 set_source_files_properties(${in_loop} PROPERTIES UNITY_GROUP loop)
 set_source_files_properties(${around_loop} PROPERTIES UNITY_GROUP search)
 set_target_properties(ackboard_sim PROPERTIES UNITY_BUILD_MODE GROUP)

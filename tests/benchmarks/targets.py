@@ -11,13 +11,16 @@ import sys
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SEARCH = ["search", ROOT / "scenarios/designs/rabbitmq-postgres-card.json", "--threads"]
 Usage = collections.namedtuple("Usage", "cpu wall megabytes")
 
 
 def payments(command, jobs):
     return [command, ROOT / "scenarios/idempotent-consumer.json", "--variant", "id-check",
             "--set", f"board.users.jobs={jobs}", "--set", "goals.completion_time=< 1 d"]
+
+
+def searching(options, threads=1):
+    return ["search", options.design, "--threads", str(threads)]
 
 
 def measure(command):
@@ -58,23 +61,24 @@ def mm1(options):
 
 
 def search(options):
-    variants = json.loads(output(options.program, *SEARCH, "1", "--format", "json").stdout)["variants"]
+    variants = json.loads(output(options.program, *searching(options), "--format", "json").stdout)["variants"]
     schedules = sum(stage["schedules"] for each in variants
                     for stage in [*each["depths"], each["timings"], each["timed_pairs"]])
-    new, *old = least(options, *([program, *SEARCH, "1"] for program in (options.program, options.against) if program))
+    programs = filter(None, (options.program, options.against))
+    new, *old = least(options, *([program, *searching(options)] for program in programs))
     ratio = f", {old[0].cpu / new.cpu:.2f} times the old build" if old else ""
     return f"{schedules / new.cpu:,.0f} schedules/s, {new.cpu:.2f} s{ratio}"
 
 
 def threads(options):
-    one, two = least(options, [options.program, *SEARCH, "1"], [options.program, *SEARCH, "2"])
+    one, two = least(options, [options.program, *searching(options)], [options.program, *searching(options, 2)])
     return f"{one.wall / two.wall:.2f} times as fast"
 
 
 def wasm(options):
     if not options.wasm.exists():
         return "not measured: run ./dev build --preset node"
-    native, node = least(options, [options.program, *SEARCH, "1"], ["node", options.wasm, *SEARCH, "1"])
+    native, node = least(options, [options.program, *searching(options)], ["node", options.wasm, *searching(options)])
     return f"{node.wall / native.wall:.2f} times as long"
 
 
@@ -98,6 +102,8 @@ def main():
     parser.add_argument("--only", nargs="+", choices=names, default=names, help="the rows to measure")
     parser.add_argument("--program", default=ROOT / "build/release/ackboard")
     parser.add_argument("--against", metavar="OLD_PROGRAM", help="compare the search with another build")
+    parser.add_argument("--design", default=ROOT / "scenarios/designs/rabbitmq-postgres-card.json",
+                        help="the file to search; an old build may need its own version")
     parser.add_argument("--benchmarks", type=pathlib.Path, default=ROOT / "build/bench/ackboard_benchmarks")
     parser.add_argument("--wasm", type=pathlib.Path, default=ROOT / "build/node/npm/ackboard.cjs")
     parser.add_argument("--repeat", type=int, default=5)
