@@ -150,14 +150,8 @@ class SequenceBuilder {
   void add_arrows() {
     const Flights flights(recording_);
     for (const Lane& lane : flights.lanes()) {
-      for (Flight flight : lane.flights) {
-        if (!shows(lane, flight)) continue;
-        // The recording also calls a request undelivered if it opens a new connection. The notes show whether
-        // it arrived.
-        if (lane.kind == Crossing::request && flight.end == FlightEnd::undelivered)
-          flight.end = FlightEnd::arrived;
-        add_arrow(lane, flight);
-      }
+      for (const Flight& flight : lane.flights)
+        if (shows(lane, flight)) add_arrow(lane, flight);
     }
   }
 

@@ -58,7 +58,8 @@ void RequestLog::add_losses(std::size_t first) {
   }
 }
 
-// What arrives in this event was met by the connection as it was before it.
+// What arrives in this event was met by the connection as it was before it. A request can arrive at the
+// same time as its new connection, one event later.
 void RequestLog::look_who_came() {
   std::erase_if(on_their_way_, [this](const Pending& pending) {
     if (pending.arrives > simulation_.now()) return false;
@@ -66,7 +67,7 @@ void RequestLog::look_who_came() {
     const LinkRow& link = links_[crossing.point.place];
     crossing.has_come = is_request(crossing.point) ? link.server_up && link.server_session == pending.session
                                                    : link.client_up && link.client_session == pending.session;
-    return true;
+    return crossing.has_come || pending.arrives < simulation_.now();
   });
 }
 

@@ -90,6 +90,21 @@ TEST_CASE("a lost answer comes to its end on the way, one for a dead worker at i
   CHECK(undelivered.flights[undelivered.bad[0]].end == FlightEnd::undelivered);
 }
 
+TEST_CASE("the first request on a new connection arrives", "[player][provider]") {
+  Session session;
+  open_variant(session, "dies-payment-id");
+  session.set_value({"board", "worker", "requeue_after"}, value_from_text("0 s"), "requeue");
+  session.set_value(
+      {"faults"},
+      value_from_text(
+          R"([{"kind": "lose", "what": "request", "link": "worker->database", "job": 1, "delivery": 1}])"),
+      "lose");
+  REQUIRE(session.problems().empty());
+  const Lane& requests = lane(session.board(0), "worker->database", Crossing::request);
+  REQUIRE(requests.bad.size() == 1);
+  CHECK(requests.flights[requests.bad[0]].end == FlightEnd::lost);
+}
+
 TEST_CASE("any request or answer that is lost by hand is lost in the run that follows",
           "[player][provider]") {
   Session session;
