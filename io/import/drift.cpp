@@ -114,7 +114,11 @@ class BoardComparison {
   void compare_queue(const ImportedQueue& queue, const PartDraft& broker,
                      std::vector<const PartDraft*> consumers) {
     drift_.queues.push_back(queue.full_name);
-    for (const Field& field : queue.fields) compare_field(field, broker);
+    // Older imports lack this setting. They use `time_to_live`, which is safe unless it is the longer one.
+    const bool may_omit = board_.find(broker.name)->find("dead_letter_retention") == nullptr &&
+                          queue.numbers.dead_letter_retention.value_or(kNoLimit) >= queue.numbers.retention;
+    for (const Field& field : queue.fields)
+      if (!may_omit || field.parameter != "dead_letter_retention") compare_field(field, broker);
     compare_with_product(queue, broker);
     add_possible_readers(queue);
     for (const ImportedConsumer& consumer : queue.consumers) {

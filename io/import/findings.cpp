@@ -136,13 +136,6 @@ Sentences omissions_of(const std::string& file, const ImportedQueue& queue) {
     all.push_back(property.path + " (" + location_text(file, property.place) + "): " + consequence + doubt);
   };
   leave_out(queue.queue.delay, queue.numbers.delay != 0, "the scenario delivers without a delay.");
-  if (const auto kept = queue.numbers.dead_letter_retention;
-      queue.numbers.has_redrive == true && kept != queue.numbers.retention) {
-    all.push_back(
-        (kept ? "The dead-letter queue keeps a message for " + seconds_text(*kept)
-              : "The retention of the dead-letter queue is unknown") +
-        ". The scenario uses the source queue's retention, so its result for a redrive can be wrong.");
-  }
   if (queue.numbers.is_fifo == true) {
     leave_out(queue.queue.deduplication_scope, queue.queue.deduplication_scope.text != "queue",
               "the scenario deduplicates across all message groups.");

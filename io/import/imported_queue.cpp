@@ -96,8 +96,6 @@ void add_queue_fields(ImportedQueue& imported) {
              number_in(queue.delay, kDelayRule),
              std::nullopt};
   if (numbers.has_redrive == true) numbers.max_receives = number_in(queue.max_receives, kReceivesRule);
-  if (numbers.has_redrive == true && !queue.dead_letter_retention.path.empty())
-    numbers.dead_letter_retention = number_in(queue.dead_letter_retention, kRetentionRule);
   imported.fields = {
       {"product", choice_json(numbers.is_fifo, "\"sqs-fifo\"", "\"sqs-standard\""), queue.fifo},
       {"lease", seconds_json(numbers.visibility), queue.visibility,
@@ -106,6 +104,13 @@ void add_queue_fields(ImportedQueue& imported) {
       {"dead_letter_queue", choice_json(numbers.has_redrive), queue.redrive},
       numbers.has_redrive == false ? Field{"tries", "\"unlimited\"", queue.redrive}
                                    : Field{"tries", count_json(numbers.max_receives), queue.max_receives}};
+  if (Property kept = queue.dead_letter_retention; numbers.has_redrive != false) {
+    if (kept.path.empty())
+      kept = {Property::State::unresolved, "", queue.redrive.path, queue.redrive.place,
+              "its target was not found"};
+    numbers.dead_letter_retention = number_in(kept, kRetentionRule);
+    imported.fields.push_back({"dead_letter_retention", seconds_json(numbers.dead_letter_retention), kept});
+  }
   if (numbers.is_fifo != true) return;
   imported.fields.push_back(
       {"known_by", choice_json(flag_in(queue.deduplicates_content, false), "\"content\"", "\"business_id\""),

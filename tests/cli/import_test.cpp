@@ -130,6 +130,7 @@ TEST_CASE("an import reads every setting that Ackboard models, and names the oth
                                                               {"Q.Q.time_to_live", "5 min"},
                                                               {"Q.Q.dead_letter_queue", "true"},
                                                               {"Q.Q.tries", "3"},
+                                                              {"Q.Q.dead_letter_retention", "open"},
                                                               {"Q.Q.known_by", "content"},
                                                               {"Q.F.timeout", "200 s"},
                                                               {"Q.F.batch", "4"},
@@ -304,7 +305,9 @@ TEST_CASE("an import of a Terraform state matches ARNs, and its names stay text"
   CHECK(state["q-x.lease"] == "12 s");
   CHECK(state["q-x.tries"] == "4");
   CHECK(state["q-x.q-x-function.timeout"] == "9 s");
-  CHECK(ackboard_says({"run", "-"}, stated(file_text(state.folder.file("q-x.json")))).status == 0);
+  CHECK(ackboard_says({"run", "-", "--set=board.q-x.dead_letter_retention=4 d"},
+                      stated(file_text(state.folder.file("q-x.json"))))
+            .status == 0);
 }
 
 TEST_CASE("an import shows no secret, not even in an error") {
@@ -552,7 +555,38 @@ TEST_CASE("an import reads a template as AWS does") {
   const Imported limits(sam("RedrivePolicy: {deadLetterTargetArn: !GetAtt D.Arn}", "",
                             "ScalingConfig: {MaximumConcurrency: 5000}",
                             "  D: {Type: 'AWS::SQS::Queue', Properties: {MessageRetentionPeriod: 60}}"));
-  CHECK_THAT(limits.out, Contains("keeps a message for 1 min") && Contains("at most 1,000"));
+  CHECK_THAT(limits.out, Contains("at most 1,000"));
+}
+
+TEST_CASE("a redrive depends on the retention of the dead-letter queue") {
+  const auto kept_for = [](const std::string& seconds, const std::string& more = "") {
+    return sam(more + "RedrivePolicy: {deadLetterTargetArn: !GetAtt D.Arn, maxReceiveCount: 2}", "", "",
+               "  D: {Type: 'AWS::SQS::Queue', Properties: {MessageRetentionPeriod: " + seconds + "}}");
+  };
+  // The job is dead-lettered after two visibility timeouts, at 60 s.
+  const auto redrive = [](const std::string& infrastructure, const std::string& at) {
+    return ackboard_says(
+               {"run", "-", "--set=board.producers.jobs=1",
+                R"(--set=faults=[{"kind": "crash", "part": "F", "before": "effect", "job": 1, "delivery": 1},
+                             {"kind": "crash", "part": "F", "before": "effect", "job": 1, "delivery": 2},
+                             {"kind": "redrive", "part": "Q", "at": ")" +
+                    at + "\"}]"},
+               stated(Imported(infrastructure).files))
+        .status;
+  };
+  CHECK(redrive(kept_for("120"), "100 s") == 0);
+  CHECK(redrive(kept_for("120"), "150 s") == 1);
+  CHECK(redrive(kept_for("120", "FifoQueue: true, "), "150 s") == 0);
+  CHECK(redrive(kept_for("120", "FifoQueue: true, "), "200 s") == 1);
+  CHECK(redrive(kept_for("1209600"), "5 d") == 0);
+  CHECK(Imported(sam("RedrivePolicy: {deadLetterTargetArn: x}"))["Q.dead_letter_retention"] == "open");
+
+  const std::string scenario = stated(Imported(kept_for("120")).files);
+  CHECK(check(scenario, kept_for("120")).status == 0);
+  CHECK(check(scenario, kept_for("1209600")).status == 1);
+  const std::string older = replaced(scenario, R"("dead_letter_retention": "2 min")", R"("vcpu": 1)");
+  CHECK(check(older, kept_for("1209600")).status == 0);
+  CHECK(check(older, kept_for("120")).status == 1);
 }
 
 TEST_CASE("a check does not pass a targeted plan, or one that destroys a redrive policy") {

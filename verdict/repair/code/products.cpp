@@ -55,6 +55,7 @@ constexpr ProductSpelling kProductSpellings[] = {
     {"sqs", "redrive_every",
      "every {1}: aws sqs start-message-move-task --source-arn <dead-letter queue ARN>"},
     {"sqs", "renew_every", "every {1}: ChangeMessageVisibility"},
+    {"sqs", "dead_letter_retention", "dead-letter queue attribute: MessageRetentionPeriod={2}"},
     {"sqs", "time_to_live", "queue attribute: MessageRetentionPeriod={2}"},
     {"sqs", "tries", "RedrivePolicy: maxReceiveCount={1}"},
 

@@ -16,6 +16,7 @@ constexpr Tuning kOfEveryBroker[] = {
     {"length_limit", kHigher, kUnapplied, later("raise the length limit to {1}, so that a backlog fits.")},
     {"time_to_live", kHigher, kUnapplied,
      later("keep messages for {1}, so that none expires while it waits.")},
+    {"dead_letter_retention", kHigher, kUnapplied, later("keep dead letters for {1}, until the redrive.")},
     {"known_by", "business_id", kDuplicated | kUnapplied,
      later("deduplicate publishes by the business ID, so that two jobs with the same body both count.")},
     {"drops_repeats_for", kHigher, kDuplicated,
