@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <ostream>
-#include <vector>
 
 #include "cli/progress.hpp"
 #include "io/scenario/open_values.hpp"

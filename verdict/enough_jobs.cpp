@@ -102,11 +102,6 @@ std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_
   return Scope{Scope::Traffic::at_once, needed};
 }
 
-std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed) {
-  const std::optional<Scope> scope = scope_with_enough_jobs(variant, seed);
-  return scope ? variant_in(variant, *scope) : std::nullopt;
-}
-
 std::optional<Scope> scope_of_two_jobs(const Variant& variant) {
   const Board& board = variant.board;
   if (!board.faults.empty() || (jobs_needed_at_once(variant) == 1 && board.positions == 0))

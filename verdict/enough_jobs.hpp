@@ -10,10 +10,8 @@ namespace ackboard {
 
 inline constexpr std::uint32_t kMostAddedJobs = 1000;
 
-// The variant with a burst of jobs that fills every batch, reuses every counter and is about one entity, and
-// without the goals that depend on the traffic. Nothing if the variant's own traffic does that already, or if
-// it has faults of its own.
-std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed);
+// A burst of jobs that fills every batch, reuses every counter and is about one entity. Nothing if the
+// variant's own traffic does that already, or if it has faults of its own.
 std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_t seed);
 
 // The smallest burst whose first and last job share an entity, a partition or a consumer. Nothing if the

@@ -1,6 +1,5 @@
 // ackboard try: the user's own consumer under every single fault.
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <cstdlib>
 #include <filesystem>

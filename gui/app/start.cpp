@@ -8,7 +8,6 @@
 #include <iostream>
 #include <string>
 #include <system_error>
-#include <vector>
 
 #include "gui/app/picture.hpp"
 #include "gui/app/window.hpp"

@@ -46,7 +46,6 @@ class LevelPlay {
   bool watch(const Session& session, Progress& progress);
   // The run of this board was seen to its end: only now is it judged, and may win stars.
   void end_run(Progress& progress);
-  [[nodiscard]] bool is_judged() const { return judged_; }
   // Whether the board in the making changed, which may be kept a little later. Asking forgets it.
   [[nodiscard]] bool take_board_changed() { return std::exchange(board_changed_, false); }
   // The level's document with the board that was in the making when it was last left; nothing if there is

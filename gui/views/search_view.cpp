@@ -10,22 +10,19 @@
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
 #include "gui/views/side_view.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 
 namespace ackboard {
 namespace {
 
-std::string count(std::uint64_t number) {
-  return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
-}
-
 void draw_running(Player& player) {
   const std::uint64_t all = player.search.all();
   const std::uint64_t judged = std::min(player.search.judged(), all);  // a stage may have just begun
   wrapped(player.ui.theme.text, player.ui.fonts.body, "Trying single faults, then races, then margins.");
-  const std::string tried =
-      say("Stage {1}: {2} of {3}", {std::max(player.search.stage(), 1U), count(judged), count(all)});
+  const std::string tried = say("Stage {1}: {2} of {3}",
+                                {std::max(player.search.stage(), 1U), number_text(judged), number_text(all)});
   ImGui::ProgressBar(all == 0 ? 0 : static_cast<float>(judged) / static_cast<float>(all),
                      {-1, player.ui.px(20)}, tried.c_str());
   if (button(player.ui, "Stop")) player.search.cancel();
@@ -116,9 +113,9 @@ void draw_pass(Player& player, const FinishedSearch& found) {
   const std::string passed =
       found.coverage.chosen_jobs > 0
           ? say("No violation in {1} single faults at {2} of {3} jobs.",
-                {count(single_faults_tried(found.result)), found.coverage.chosen_jobs,
-                 count(found.variant.board.jobs)})
-          : say("No violation in all {1} single faults.", {count(single_faults_tried(found.result))});
+                {number_text(single_faults_tried(found.result)), found.coverage.chosen_jobs,
+                 number_text(found.variant.board.jobs)})
+          : say("No violation in all {1} single faults.", {number_text(single_faults_tried(found.result))});
   if (is_old) {
     wrapped(ui.theme.faint, ui.fonts.bold, passed);
     ui.note("held before");
@@ -131,8 +128,9 @@ void draw_pass(Player& player, const FinishedSearch& found) {
     ui.note("holds");
   }
   if (found.result.timings.safe > 0)
-    wrapped(ui.theme.faint, ui.fonts.body,
-            say("The search also tried {1} races and other timings.", {count(found.result.timings.safe)}));
+    wrapped(
+        ui.theme.faint, ui.fonts.body,
+        say("The search also tried {1} races and other timings.", {number_text(found.result.timings.safe)}));
   draw_margins(player, found.margins, is_old ? ui.theme.faint : ui.theme.text);
 }
 
@@ -160,7 +158,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
   if (found.result.breaks.empty())
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("No goal was violated by the {1} single faults that were tried.",
-                       {count(single_faults_tried(found.result))}));
+                       {number_text(single_faults_tried(found.result))}));
   if (draw_fix_offer(player, false)) return player.try_every_fault();  // which discards `found`
   wrapped(player.ui.theme.text, player.ui.fonts.body, failure_summary(found.result));
   for (std::size_t at = 0; at < found.result.breaks.size(); ++at) draw_break(player, found, at);

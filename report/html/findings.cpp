@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "explain/film/board_film.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -17,12 +18,8 @@
 namespace ackboard {
 namespace {
 
-std::string number_words(std::uint64_t number) {
-  return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
-}
-
 std::string counted_words(std::uint64_t count, const std::string& one, const std::string& many) {
-  return count == 1 ? "one " + one : number_words(count) + " " + many;
+  return count == 1 ? "one " + one : number_text(count) + " " + many;
 }
 
 // What a fault of the board did, by what people call it: "lost acknowledgment".
@@ -152,7 +149,7 @@ std::optional<std::string> miss_words(const VariantResult& result, const Board& 
     const std::string wanted = " (goal: " + goal_phrase(goal.goal) + ")";
     if (measure.name == "settled") return "the run never finished";
     if (&measure == find_measure_kind("applied"))
-      return "only " + value + " of " + number_words(board.jobs) + " " + noun + "s " +
+      return "only " + value + " of " + number_text(board.jobs) + " " + noun + "s " +
              (value == "1" ? "was" : "were") + " done";
     if (measure.name == "completion_time" && goal.value) return "all was done only after " + value + wanted;
     if (measure.name == "completion_time") return "not all was ever done";
