@@ -98,10 +98,10 @@ bool Spot::expect(Node::Kind kind, std::string_view expected) const {
 }
 
 void Spot::complain_no_such(std::string_view noun, std::span<const std::string_view> right) const {
-  std::string nearest = nearest_name(node.text, right);
-  std::string sentence =
-      "There is no " + std::string(noun) + " named " + in_quotes(node.text) + hint(nearest, right);
-  complain(std::move(sentence), std::move(nearest));
+  const std::string nearest = nearest_term(node.text, right);
+  complain("There is no " + std::string(noun) + " named " + in_quotes(node.text) +
+               in_usual_terms(hint(nearest, right)),
+           nearest);
 }
 
 void Spot::complain_name(const Member& member, std::string sentence, std::string nearest) const {
@@ -114,6 +114,7 @@ void Spot::complain_unknown(const Member& member, std::span<const std::string_vi
   const bool is_part = path.starts_with("board.") && std::count(path.begin(), path.end(), '.') == 1;
   if (is_part || path.ends_with("goals") || path.ends_with("expect")) {
     for (const UsualKey& key : kUsualKeys) expected = with_usual_key(std::move(expected), key, '"');
+    nearest = nearest_term(member.name, right);
   }
   std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + expected;
   complain_name(member, std::move(sentence), std::move(nearest));

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "io/document/spot.hpp"
+#include "io/text/usual_terms.hpp"
 #include "sim/board.hpp"
 #include "sim/catalog.hpp"
 #include "sim/shared_list.hpp"
@@ -48,11 +49,11 @@ const Kind* read_kind(const Spot& object, std::string_view noun, std::span<const
   if (!object.expect(Node::Kind::object, "an object that describes a " + std::string(noun))) return nullptr;
   const std::optional<Spot> kind = object.find(kKindMember);
   if (!kind) {
-    object.complain("\"kind\" is missing; expected " + choice_text(names) + '.');
+    object.complain("\"kind\" is missing; expected " + in_usual_terms(choice_text(names)) + '.');
     return nullptr;
   }
   if (kind->node.kind != Node::Kind::string) {
-    kind->complain_expected(choice_text(names));
+    kind->complain_expected(in_usual_terms(choice_text(names)));
     return nullptr;
   }
   for (const Kind* candidate : kinds) {

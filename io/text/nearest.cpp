@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <limits>
 #include <utility>
+#include <vector>
 
 #include "io/text/spelling.hpp"
 #include "io/text/usual_terms.hpp"
@@ -194,6 +195,12 @@ std::string nearest_name(std::string_view wrong, std::span<const std::string_vie
     if (cost(name, simplified(key.usual)) < std::min(least, kPrefixCost)) return std::string(key.usual);
   }
   return std::string(nearest);
+}
+
+std::string nearest_term(std::string_view wrong, std::span<const std::string_view> stored) {
+  std::vector<std::string_view> both(stored.begin(), stored.end());
+  for (const std::string_view name : stored) both.push_back(usual_name(name));
+  return std::string(usual_name(nearest_name(wrong, both)));
 }
 
 }  // namespace ackboard

@@ -55,11 +55,28 @@ inline std::string stored_key(std::string_view path, KeyScope scope) {
   return with_last_key(path, scope, &UsualKey::usual, &UsualKey::stored);
 }
 
+// Takes a key, a kind or a choice, but never a name that the user chose.
+inline std::string_view usual_name(std::string_view name) {
+  for (const UsualKey& key : kUsualKeys)
+    if (key.stored == name && key.scope != KeyScope::worker) return key.usual;
+  for (const UsualKey& word : kUsualWords)
+    if (word.stored == name) return word.usual;
+  return name;
+}
+
 // Replaces the stored key wherever the text has it between two `quote` characters.
 inline std::string with_usual_key(std::string text, const UsualKey& key, char quote) {
   const std::string quoted = quote + std::string(key.stored) + quote;
   for (std::size_t at = text.find(quoted); at != std::string::npos; at = text.find(quoted, at + 1))
     text.replace(at + 1, key.stored.size(), key.usual);
+  return text;
+}
+
+// The text with the usual term for each `key` and each "word" that has one.
+inline std::string in_usual_terms(std::string text) {
+  for (const UsualKey& key : kUsualKeys)
+    if (key.scope != KeyScope::worker) text = with_usual_key(std::move(text), key, '`');
+  for (const UsualKey& word : kUsualWords) text = with_usual_key(std::move(text), word, '"');
   return text;
 }
 

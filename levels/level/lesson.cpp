@@ -6,6 +6,7 @@
 #include "io/document/spot.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/change_rules_reader.hpp"
@@ -179,7 +180,7 @@ std::optional<Prediction> read_prediction(const Spot& spot, std::vector<Problem>
   });
   const std::optional<Spot> measure = needed(spot, "measure", "the measure that answers the question");
   if (!measure || !measure->expect(Node::Kind::string, "the name of a measure")) return std::nullopt;
-  prediction.measure = find_measure_kind(measure->node.text);
+  prediction.measure = find_measure_kind(stored_key(measure->node.text, KeyScope::goals));
   if (prediction.measure == nullptr) {
     measure->complain_no_such("measure", names_of(measure_kinds()));
   } else if (choices) {

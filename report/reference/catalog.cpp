@@ -278,14 +278,6 @@ std::vector<std::string_view> catalog_names() {
   return names;
 }
 
-std::string in_usual_terms(std::string text) {
-  for (const UsualKey& key : kUsualKeys) {
-    if (key.scope != KeyScope::worker) text = with_usual_key(std::move(text), key, '`');
-  }
-  for (const UsualKey& word : kUsualWords) text = with_usual_key(std::move(text), word, '"');
-  return text;
-}
-
 std::string label_of(const CatalogFact& fact) {
   return std::string(fact.label.empty() ? fact.name : fact.label);
 }

@@ -68,7 +68,4 @@ Json catalog_json(const std::vector<CatalogGroup>& groups);
 // docs/reference.md.
 std::string catalog_markdown(const std::vector<CatalogGroup>& groups);
 
-// The text with the usual term for each `key` and each "word" that has one.
-std::string in_usual_terms(std::string text);
-
 }  // namespace ackboard

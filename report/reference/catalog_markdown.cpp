@@ -1,10 +1,10 @@
 // The catalog as the page docs/reference.md.
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <map>
 
 #include "io/text/say.hpp"
+#include "io/text/spelling.hpp"
 #include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 
@@ -36,10 +36,10 @@ std::string code(std::string_view text) { return "`" + std::string(text) + "`"; 
 std::string cell(std::string_view text) { return " " + escaped(text) + " |"; }
 
 // A link to the heading with this text. Headings are single words.
-std::string heading_link(std::string_view shown, std::string_view heading) {
-  std::string anchor(heading);
-  for (char& letter : anchor) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return "[" + std::string(shown) + "](#" + anchor + ")";
+std::string heading_link(std::string_view heading) {
+  std::string anchor = lower_case(heading);
+  std::erase(anchor, '`');
+  return "[" + std::string(heading) + "](#" + anchor + ")";
 }
 
 std::string param_row(const CatalogParam& param) {
@@ -50,7 +50,7 @@ std::string param_row(const CatalogParam& param) {
     if (!param.endless.empty()) takes += ", or \"" + std::string(param.endless) + '"';
   }
   return "| " + code(param.name) + " |" + cell(takes) +
-         cell(param.standard.empty() ? "required" : param.standard) + cell(param.meaning) +
+         cell(param.standard.empty() ? "required" : usual_name(param.standard)) + cell(param.meaning) +
          cell(param.source) + "\n";
 }
 
@@ -76,12 +76,12 @@ std::string params_markdown(const CatalogEntry& entry, PrintedRows& printed) {
            ("| --- | --- | --- | --- | --- |\n" + rows);
   }
   for (const auto& [other, names] : shared)
-    text += "\nAs in " + heading_link(code(other), other) + ": " + names + ".\n";
+    text += "\nAs in " + heading_link(code(usual_name(other))) + ": " + names + ".\n";
   return text;
 }
 
 std::string entry_section(const CatalogEntry& entry, PrintedRows& printed) {
-  std::string text = "\n### " + code(entry.name) + "\n\n" + escaped(entry.meaning) + "\n";
+  std::string text = "\n### " + code(usual_name(entry.name)) + "\n\n" + escaped(entry.meaning) + "\n";
   if (!entry.facts.empty()) text += '\n';
   for (const CatalogFact& fact : entry.facts)
     text += "- " + capitalized(label_of(fact)) + ": " + escaped(fact.text) + "\n";
@@ -130,10 +130,10 @@ std::string group_section(const CatalogGroup& group) {
 }
 
 std::string contents_line(const CatalogGroup& group) {
-  std::string text = "- " + heading_link(group.title, group.title);
+  std::string text = "- " + heading_link(group.title);
   if (has_params(group) && group.entries.size() > 1) {
     for (const CatalogEntry& entry : group.entries)
-      text += (&entry == &group.entries.front() ? ": " : ", ") + heading_link(code(entry.name), entry.name);
+      text += (&entry == &group.entries.front() ? ": " : ", ") + heading_link(code(usual_name(entry.name)));
   }
   return text + "\n";
 }
@@ -178,8 +178,8 @@ std::string catalog_markdown(const std::vector<CatalogGroup>& groups) {
     sections += group_section(group);
   }
   const std::string types = types_section(groups);
-  if (!types.empty()) contents += "- " + heading_link("Types", "Types") + "\n";
-  contents += "- " + heading_link("Aliases", "Aliases") + "\n";
+  if (!types.empty()) contents += "- [Types](#types)\n";
+  contents += "- [Aliases](#aliases)\n";
   return std::string(kHead) + "\n" + contents + in_usual_terms(sections) + types + aliases_section();
 }
 

@@ -22,14 +22,14 @@ std::string param_text(const CatalogParam& param, std::size_t name_width, std::s
   if (!param.bounds.empty()) form += " Range: " + param.bounds + ".";
   text += paragraph(indent, form, width);
   if (param.standard.empty()) return text + paragraph(indent, "Required.", width);
-  std::string standard = "Default: " + param.standard;
+  std::string standard = "Default: " + std::string(usual_name(param.standard));
   if (!param.source.empty()) standard += " (" + std::string(param.source) + ")";
   return text + paragraph(indent, standard + ".", width);
 }
 
 std::string entry_text(const CatalogGroup& group, const CatalogEntry& entry, std::size_t width,
                        const Style& style) {
-  std::string text = inked(style, Ink::bold, entry.name) +
+  std::string text = inked(style, Ink::bold, usual_name(entry.name)) +
                      inked(style, Ink::faint, " (" + std::string(group.name) + ")") + "\n" +
                      paragraph("  ", in_usual_terms(std::string(entry.meaning)), width);
   for (const CatalogFact& fact : entry.facts) {

@@ -1,6 +1,7 @@
 // ackboard catalog: what a scenario can name.
 #include <nlohmann/json.hpp>
 
+#include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 #include "sim/fault.hpp"
 #include "sim/handler.hpp"
@@ -53,7 +54,7 @@ TEST_CASE("every format of the catalog has every parameter") {
 TEST_CASE("the reference describes each parameter of an entry, or links to an entry that does") {
   const std::string page = catalog_markdown(catalog());
   const auto section_of = [&page](std::string_view name) {
-    const std::size_t from = page.find("\n### `" + std::string(name) + "`\n");
+    const std::size_t from = page.find("\n### `" + std::string(usual_name(name)) + "`\n");
     REQUIRE(from != std::string::npos);
     return page.substr(from, page.find("\n##", from + 1) - from);
   };
@@ -70,7 +71,7 @@ TEST_CASE("the reference describes each parameter of an entry, or links to an en
         }
         const std::size_t row = section.find("\n| " + name + " |");
         REQUIRE(row != std::string::npos);
-        const std::string standard = param.standard.empty() ? "required" : param.standard;
+        const std::string standard(param.standard.empty() ? "required" : usual_name(param.standard));
         CHECK(contains(section.substr(row, section.find('\n', row + 1) - row), "| " + standard + " |"));
       }
     }

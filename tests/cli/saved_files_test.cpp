@@ -76,7 +76,7 @@ TEST_CASE("invisible spaces and trailing commas keep positions, and strings keep
   CHECK(document.root->find("a")->items.size() == 1);
   CHECK(document.root->find("b")->place == Place{1, 27});
   CHECK(document.root->find("b")->text == ",]\u00A0");
-  CHECK(contains(told("\"tries\"", "\"tries\u00A0\""), "\"tries\\u00a0\" is unknown here. -> tries"));
+  CHECK(contains(told("\"tries\"", "\"tries\u00A0\""), "\"tries\\u00a0\" is unknown here. -> max_attempts"));
 }
 
 TEST_CASE("a lease without a unit gets the unit that suits it") {
@@ -210,6 +210,19 @@ TEST_CASE("a usual term and its stored name are one setting") {
   CHECK(says(ackboard_says({"sweep", "-", "--vary=board.w.concurrency=1", "--vary=board.w.workers=4"}).error,
              "varied twice"));
   CHECK(says(run_with("board.queue.max_atempts=2").error, "did you mean \"max_attempts\""));
+}
+
+TEST_CASE("a suggestion gives the usual term, but leaves the names of parts alone") {
+  for (const auto& [setting, term] : {std::pair{"board.queue.maxReceiveCount=2", "max_attempts"},
+                                      {"board.shop.kind=client", "producer"},
+                                      {"board.shop.kind=producr", "producer"},
+                                      {"board.worker.on_failure=rejct", "reject"},
+                                      {"goals.half_don=none", "partially_applied"}})
+    CHECK_THAT(ackboard_says({"run", "-", "--set", setting}, kUsualTerms).error,
+               Catch::Contains(std::string("did you mean \"") + term));
+  CHECK(
+      says(ackboard_says({"run", source_path("scenarios/mini-board.json"), "--set=links.0.from=user"}).error,
+           "did you mean \"users\""));
 }
 
 TEST_CASE("a repair keeps the usual terms of its file") {

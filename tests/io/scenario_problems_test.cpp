@@ -108,7 +108,7 @@ TEST_CASE("what a file must say is told when it is missing") {
   CHECK(told("\"version\": 1", "\"version\": 1.0").empty());  // the same number
   CHECK(told("\"name\": \"mini-board\"", "\"name\": \"\"") == "4:11 name: The name is empty.\n");
   CHECK(told("\"kind\": \"broker\", ", "")
-            .starts_with("9:15 board.broker: \"kind\" is missing; expected \"users\""));
+            .starts_with("9:15 board.broker: \"kind\" is missing; expected \"producer\""));
   CHECK(told("\"from\": \"users\", ", "") ==
         "13:5 links.0: \"from\" is missing; expected the name of a part of the board.\n");
   CHECK(told("\"what\": \"acknowledgment\", ", "").starts_with("16:14 faults.0: \"what\" is missing"));
