@@ -71,14 +71,14 @@ const KnobWords* knob_words(std::string_view parameter) {
 
 std::string Knob::name() const {
   const KnobWords* words = knob_words(rule->spec->name);
-  return words != nullptr ? say(words->term) : with_words(rule->spec->name);
+  return words != nullptr ? say(words->term) : term_words(rule->spec->name);
 }
 
 std::string Knob::value() const {
   // A list of steps does not fit here. The worker shows the chosen one.
   if (rule->spec->type == ParamType::steps) return say("{1} of {2}", {now + 1, values.size()});
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
-  return with_words(setting_text(*rule->spec, values[now]));
+  return term_words(setting_text(*rule->spec, values[now]));
 }
 
 std::string Knob::means() const {

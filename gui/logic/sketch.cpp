@@ -27,7 +27,7 @@ std::string summary_of(const Node& scenario, const PartDraft& part) {
   if (part.kind->role == Role::scheduler)
     return say("every {1}", {exact_text(std::any_cast<const SchedulerParams&>(part.params).every)});
   if (part.kind->role != Role::consumer || is_called(scenario, part.name))
-    return with_words(text_at(written, "product"));
+    return term_words(text_at(written, "product"));
   std::string steps;
   for (const Node& step : handler_steps(handler_in(scenario, part.name)))
     steps.append(steps.empty() ? "" : ", ").append(step_name(step));
@@ -95,7 +95,7 @@ void add_problem(Sketch& sketch, const Node& scenario, const Problem& problem) {
   // A message either is a whole sentence or continues the name of what it is about.
   const bool is_sentence = std::isupper(static_cast<unsigned char>(problem.message.front())) != 0;
   std::string words = problem.message;
-  if (!parameter.empty() && !is_sentence) words = with_words(parameter) + " " + words;
+  if (!parameter.empty() && !is_sentence) words = term_words(parameter) + " " + words;
   std::size_t part = section == "board" ? sketch.index_of(element) : sketch.parts.size();
   const SharedList<Node>& links = node_at(scenario, "links").items;
   const auto number = static_cast<std::size_t>(std::strtoul(element.c_str(), nullptr, 10));

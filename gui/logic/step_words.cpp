@@ -6,6 +6,7 @@
 #include "gui/logic/texts.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "sim/part_kind.hpp"
 
 namespace ackboard {
@@ -136,6 +137,7 @@ bool can_call(const Node& document, std::string_view part) {
 }  // namespace
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
+std::string term_words(std::string_view name) { return with_words(usual_name(name)); }
 
 StepLine step_line(const Node& step, const QueueKind* queue) {
   const StepKind* kind = find_step_kind(step_name(step));

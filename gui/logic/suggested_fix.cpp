@@ -34,7 +34,7 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
     for (const ParamSetting& setting : change.settings)
       fix.assumptions.push_back(
           say("{1} This fix sets its “{2}” to {3}. Check that the real system can do that.",
-              {change.reason, with_words(setting.name), setting.value}));
+              {change.reason, term_words(setting.name), setting.value}));
   }
   for (const MeasureKind* measure : found->screening.violated)
     fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never finishes"));

@@ -64,7 +64,7 @@ std::string facts_of(const Part& part) {
   std::string text;
   const auto named = [&](std::string_view name) {
     const std::string value = value_of(part, name);
-    if (!value.empty()) append(text, with_words(name) + " " + with_words(value));
+    if (!value.empty()) append(text, term_words(name) + " " + term_words(value));
   };
   switch (part.role) {
     case Role::publisher:
@@ -207,7 +207,7 @@ CardText text_of(const Part& part, bool up, CardWords how_many) {
   const std::string kind = !up                               ? say("✗ down")
                            : is_sender(part)                 ? say("webhook sender")
                            : part.drafted == part.kind->name ? ""
-                                                             : with_words(part.kind->name);
+                                                             : term_words(part.kind->name);
   if (how_many == CardWords::few) return {"", {kind}};
   std::string size = size_of(part), first = kind;
   append(size, price_text(part));

@@ -20,7 +20,7 @@ void draw_palette(Player& player) {
     // The spaces leave room for the icon.
     const Ui& ui = player.ui;
     const bool has_icon = !player.is_upright();
-    const bool is_pressed = flowing_button(player.ui, (has_icon ? "+       " : "+ ") + with_words(kind->name),
+    const bool is_pressed = flowing_button(player.ui, (has_icon ? "+       " : "+ ") + term_words(kind->name),
                                            std::string("add part ").append(kind->name),
                                            kind == part_kinds().front(), ButtonLook::plain, meaning.c_str());
     const ImVec2 corner = ImGui::GetItemRectMin();
@@ -107,7 +107,7 @@ void draw_sketch_words(const Ui& ui, const SketchPart& part, const ImRect& card,
             width);
   at.y += font_size(bold) + ui.px(4);
   if (!is_roomy) width -= icon;
-  std::string facts = part.name == part.kind->name ? "" : with_words(part.kind->name);
+  std::string facts = part.name == part.kind->name ? "" : term_words(part.kind->name);
   if (part.micro_usd > 0)
     facts += (facts.empty() ? "" : " · ") + say("{1}/mo", {rounded_text(Quantity::money, part.micro_usd)});
   const auto has_room = [&] { return at.y + 2 * small + ui.px(4) < card.Max.y; };  // for one more line below
@@ -201,8 +201,9 @@ void draw_editor_board(Player& player) {
   wrapped(
       player.ui.theme.faint, sketch.parts.empty() ? player.ui.fonts.body : player.ui.fonts.small,
       sketch.parts.empty()
-          ? later("Add parts with the buttons above. Start with users, a broker (the queue) and a worker. A "
-                  "worker can also use a database, a payment provider, or a service such as a mail sender.")
+          ? later(
+                "Add parts with the buttons above. Start with a producer, a broker (the queue) and a worker. "
+                "A worker can also use a database, a payment provider, or a service such as a mail sender.")
           : later("Drag one part onto another to link them."));
   if (player.session.variants().size() > 1)
     wrapped(player.ui.theme.accent, player.ui.fonts.small,

@@ -32,7 +32,7 @@ Typed draw_boolean(Ui& ui, const ParamField& field, const std::string& shown) {
 Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
   const bool of_parts = field.spec.type == ParamType::part;
   const auto words = [of_parts](std::string_view choice) {
-    return choice.empty() ? say("default") : of_parts ? std::string(choice) : with_words(choice);
+    return choice.empty() ? say("default") : of_parts ? std::string(choice) : term_words(choice);
   };
   ImGui::SetNextItemWidth(-1);
   const bool open = ImGui::BeginCombo("##value", words(shown).c_str(), ImGuiComboFlags_HeightLarge);
@@ -83,7 +83,7 @@ void draw_param_name(const Ui& ui, const ParamField& field) {
   const ParamSpec& spec = field.spec;
   ImGui::AlignTextToFramePadding();
   wrapped(field.written.kind != Node::Kind::null ? ui.theme.text : ui.theme.faint, ui.fonts.body,
-          with_words(spec.name));
+          term_words(spec.name));
   if (!ImGui::IsItemHovered()) return;
   std::string words = say(spec.meaning);
   const std::string bounds = bounds_text(spec);
@@ -147,7 +147,7 @@ std::optional<Node> draw_param(Player& player, const ParamField& field) {
     value = string_node(*typed);
   const Parsed<Value> read = read_value(spec, value);
   if (read) return value;
-  player.tell(with_words(spec.name) + ": " + read.sentence, true);
+  player.tell(term_words(spec.name) + ": " + read.sentence, true);
   return std::nullopt;
 }
 

@@ -44,7 +44,8 @@ bool draw_line(Player& player, const Chronicle& chronicle, EntryId id, bool is_n
   ImGui::TableNextColumn();
   ImGui::TextUnformatted(entry.job == kNoJob ? "" : std::to_string(job_number(entry.job)).c_str());
   ImGui::TableNextColumn();
-  const std::string words = line_words(chronicle, id);
+  std::string words = line_words(chronicle, id);
+  std::erase(words, '`');
   draw_text(*ImGui::GetWindowDrawList(), ui.fonts.small, font_size(ui.fonts.small),
             ImGui::GetCursorScreenPos(), colour, words, ImGui::GetContentRegionAvail().x);
   ImGui::Dummy({0, ImGui::GetTextLineHeight()});

@@ -25,7 +25,7 @@ void set(Player& player, const std::string& part, const ParamSpec& spec, Node va
     if (!refused.empty()) return player.tell(refused, true);
     words = value_text(spec, read);
   }
-  words = part + ": " + with_words(spec.name) + " " + words;
+  words = part + ": " + term_words(spec.name) + " " + words;
   Session& session = player.session;
   if (player.levels.level() != nullptr)
     return session.set_value({"board", part, std::string(spec.name)}, std::move(value), words);

@@ -108,19 +108,19 @@ bool ends_with_number(std::string_view words) {
 
 std::string shortened(ImFont* font, std::string_view words, float width) {
   if (words.empty() || text_size(font, font_size(font), words).x <= width) return std::string(words);
-  std::string text;
-  while (!words.empty()) {
-    words.remove_suffix(1);
-    // Not within a character of several bytes.
-    if (!words.empty() && (static_cast<unsigned char>(words.back()) & 0x80U) != 0) continue;
-    text = std::string(words) + "…";
-    if (text_size(font, font_size(font), text).x <= width) return text;
+  std::string cut(words);
+  while (!cut.empty() && text_size(font, font_size(font), cut + "…").x > width) {
+    // A character may have several bytes: all that follow the first, and that one.
+    while (cut.size() > 1 && (static_cast<unsigned char>(cut.back()) & 0xC0U) == 0x80U) cut.pop_back();
+    cut.pop_back();
   }
-  return text;
+  return cut + "…";
 }
 
-std::string in_lines(ImFont* font, std::string_view words, float width) {
-  std::string lines;
+std::string in_lines(ImFont* font, std::string_view marked, float width) {
+  std::string plain(marked), lines;
+  std::erase(plain, '`');  // messages mark names as Markdown does
+  const std::string_view words = plain;
   std::size_t line = 0, last = 0;  // where the line begins, and the last place where it may end
   for (std::size_t at = 0; at <= words.size(); ++at) {
     const bool ends = at == words.size() || words[at] == '\n';
@@ -141,10 +141,8 @@ std::string in_lines(ImFont* font, std::string_view words, float width) {
 }
 
 void wrapped(ImU32 colour, ImFont* font, std::string_view words, float width) {
-  std::string said = say(words);
-  std::erase(said, '`');  // messages mark names as Markdown does
   ImGui::PushTextWrapPos(width > 0 ? ImGui::GetCursorPosX() + width : 0);  // for words that are wider
-  text(colour, font, in_lines(font, said, width > 0 ? width : ImGui::GetContentRegionAvail().x));
+  text(colour, font, in_lines(font, say(words), width > 0 ? width : ImGui::GetContentRegionAvail().x));
   ImGui::PopTextWrapPos();
 }
 
@@ -176,13 +174,7 @@ void draw_text(ImDrawList& list, ImFont* font, float size, ImVec2 at, ImU32 colo
   if (most <= 0 || text_size(font, size, words).x <= most) {
     return list.AddText(font, size, at, colour, words.data(), words.data() + words.size());
   }
-  std::string cut(words);
-  while (!cut.empty() && text_size(font, size, cut + "…").x > most) {
-    // A character may have several bytes: all that follow the first, and that one.
-    while (cut.size() > 1 && (static_cast<unsigned char>(cut.back()) & 0xC0U) == 0x80U) cut.pop_back();
-    cut.pop_back();
-  }
-  cut += "…";
+  const std::string cut = shortened(font, words, most * font_size(font) / size);
   list.AddText(font, size, at, colour, cut.data(), cut.data() + cut.size());
 }
 
