@@ -154,9 +154,8 @@ Parsed<Value> read_value(const ParamSpec& spec, const Node& node) {
 std::string value_text(const ParamSpec& spec, const Value& value) { return std::visit(Writer{spec}, value); }
 
 std::string form_text(const ParamSpec& spec) {
-  std::string text = base_form(spec);
-  if (!spec.endless.empty()) text = say("{1}, or {2}", {text, in_quotes(spec.endless)});
-  return text;
+  const std::string text = base_form(spec);
+  return spec.endless.empty() ? text : say("{1}, or {2}", {text, in_quotes(spec.endless)});
 }
 
 std::string fault_text(const Fault& fault) {
