@@ -249,7 +249,7 @@ constexpr MeasureKind kMeasures[] = {
     {.name = "stale",
      .label = "Stale",
      .meaning = "Entities whose final value is older than their newest accepted event; undefined unless the "
-                "users state `entities`.",
+                "producer has `entities`.",
      .unit = Unit::count,
      .counted = "entities",
      .of = [](const Tally& tally,
@@ -278,7 +278,7 @@ constexpr MeasureKind kMeasures[] = {
     {.name = "wrong_totals",
      .label = "Wrong totals",
      .meaning = "Entities with a total that differs from the opening plus one amount for each applied job; "
-                "undefined unless the users state an `amount`.",
+                "undefined unless the producer has an `amount`.",
      .unit = Unit::count,
      .counted = "entities",
      .of =
@@ -288,7 +288,7 @@ constexpr MeasureKind kMeasures[] = {
      .told_by = ToldBy::wrong_total},
     {.name = "below_minimum",
      .label = "Below minimum",
-     .meaning = "Entities that ever committed a total below the minimum; undefined unless the users state a "
+     .meaning = "Entities that ever committed a total below the minimum; undefined unless the producer has a "
                 "`minimum`.",
      .unit = Unit::count,
      .counted = "entities",

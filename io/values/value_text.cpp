@@ -7,6 +7,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
 
 namespace ackboard {
@@ -24,7 +25,8 @@ std::optional<Value> read_choice(const ParamSpec& spec, const Spot& spot) {
   for (std::size_t at = 0; at < spec.choices.size(); ++at) {
     if (is_string && spec.choices[at] == spot.node.text) return Value{static_cast<std::int64_t>(at)};
   }
-  spot.complain_expected(form_text(spec), is_string ? nearest_name(spot.node.text, spec.choices) : "");
+  spot.complain_expected(in_usual_terms(form_text(spec)),
+                         is_string ? nearest_term(spot.node.text, spec.choices) : "");
   return std::nullopt;
 }
 
@@ -152,9 +154,8 @@ Parsed<Value> read_value(const ParamSpec& spec, const Node& node) {
 std::string value_text(const ParamSpec& spec, const Value& value) { return std::visit(Writer{spec}, value); }
 
 std::string form_text(const ParamSpec& spec) {
-  std::string text = base_form(spec);
-  if (!spec.endless.empty()) text = say("{1}, or {2}", {text, in_quotes(spec.endless)});
-  return text;
+  const std::string text = base_form(spec);
+  return spec.endless.empty() ? text : say("{1}, or {2}", {text, in_quotes(spec.endless)});
 }
 
 std::string fault_text(const Fault& fault) {

@@ -104,6 +104,7 @@ struct BrokerParams : Machine {
   Duration response_timeout = 10s;
   SharedList<Duration> retry_schedule;
   std::optional<Duration> redrive_every;  // not set: dead letters stay
+  std::optional<Duration> dead_letter_retention;
   bool states_tries = false;
   bool redelivers_group = false;
   bool deletes_at_read = false;

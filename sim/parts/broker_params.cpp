@@ -288,6 +288,13 @@ void add_limit_params(std::vector<ParamSpec>& all) {
            "RabbitMQ dead-letters them; optional in Service Bus; SQS, Pub/Sub and JetStream delete them",
        .unset = "true on a connection broker, otherwise false",
        .in_vain = needs_a_queue_that_lets_go}));
+  all.push_back(param<BrokerParams, &BrokerParams::dead_letter_retention>(
+      {.name = "dead_letter_retention",
+       .type = ParamType::duration,
+       .least = Duration{1ms},
+       .most = kLongestDuration,
+       .meaning = "How long a dead letter can be redriven. An unordered queue counts from the publish.",
+       .unset = "`time_to_live`, if expired messages are dropped"}));
   all.push_back(param<BrokerParams, &BrokerParams::redrive_every>(
       {.name = "redrive_every",
        .type = ParamType::duration,

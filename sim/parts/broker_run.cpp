@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/entities.hpp"
+#include "sim/queues/products.hpp"
 
 namespace ackboard {
 
@@ -270,7 +271,10 @@ void Broker::take_dead_letters_back(const Event& event) {
     --counters().dead_lettered;
     row.entry = note(What::redriven, message, row.deliveries, row.entry);
     const bool is_kept = kind_.keeps_expired || params_.dead_letters_expired.value_or(false);
-    if (!is_kept && is_too_old(row)) {  // deleted there as in its queue
+    const bool is_ordered = !params_.product || promises_order(*params_.product);
+    const Time from = is_ordered ? row.since : state.jobs[index(row.job)].first_published;
+    const std::optional<Duration> retention = params_.dead_letter_retention;
+    if (retention ? simulation_.now() >= later(from, *retention) : !is_kept && is_too_old(row)) {
       row.entry = note(What::dropped, message, row.deliveries,
                        note(What::expired, message, row.deliveries, row.entry));
       row.state = MessageState::dropped;

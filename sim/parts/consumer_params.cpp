@@ -328,7 +328,7 @@ void add_connection_params(std::vector<ParamSpec>& all) {
       {.name = "on_failure",
        .type = ParamType::choice,
        .standard = std::int64_t{0},
-       .meaning = "What happens when the handler fails. requeue: nack for redelivery. refuse: reject without "
+       .meaning = "What happens when the handler fails. requeue: nack for redelivery. reject: nack without "
                   "requeue. ack: acknowledge anyway. leave: do not respond, and let the broker time out. "
                   "crash: the process dies.",
        .source = "RabbitMQ's nack, measured on 3.10.8; celery-redis defaults to ack, redis-streams to leave, "

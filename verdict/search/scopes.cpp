@@ -114,11 +114,6 @@ SearchSize size_of_search(const Variant& variant, SearchOptions options) {
   return size;
 }
 
-Scope first_scope(const Variant& variant, const SearchOptions& options) {
-  const SearchSize size = size_of_search(variant, options);
-  return size.is_large ? size.first : Scope{};
-}
-
 std::string scope_words(Scope scope, const Board& board) {
   if (scope.traffic == Scope::Traffic::at_once) return counted(board.jobs, "job") + " at once";
   if (scope.is_file()) return "the file's jobs";

@@ -39,9 +39,6 @@ struct SearchSize {
 };
 SearchSize size_of_search(const Variant& variant, SearchOptions options);
 
-// The file's scope, unless the search is large.
-Scope first_scope(const Variant& variant, const SearchOptions& options);
-
 // "the first 3 jobs", "10 jobs at once". `board` has that scope.
 std::string scope_words(Scope scope, const Board& board);
 

@@ -94,7 +94,7 @@ constexpr LeftOut kLeftOut[] = {
     {&kKafka, 9, "Failed or custom commits; offset resets; offsets out of range",
      "A simulated consumer commits only what it acknowledged; the other cases have no comparison."},
     {&kKafka, 4, "Producers that crash, reorder messages or use another hash",
-     "Simulated users do not crash, send in order and use murmur2."},
+     "Simulated producers do not crash, send in order and use murmur2."},
 };
 
 constexpr const char* kLimits = R"(

@@ -23,7 +23,7 @@ constexpr const char* kCommand = R"(
 To record [real-workers.json](../tests/data/real-workers.json) again, with a PostgreSQL database for tests:
 
 ```sh
-ackboard try --all scenarios --all levels/data --all tests/try/boards --jobs 1 --database postgres://... --report json=tests/data/real-workers.json
+ackboard try --all scenarios --all levels/data --all tests/try/boards --jobs 1 --database postgres://postgres@127.0.0.1/shop_test --report json=tests/data/real-workers.json
 ```
 )";
 

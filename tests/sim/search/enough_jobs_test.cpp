@@ -18,6 +18,11 @@ Variant one_job(const std::string& patch) {
                           patch));
 }
 
+std::optional<Variant> with_enough_jobs(const Variant& variant, std::uint64_t seed) {
+  const std::optional<Scope> scope = scope_with_enough_jobs(variant, seed);
+  return scope ? variant_in(variant, *scope) : std::nullopt;
+}
+
 // Zero if the search adds no jobs.
 std::uint32_t jobs_of_burst(const std::string& patch) {
   const std::optional<Variant> burst = with_enough_jobs(one_job(patch), 1);
