@@ -114,11 +114,18 @@ class BoardComparison {
   void compare_queue(const ImportedQueue& queue, const PartDraft& broker,
                      std::vector<const PartDraft*> consumers) {
     drift_.queues.push_back(queue.full_name);
-    // Older imports lack this setting. They use `time_to_live`, which is safe unless it is the longer one.
+    // Older imports lack this setting, and use `time_to_live`. That is drift only if it is the longer one.
     const bool may_omit = board_.find(broker.name)->find("dead_letter_retention") == nullptr &&
                           queue.numbers.dead_letter_retention.value_or(kNoLimit) >= queue.numbers.retention;
-    for (const Field& field : queue.fields)
-      if (!may_omit || field.parameter != "dead_letter_retention") compare_field(field, broker);
+    for (const Field& field : queue.fields) {
+      if (!may_omit || field.parameter != "dead_letter_retention") {
+        compare_field(field, broker);
+        continue;
+      }
+      drift_.uncompared.push_back(broker.name +
+                                  " has no dead_letter_retention, so a late redrive can pass wrongly (" +
+                                  source_text(imported_.file, field) + ").");
+    }
     compare_with_product(queue, broker);
     add_possible_readers(queue);
     for (const ImportedConsumer& consumer : queue.consumers) {
@@ -150,6 +157,7 @@ class BoardComparison {
     for (const Member& member : stated.members) {
       const auto is_it = [&member](const Field& field) { return field.parameter == member.name; };
       if (std::count(kUpToTheUser.begin(), kUpToTheUser.end(), member.name) > 0 ||
+          member.name == "dead_letter_retention" ||
           std::any_of(queue.fields.begin(), queue.fields.end(), is_it))
         continue;
       others.push_back(&member);

@@ -31,7 +31,8 @@ struct Drift {
   std::vector<std::string> queues;  // the full names of the imported queues that it models
   std::size_t compared = 0;         // values
   std::vector<Difference> differences{};
-  std::set<std::string> paths{};  // that --ignore can name
+  std::vector<std::string> uncompared{};  // sentences on settings that an older import did not write
+  std::set<std::string> paths{};          // that --ignore can name
 
   enum class Agreement : std::uint8_t { agrees, unverified, drifts };  // from best to worst
   [[nodiscard]] Agreement agreement() const;

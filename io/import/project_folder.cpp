@@ -51,6 +51,11 @@ bool is_serverless_fragment(std::string_view text) {
                      [](const std::string& line) { return line.find("${self:") < (" " + line).find(" #"); });
 }
 
+bool is_serverless_script(const fs::path& file) {
+  return file.stem() == "serverless" &&
+         std::set<fs::path>{".ts", ".mts", ".cts", ".js", ".mjs", ".cjs"}.contains(file.extension());
+}
+
 // Ends with a separator, or is ".", so that two spellings of a folder are equal.
 fs::path normal_folder(const fs::path& folder) { return (folder / ".").lexically_normal(); }
 
@@ -99,8 +104,12 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
     return project("Terraform",
                    "terraform init && terraform plan -out=tfplan && terraform show -json tfplan > plan.json");
   if (mentions(text, "AWS::Serverless-")) return std::nullopt;
+  // A script may take its configuration from other files. Some projects give a function's entry point this
+  // name.
+  const bool is_entry_point = mentions(text, "handler") && !mentions(text, "functions");
   const bool is_default =
-      path.stem() == "serverless" && mentions(text, "service") && mentions(text, "provider");
+      (is_serverless_script(path) && !is_entry_point) ||
+      (path.stem() == "serverless" && mentions(text, "service") && mentions(text, "provider"));
   if (is_default || (has_yaml_key(text, "service") && has_yaml_key(text, "provider")))
     return project("Serverless Framework",
                    "npx serverless package" +
@@ -123,8 +132,7 @@ ProjectFolder scan_project_folder(const std::string& folder) {
   std::error_code failed, unknown;
   std::vector<std::string> fragments;
   for (const fs::path& file : files_below(folder, found.unread, failed)) {
-    const bool is_script = file.filename() == "serverless.ts" || file.filename() == "serverless.js";
-    if (!(is_script || extensions.contains(lower_case(file.extension().string()))) ||
+    if (!(is_serverless_script(file) || extensions.contains(lower_case(file.extension().string()))) ||
         fs::file_size(file, unknown) > kLargestScanned)
       continue;
     const std::optional<std::string> bytes = read_whole_file(file);

@@ -98,7 +98,7 @@ std::string scenario_text(const std::string& file, const ImportedQueue& queue) {
                        "Imported from " + file + ": " + queue.resource.id + " and its Lambda consumers.") +
          "// Replace each \"open\" with its real value. Until then, every result is inconclusive.\n"
          "// Keep the names of the queue and the functions: `ackboard import --check` finds them by name.\n" +
-         comment_list("At the time of the import, the numbers alone showed:", findings_of(queue)) +
+         comment_list("Warnings at the time of the import:", findings_of(queue)) +
          comment_list("Not modeled:", omissions_of(file, queue)) + "{\n  \"version\": 1,\n  \"name\": \"" +
          queue.name + "\",\n  \"board\": {\n" +
          part_text("producers", {{"kind", "\"producer\"", ""}, traffic}) + ",\n" + parts +

@@ -152,6 +152,10 @@ class KeyCheck {
       if (member.name == "Ref" || member.name.starts_with("Fn::")) continue;
       if (!has_key(keys, member.name)) {
         add_stray(member, object, keys, path);
+      } else if (member.value.kind == Node::Kind::null && member.name != "Properties" &&
+                 home_of(member.name) != nullptr) {
+        found_.push_back(
+            {resource_, {member.place, inner, "This key has no value, so it sets nothing.", ""}, Harm::none});
       } else if (member.name == "Events") {
         for (const Member& event : member.value.members) {
           if (!event.name.starts_with("Fn::"))
@@ -197,7 +201,8 @@ class KeyCheck {
     StrayKey& stray = found_.emplace_back();
     stray.resource = resource_;
     stray.problem = {member.place, longer_path(path, member.name), "This key is unknown.", ""};
-    const std::string nearest = nearest_name(member.name, keys),
+    const std::string synonym = text_at(key_table("synonyms"), lower_case(member.name));
+    const std::string nearest = has_key(keys, synonym) ? synonym : nearest_name(member.name, keys),
                       type = scalar_text(child(&member.value, "Type"));
     const Node* home = home_of(member.name);
     if (!keys_of_block(type).empty() && nearest.empty()) {

@@ -160,6 +160,7 @@ std::string one_drift_text(const Import& imported, const Drift& drift, const Sty
                      entries_of_kind(drift, Difference::Kind::unverified), style) +
          titled_list("Open in both:", entries_of_kind(drift, Difference::Kind::open), style) +
          titled_list("Ignored:", entries_of_kind(drift, Difference::Kind::ignored), style) +
+         titled_list("Missing from the scenario:", drift.uncompared, style) +
          titled_list("Not modeled, so not compared:", omissions_in(imported, drift), style);
 }
 
@@ -175,8 +176,8 @@ std::string written_text(const Import& imported, const std::vector<std::string>&
         "Wrote " + written[at] + ": " + title_of(queue) + ", read by " + listed(functions) + ".";
     if (at > 0) text += "\n";
     text += inked(style, Ink::bold, paragraph("", printable(title), style.columns));
-    text += titled_list("The numbers alone show:", findings_of(queue), style);
-    text += titled_list("Open; the scenario is inconclusive until you state these:",
+    text += titled_list("Warnings from these settings:", findings_of(queue), style);
+    text += titled_list("Unknown values; the scenario is inconclusive until you fill them in:",
                         open_entries(imported.file, queue), style);
     text += titled_list("Not modeled:", omissions_of(imported.file, queue), style);
   }
