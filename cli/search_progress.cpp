@@ -13,7 +13,8 @@ namespace {
 
 std::string announced_text(const Variant& variant, const SearchOptions& options) {
   const SearchSize size = size_of_search(variant, options);
-  const std::string head = "Searching " + printable(variant.name) + ": ";
+  const std::string head =
+      variant.name == "default" ? "Searching: " : "Searching " + printable(variant.name) + ": ";
   if (size.chooses_jobs)
     return head + "the first jobs in depth, then chosen jobs of all " + number_text(variant.board.jobs) + ".";
   const std::string more = options.most_faults == 1   ? "."

@@ -6,8 +6,8 @@ set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cp
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
 if(ACKBOARD_FOR_NODE)
-  # Without bulk memory, each large copy calls JavaScript. Node has all three extensions from version 16.4.
-  set(speed -O3 -mbulk-memory -msign-ext -msimd128)
+  # Without bulk memory, each large copy calls JavaScript.
+  set(speed -O3 -mbulk-memory -msign-ext)
 elseif(EMSCRIPTEN)
   set(speed -Os)
 else()

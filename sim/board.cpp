@@ -137,7 +137,8 @@ class BoardMaker {
     if (!talk) {
       complain(
           path,
-          {"cannot join `{1}` to `{2}`; a link goes from users or a scheduler to a broker, from a broker to "
+          {"cannot join `{1}` to `{2}`; a link goes from a producer or a scheduler to a broker, from a "
+           "broker to "
            "a "
            "consumer, from a consumer to a database, cache, service, payment provider or broker, or from "
            "a relay to a database or broker",
@@ -243,7 +244,8 @@ class BoardMaker {
     }
     const bool asks = std::any_of(board_.parts.begin(), board_.parts.end(),
                                   [](const Part& part) { return part.role == Role::publisher; });
-    if (!asks && !board_.parts.empty()) complain("board", "has no part of kind `users`, so it has no jobs");
+    if (!asks && !board_.parts.empty())
+      complain("board", "has no part of kind `producer`, so it has no jobs");
   }
 
   // Publishers first: how many jobs there are decides how long a record is.

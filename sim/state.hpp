@@ -412,6 +412,7 @@ struct State {
   RowVector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
   RowVector<OutboxRow> outbox;    // of all databases, in the order in which they were committed
   RowVector<MessageRow> messages;
+  RowVector<Time> enqueued;     // by message, where the retention of a dead letter counts from then
   RowVector<MessageId> places;  // of all queues, in the order in which they were taken
   RowLog<DeliveryRow> deliveries;
   RowVector<AttemptRow> attempts;          // of all consumers

@@ -104,8 +104,8 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
   // `unsettled` follow from the messages, and a row of `calls` or `reads` is hashed wherever something refers
   // to it.
   const auto& [now, skipped, queue, jobs, submissions, effects, undos, totals, reads, scans, relayed, known,
-               outbox, messages, places, deliveries, attempts, transactions, waiting, calls, record, keys,
-               kept, store_rows, load, ready, unsettled, staged, next_consumer, partitions, members,
+               outbox, messages, enqueued, places, deliveries, attempts, transactions, waiting, calls, record,
+               keys, kept, store_rows, load, ready, unsettled, staged, next_consumer, partitions, members,
                positions, links, parts, part_bytes, fault_hits, counters, fingerprint, failed_check] = state_;
   hashed_events_.clear();
   queue.for_each([this](Time at, std::uint64_t sequence, const Event& event) {
@@ -122,6 +122,7 @@ Simulation::StateHash Simulation::hash_of(StateHasher::Kind kind, std::size_t fi
                   .subspan(first_delivery));
   for (const PendingEvent& pending : hashed_events_) hash_event(pending, state_, hash);
   for (const Time first : known) hash.add_exact(first);
+  for (const Time at : enqueued) hash.add_exact(at);
   for (const Time until : load) hash.add(std::max(until, now));
   for (const std::uint32_t value : record) hash.add(value);
   for (const std::uint32_t next : next_consumer) hash.add(next);

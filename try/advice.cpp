@@ -7,8 +7,8 @@
 namespace ackboard::trial {
 namespace {
 
-std::string advice_on_doubt(Doubt doubt, const SourceKind& source) {
-  switch (doubt) {
+std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
+  switch (row.doubt) {
     case Doubt::put_off:
       return "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there is "
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
@@ -25,7 +25,8 @@ std::string advice_on_doubt(Doubt doubt, const SourceKind& source) {
       return "If each payment must count, deduplicate by the ID of the payment or invoice. If the effect "
              "rightly happens once for each customer, add --skip related.";
     case Doubt::not_hit:
-      break;
+      if (!row.found.ends_with("injection point again")) break;
+      return "If your consumer does something only once, such as creating a table, do it before the trial.";
   }
   return "";
 }
@@ -62,7 +63,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");
   for (const TrialRow* const row : runs_of(answer)) {
-    if (row->outcome == Outcome::inconclusive) add(advice_on_doubt(row->doubt, *answer.source));
+    if (row->outcome == Outcome::inconclusive) add(advice_on_doubt(*row, *answer.source));
   }
   for (const auto& doubt : answer.doubts) add(doubt.second);
   if (!answer.unseen_effects.empty()) add(advice_on_unseen_effects(answer));

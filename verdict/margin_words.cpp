@@ -114,7 +114,7 @@ std::string margin_condition(const Margin& margin) {
 std::string margin_beyond(const ExplainedMargin& margin) {
   if (margin.harm.empty())
     return margin.safe_up_to == kLongestMargin ? say("no limit was found")
-                                               : say("longer ones were not simulated");
+                                               : say("longer durations were not simulated");
   if (margin.reason.empty()) return say("then a goal is violated ({1})", {say(margin.harm)});
   return say("then {1} ({2})", {say(margin.reason, {margin.culprit}), say(margin.harm)});
 }

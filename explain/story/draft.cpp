@@ -258,7 +258,7 @@ std::string broker_words(const Board& board, PartId broker) {
 
 std::string users_words(const Board& board, PartId users) {
   if (board.parts[index(users)].role != Role::publisher) return board.parts[index(users)].name;
-  return the_only(board, users, Role::publisher, later("the users"));
+  return the_only(board, users, Role::publisher, later("the producer"));
 }
 
 LateAck late_ack_of(const Board& board, PartId broker) {

@@ -101,7 +101,7 @@ class StoryDraft {
   std::vector<EntryId> entries_;
 };
 
-// "the broker" where there is one, else its name; "the users" likewise.
+// "the broker" where there is one, else its name; "the producer" likewise.
 std::string broker_words(const Board& board, PartId broker);
 std::string users_words(const Board& board, PartId users);
 

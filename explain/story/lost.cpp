@@ -100,6 +100,10 @@ class LostWrite {
     const std::string missing = missing_effect(effects);
     if (track_.effects.empty()) return void(draft_.say("{1} lost its {2}", {job, missing}));
     const EntryId there = track_.effects.front();
+    // A job counts as applied only with all its effects.
+    if (effects[chronicle_[there].detail].done == "applied")
+      return void(draft_.say("{1} got one {2} {3}, but its {4} is lost",
+                             {job, effect_noun(chronicle_, there), at_time(there), missing}));
     draft_.say("{1} was {2} {3}, but its {4} is lost",
                {job, done_words(chronicle_, there), at_time(there), missing});
   }
@@ -248,7 +252,7 @@ class LostWrite {
       draft_.say("its publish {1} went over a connection that was already lost",
                  {at_time(publish.published)});
     } else if (was_disconnected(publish.published)) {
-      draft_.say("{1} published it {2} while their connection was down", {users, at_time(publish.published)});
+      draft_.say("{1} published it {2} while its connection was down", {users, at_time(publish.published)});
     } else if (took_its_connection(chronicle_, publish.lost)) {
       draft_.say("its publish was lost with {1} {2}", {connection_of(users), at_time(publish.lost)});
     } else {

@@ -242,11 +242,12 @@ class ScenarioReader {
     for (const Member& member : goals.node.members) {
       const MeasureKind* measure = find_measure_kind(member.name);
       if (measure != nullptr && measure->told_by == ToldBy::stale && !board.has_entities)
-        goals.complain_name(member, "Nothing on this board can be stale; set \"entities\" on the users.");
+        goals.complain_name(member, "Nothing on this board can be stale; set \"entities\" on the producer.");
       if (measure != nullptr && measure->told_by == ToldBy::wrong_total && board.total_rows == 0)
-        goals.complain_name(member, R"(This board has no totals; set "entities" and "amount" on the users.)");
+        goals.complain_name(member,
+                            R"(This board has no totals; set "entities" and "amount" on the producer.)");
       if (measure != nullptr && measure->told_by == ToldBy::below_minimum && !board.has_minimum)
-        goals.complain_name(member, R"(This board has no minimum; set "minimum" on the users.)");
+        goals.complain_name(member, R"(This board has no minimum; set "minimum" on the producer.)");
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +

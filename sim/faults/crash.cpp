@@ -54,7 +54,7 @@ std::span<const ParamSpec> crash_params() {
     std::vector<ParamSpec> all{
         param<CrashParams, &CrashParams::part>({.name = "part",
                                                 .type = ParamType::part,
-                                                .meaning = "The part that crashes. Users cannot crash.",
+                                                .meaning = "The part that crashes. A producer cannot crash.",
                                                 .required = true}),
         param<CrashParams, &CrashParams::at>(
             {.name = "at",
@@ -77,7 +77,7 @@ std::span<const ParamSpec> crash_params() {
              .meaning = "Crash just after this handler step, or after the part handles this event. Broker "
                         "events: publish, acknowledgment, lease_end, dispatch, connection_loss, "
                         "subscription. Consumer: delivery, reconnection. Database or called part: request, "
-                        "work, connection_loss, subscription. Relay: confirm, reconnection.",
+                        "processing, connection_loss, subscription. Relay: confirm, reconnection.",
              .unset = "not set",
              .choices = moment_names(),
              .in_vain = has_no_such_step}),
@@ -168,7 +168,7 @@ void compile_crash(const Board& board, Fault& fault, std::vector<FaultKind::Comp
     return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
   if (!part.kind->can_crash)
-    complaints.push_back({"part", {"is `{1}`, but users cannot crash", {part.name}}});
+    complaints.push_back({"part", {"is `{1}`, but a producer cannot crash", {part.name}}});
   const int stated =
       int{params.at.has_value()} + int{params.before.has_value()} + int{params.after.has_value()};
   if (stated != 1) {

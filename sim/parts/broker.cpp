@@ -45,7 +45,7 @@ void check_broker(const Board& board, PartId id, std::vector<PartKind::Complaint
                            {std::string(kind.name), std::string(row.protocol->name)}}});
     break;
   }
-  if (!fed) complaints.push_back({"", "has no publisher: add a link from users to it"});
+  if (!fed) complaints.push_back({"", "has no publisher: add a link from a producer to it"});
   if (fed) check_sources(board, id, complaints);
   if (!serves) complaints.push_back({"", "has no consumer: add a link from it to a worker"});
   if (most_messages(board.params<BrokerParams>(id)) < 1) {

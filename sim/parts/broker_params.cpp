@@ -125,6 +125,11 @@ Sentence needs_a_limit(const Board& board, std::size_t part) {
   return has ? "" : "does nothing without \"length_limit\"";
 }
 
+Sentence needs_dead_letters(const Board& board, std::size_t part) {
+  if (board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)}).dead_letter_queue) return {};
+  return "does nothing without \"dead_letter_queue\"";
+}
+
 Sentence needs_a_queue_that_lets_go(const Board& board, std::size_t part) {
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
   if (!params.dead_letter_queue) return "does nothing without \"dead_letter_queue\"";
@@ -179,8 +184,9 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
       {.name = "checks_tries_at_read",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Lease broker: if true, a message that is out of tries stays queued until the next read, "
-                  "so a late acknowledgment can still settle it.",
+       .meaning =
+           "Lease broker: if true, a message that is out of attempts stays queued until the next read, "
+           "so a late acknowledgment can still settle it.",
        .source = "true for JetStream; measured on nats-server 2.9.10",
        .in_vain = needs_leases_and_tries}));
   all.push_back(param<BrokerParams, &BrokerParams::overshoot>(
@@ -293,8 +299,9 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .type = ParamType::duration,
        .least = Duration{1ms},
        .most = kLongestDuration,
-       .meaning = "How long a dead letter can be redriven. An unordered queue counts from the publish.",
-       .unset = "`time_to_live`, if expired messages are dropped"}));
+       .meaning = "How long a dead letter can be redriven. sqs-standard counts from the publish.",
+       .unset = "`time_to_live`, if expired messages are dropped",
+       .in_vain = needs_dead_letters}));
   all.push_back(param<BrokerParams, &BrokerParams::redrive_every>(
       {.name = "redrive_every",
        .type = ParamType::duration,
@@ -481,7 +488,7 @@ std::span<const ParamSpec> broker_params() {
              .least = std::int64_t{1},
              .most = std::int64_t{1'000'000},
              .meaning = "Maximum delivery attempts per message (SQS maxReceiveCount). A RabbitMQ "
-                        "delivery-limit of L is L + 1 tries.",
+                        "delivery-limit of L is L + 1 attempts.",
              .source = "5 in Kafka share groups, Pub/Sub dead-letter policies and AWS's advice for Lambda",
              .endless = "unlimited",
              .in_vain = needs_tries}),
@@ -497,7 +504,7 @@ std::span<const ParamSpec> broker_params() {
             {.name = "dead_letter_queue",
              .type = ParamType::boolean,
              .standard = false,
-             .meaning = "If true, a message that is rejected or runs out of tries is dead-lettered. If "
+             .meaning = "If true, a message that is rejected or runs out of attempts is dead-lettered. If "
                         "false, it is dropped.",
              .source = "RabbitMQ, Kafka share groups: none unless configured",
              .in_vain = needs_a_last_try}),
@@ -609,6 +616,10 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
             {product,
              minutes % 60 == 0 ? std::to_string(minutes / 60) + " h" : std::to_string(minutes) + " min"}};
   }
+  if (const Duration most = longest_retention(*params.product);
+      (param == "time_to_live" && params.time_to_live > most) ||
+      (param == "dead_letter_retention" && params.dead_letter_retention > most))
+    return {"is simulated, but {1} allows at most {2}", {product, std::to_string(most / 24h) + " d"}};
   if (param == "tries" && params.tries != INT64_MAX && !params.dead_letter_queue &&
       limit_needs_dead_letters(*params.product))
     return {

@@ -186,9 +186,17 @@ ACKBOARD_INLINE EntryId Broker::store(SubmissionId submission, QueueId queue, En
 
 constexpr Duration kKeptForLong = 24h;
 
+static bool keeps_enqueue_time(const BrokerParams& params) {
+  return params.dead_letter_retention && params.product && dead_letters_keep_age(*params.product);
+}
+
 ACKBOARD_INLINE void Broker::begin_to_wait(MessageId message) {
   MessageRow& row = message_row(message);
   ready_of(row).insert(row.place);
+  if (keeps_enqueue_time(params_)) {
+    simulation_.state().enqueued.resize(simulation_.state().messages.size());
+    simulation_.state().enqueued[index(message)] = simulation_.now();
+  }
   if (params_.time_to_live) {
     row.since = simulation_.now();
     // What is deleted after days is missed when somebody reads on; a dead letter is seen at once.
@@ -271,8 +279,7 @@ void Broker::take_dead_letters_back(const Event& event) {
     --counters().dead_lettered;
     row.entry = note(What::redriven, message, row.deliveries, row.entry);
     const bool is_kept = kind_.keeps_expired || params_.dead_letters_expired.value_or(false);
-    const bool is_ordered = !params_.product || promises_order(*params_.product);
-    const Time from = is_ordered ? row.since : state.jobs[index(row.job)].first_published;
+    const Time from = keeps_enqueue_time(params_) ? state.enqueued[at] : row.since;
     const std::optional<Duration> retention = params_.dead_letter_retention;
     if (retention ? simulation_.now() >= later(from, *retention) : !is_kept && is_too_old(row)) {
       row.entry = note(What::dropped, message, row.deliveries,

@@ -120,12 +120,12 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
   const Sources sources = sources_of(board, broker);
   if (sources.are_users && !sources.queues.empty())
     return complaints.push_back(
-        {"", "receives messages from both users and handlers; split it into two brokers"});
+        {"", "receives messages from both producers and handlers; split it into two brokers"});
   if (sources.are_users) return;
   if (sources.queues.empty() && sources.has_scheduler) {
     if (only_broker_of_users(board) != kNoPart) return;
     return complaints.push_back(
-        {"", "receives messages only from a scheduler, so all users must publish to one other broker"});
+        {"", "receives messages only from a scheduler, so all producers must publish to one other broker"});
   }
   if (sources.queues.empty() && !notifiers_of(board, broker).empty())
     return complaints.push_back({"", "receives no events: no handler calls the provider that notifies it"});
@@ -134,7 +134,7 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
   if (origin_of(board, broker, kMostBrokersInARow) == kNoPart)
     complaints.push_back({"",
                           "receives jobs from several brokers, or in a cycle; all its jobs must come from "
-                          "the users of one other broker"});
+                          "the producers of one other broker"});
 }
 
 void lay_out_sources(Board& board, PartId broker) {

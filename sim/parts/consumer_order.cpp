@@ -61,7 +61,7 @@ void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<Boar
     if (step.only_if_newer && !has_entities(board, board.origin_of(consumer))) {
       problems.push_back(
           {path,
-           {"step {1} has \"only_if\", but the jobs have no versions; set \"entities\" on the users",
+           {"step {1} has \"only_if\", but the jobs have no versions; set \"entities\" on the producer",
             {place}}});
     }
   }

@@ -70,7 +70,8 @@ class NameResolver {
   void lay_out_totals() {
     if (!has_amounts(board_, part_)) return;
     where_ = "amount";
-    if (part_.amount == 0) return complain("is missing, although other users of the same broker have one");
+    if (part_.amount == 0)
+      return complain("is missing, although other producers of the same broker have one");
     const auto totals =
         std::count_if(effects_.begin(), effects_.end(), [](const Effect& each) { return each.has_total; });
     if (totals == 0)
@@ -115,7 +116,7 @@ class NameResolver {
     Effect& effect = effects_[step.effect];
     if (step.role != StepRole::reads && !step.adds_to_read) return;
     if (!has_amounts(board_, part_))
-      return complain(R"(uses a total, but the users have none; set "entities" and "amount" on them)");
+      return complain(R"(uses a total, but the producers have none; set "entities" and "amount" on them)");
     if (!effect.has_total)
       return complain({"uses the total of `{1}`, but only an `effect` that adds has a total", {own.name}});
     if (step.adds_to_read && last_read(step, own.name) == nullptr)
@@ -137,7 +138,7 @@ class NameResolver {
     const BoardStep* const own = last_read(step, effect_of_step(board_, part_, guarded).name);
     if (const BoardStep* read = own != nullptr ? own : last_read(step, "")) step.effect = read->effect;
     if (!has_users_with(board_, part_, [](const Part& users) { return users.minimum.has_value(); }))
-      complain(R"(tests `enough`, but the users have no "minimum")");
+      complain(R"(tests `enough`, but the producers have no "minimum")");
   }
 
   // The last `read` before the step in the same list. An empty name matches every total.

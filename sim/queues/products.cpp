@@ -36,7 +36,8 @@ struct QueueProduct {
   std::string_view buffer{};  // of a client, where it is pushed to
   std::string_view lacks{};   // parameters
   std::optional<Duration> time_to_live{};
-  Duration longest_lease = kEndless;
+  Duration longest_lease = kEndless, longest_retention = kEndless;
+  bool dead_letters_keep_age = false;
   bool names_messages = false;
   std::optional<OnFailure> on_failure{};  // of its clients
   bool promises_order = true;             // without groups
@@ -85,10 +86,11 @@ constexpr QueueProduct kQueueProducts[] = {
      .saves_acks_after = kQuorumSavesAcksAfter,
      .lacks = kNotAtRabbitMq,
      .overshoot = 1},
-    {.facts = {"rabbitmq-4.0-quorum",
-               "RabbitMQ quorum queue, 4.0 to 4.2. The default `delivery-limit` of 20 is 21 tries, and nacks "
-               "count.",
-               "rabbitmq-website, docs/quorum-queues; the limit itself was measured on 3.10.8"},
+    {.facts =
+         {"rabbitmq-4.0-quorum",
+          "RabbitMQ quorum queue, 4.0 to 4.2. The default `delivery-limit` of 20 is 21 attempts, and nacks "
+          "count.",
+          "rabbitmq-website, docs/quorum-queues; the limit itself was measured on 3.10.8"},
      .kind = "connection",
      .tries = 21,
      .requeue_to = RequeueTo::front,
@@ -96,7 +98,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = kNotAtRabbitMq,
      .overshoot = 1},
     {.facts = {"rabbitmq-4.3-quorum",
-               "RabbitMQ quorum queue, from 4.3. The default `delivery-limit` of 20 is 21 tries. Lost "
+               "RabbitMQ quorum queue, from 4.3. The default `delivery-limit` of 20 is 21 attempts. Lost "
                "connections count, but `basic.nack` does not (`basic.reject` does). The consumer timeout "
                "cancels the consumer.",
                "rabbitmq-website, docs/quorum-queues; not measured"},
@@ -117,6 +119,8 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "drops_repeats_for length_limit message_groups",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
+     .longest_retention = 14 * 24h,
+     .dead_letters_keep_age = true,
      .names_messages = true,
      .promises_order = false,
      .limit_needs_dead_letters = true,
@@ -130,6 +134,7 @@ constexpr QueueProduct kQueueProducts[] = {
      .lacks = "length_limit",
      .time_to_live = kKeptBySqs,
      .longest_lease = 12h,
+     .longest_retention = 14 * 24h,
      .names_messages = true,
      .limit_needs_dead_letters = true,
      .client = {.stops_batch = true, .leaves_failed = true}},
@@ -345,6 +350,14 @@ bool limit_needs_dead_letters(std::int64_t product) {
 
 Duration longest_lease(std::int64_t product) {
   return kQueueProducts[static_cast<std::size_t>(product)].longest_lease;
+}
+
+Duration longest_retention(std::int64_t product) {
+  return kQueueProducts[static_cast<std::size_t>(product)].longest_retention;
+}
+
+bool dead_letters_keep_age(std::int64_t product) {
+  return kQueueProducts[static_cast<std::size_t>(product)].dead_letters_keep_age;
 }
 
 std::optional<OnFailure> usual_on_failure(std::int64_t product) {

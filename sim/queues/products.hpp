@@ -24,6 +24,10 @@ bool limit_needs_dead_letters(std::int64_t product);
 
 // kEndless: any.
 Duration longest_lease(std::int64_t product);
+Duration longest_retention(std::int64_t product);
+
+// Whether the time that a message spent in its queue counts against its retention as a dead letter.
+bool dead_letters_keep_age(std::int64_t product);
 
 // What its usual clients do with a message whose handler failed; nothing: they give it back.
 enum class OnFailure : std::uint8_t;

@@ -199,7 +199,8 @@ TEST_CASE("the job that decided a goal is told, with what befell it") {
   CHECK(says(
       report_on(R"("completion_time": "< 2 s")"),
       "Job 10 was charged last, at 2.508 s: the broker crashed at 0.001 s right after a publish of job 1 "
-      "had arrived, its publish was lost with the users' connection at 0.001 s, and the users published "
+      "had arrived, its publish was lost with the producer's connection at 0.001 s, and the producer "
+      "published "
       "it again at 1.007 s."));
 }
 
@@ -212,7 +213,7 @@ TEST_CASE("where the file's faults hit too, the story is one that the further fa
   CHECK(says(aside.out,
              "Job 2 was dead-lettered at 6.195 s after its third delivery attempt: the broker crashed at "
              "0.0005 s before "
-             "its confirm had come, the users published it again at 1.0065 s, and each time payments "
+             "its confirm had come, the producer published it again at 1.0065 s, and each time payments "
              "crashed after step `record` and before step `effect` (4.1805 s, 5.1875 s and 6.1945 s)."));
   CHECK(says(aside.out, "Job 5 left the broker last, at 7.654 s: "));
 }
@@ -236,7 +237,7 @@ TEST_CASE("a second copy is what makes more effects than jobs") {
   CHECK(says(first.out, "Effects is 6, expected at most 5."));
   CHECK(says(first.out,
              "Job 3 was charged at 2.158 s and again at 2.308 s: the broker crashed at 1.001 s "
-             "before its confirm had come, the users published it again at 2.007 s"));
+             "before its confirm had come, the producer published it again at 2.007 s"));
 }
 
 TEST_CASE("several deliveries that came back for different reasons are told one from another") {

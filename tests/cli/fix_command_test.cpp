@@ -144,7 +144,7 @@ TEST_CASE("fix writes the repair into the variant, and keeps the rest of the fil
   CHECK(answer.status == 0);
   CHECK(says(answer.out, "Safe while broker is down for up to 38 s"));
   CHECK(says(answer.out, "Cost: 12 USD/mo (unchanged)"));
-  const std::string after = file_text(out), expectation = R"( "expect": {"miss": "duplicates"}})";
+  const std::string after = file_text(out), expectation = R"( "expect": {"fail": "duplicates"}})";
   const std::size_t at = before.find(expectation);
   CHECK(after.starts_with(before.substr(0, at)));
   CHECK(after.ends_with(before.substr(at + expectation.size())));

@@ -500,6 +500,8 @@ TEST_CASE("a misplaced or misspelled key never gives a default") {
       {sam("", "\u00A0Timeout: 20"), "no-break space"},
       {sam("VisibilityTimeoutSeconds: 9"), R"("nearest": "VisibilityTimeout")"},
       {sam("RedrivPolicy: {maxReceiveCount: 3}"), R"("nearest": "RedrivePolicy")"},
+      {sam("DeadLetterQueue: {maxReceiveCount: 3}"), R"("nearest": "RedrivePolicy")"},
+      {sam("", "ReservedConcurrency: 1"), R"("nearest": "ReservedConcurrentExecutions")"},
       {sam("maxReceiveCount: 3"), "in the RedrivePolicy"},
       {sam("", "VpcConfig: {Timeout: 20}"), "Properties of a function"},
       {sam("Tags: [{Key: a, VisibilityTimeout: 9}]"), "Properties of a queue"},
@@ -586,6 +588,7 @@ TEST_CASE("a redrive depends on the retention of the dead-letter queue") {
   CHECK(check(scenario, kept_for("1209600")).status == 1);
   const std::string older = replaced(scenario, R"("dead_letter_retention": "2 min")", R"("vcpu": 1)");
   CHECK(check(older, kept_for("1209600")).status == 0);
+  CHECK(says(check(older, kept_for("1209600")).out, "Q has no dead_letter_retention"));
   CHECK(check(older, kept_for("120")).status == 1);
 }
 
@@ -597,6 +600,41 @@ TEST_CASE("a check does not pass a targeted plan, or one that destroys a redrive
   const Imported state(text_of("redrive-state.json"));
   CHECK(check(state.files, text_of("redrive-state.json")).status == 0);
   CHECK(check(state.files, text_of("redrive-deleted-plan.json")).status == 1);
+}
+
+TEST_CASE("a dead letter's age counts from its own publish, and only on a standard SQS queue") {
+  // The second queue gets the message after 24 h, and dead-letters it one lease later.
+  const std::string chain = R"({"version": 1, "name": "chain", "board": {
+    "shop": {"kind": "producer", "jobs": 1}, "orders": {"kind": "broker", "product": "sqs-standard"},
+    "relay": {"kind": "worker", "handler": ["publish", "ack"]}, "worker": {"kind": "worker", "handler": "id_check"},
+    "q": {"kind": "broker", "product": "sqs-standard", "dead_letter_queue": true, "max_attempts": 1, "lease": "4 min"}},
+    "links": [{"from": "shop", "to": "orders", "protocol": "sqs"}, {"from": "orders", "to": "relay", "protocol": "sqs"},
+              {"from": "relay", "to": "q", "protocol": "sqs"}, {"from": "q", "to": "worker", "protocol": "sqs"}],
+    "faults": [{"kind": "crash", "part": "relay", "before": "publish", "job": 1, "restart_after": "24 h"},
+               {"kind": "crash", "part": "worker", "before": "effect", "job": 1},
+               {"kind": "redrive", "part": "q", "at": "1445 min"}],
+    "goals": {"duplicates": "none", "lost_writes": "none"}})";
+  const auto run = [&chain](const std::string& product, const std::string& retention) {
+    return ackboard_says(
+        {"run", "-", "--set=board.q.product=" + product, "--set=board.q.dead_letter_retention=" + retention},
+        chain);
+  };
+  CHECK(run("sqs-standard", "6 min").status == 0);
+  CHECK(run("sqs-standard", "2 min").status == 1);
+  CHECK(run("service-bus", "2 min").status == 0);
+  const Answer too_long = run("sqs-standard", "28 d");
+  CHECK(says(too_long.out + too_long.error, "at most 14 d"));
+}
+
+TEST_CASE("a setting without a value is named") {
+  CHECK(says(check(Imported(sam("")).files, sam("", "", "BatchSize: ")).out, "has no value"));
+}
+
+TEST_CASE("a Serverless script that only exports another file's configuration is source code") {
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("serverless.mjs")) << "export {default} from './config.mjs';";
+  CHECK(says(ackboard_says({"import", folder.path().string(), "--out", folder.file("out")}).out,
+             "npx serverless package"));
 }
 
 TEST_CASE("CDK's resources get readable names, and a scenario with the full names still agrees") {

@@ -87,14 +87,15 @@ TEST_CASE("an acknowledgment inside a transaction comes before the commit, not b
 }
 
 TEST_CASE("a confirm that was lost after the users had published again is no cause of that") {
-  CHECK(told_of({.users = R"("jobs": 1, "confirm_timeout": "2 ms", "publishes": 2)",
-                 .payments = R"("handler": ["effect", "ack"])",
-                 .faults = R"({"kind": "lose", "what": "confirm", "job": 1})",
-                 .first_link = R"("http2", "rtt": "200 ms")"}) ==
-        Sentences{
-            "Job 1 was charged at 0.251 s and again at 0.401 s: its confirm had not come in time, the users "
-            "published it again at 0.002 s, the broker delivered the second copy at 0.103 s, and nothing "
-            "remembered the first charge."});
+  CHECK(
+      told_of({.users = R"("jobs": 1, "confirm_timeout": "2 ms", "publishes": 2)",
+               .payments = R"("handler": ["effect", "ack"])",
+               .faults = R"({"kind": "lose", "what": "confirm", "job": 1})",
+               .first_link = R"("http2", "rtt": "200 ms")"}) ==
+      Sentences{
+          "Job 1 was charged at 0.251 s and again at 0.401 s: its confirm had not come in time, the producer "
+          "published it again at 0.002 s, the broker delivered the second copy at 0.103 s, and nothing "
+          "remembered the first charge."});
 }
 
 TEST_CASE("a repeat that came before its attempt was stopped is told in that order") {
@@ -136,13 +137,12 @@ TEST_CASE(
                                              {"kind": "crash", "part": "broker", "after": "publish", "nth": 2})"});
   Simulation simulation(board);
   simulation.run({.keep = Keep::trace});
-  CHECK(
-      tell_cause(board, simulation.trace(), ToldBy::told_failed).sentence ==
-      "Job 1 was reported as failed to its user at 1.007 s, though it was charged at 2.164 s: the broker "
-      "crashed at 0.0005 s before its "
-      "confirm had come, "
-      "the "
-      "users published it again at 1.0065 s, and the broker crashed at 1.007 s before its confirm had come.");
+  CHECK(tell_cause(board, simulation.trace(), ToldBy::told_failed).sentence ==
+        "Job 1 was reported as failed to its user at 1.007 s, though it was charged at 2.164 s: the broker "
+        "crashed at 0.0005 s before its "
+        "confirm had come, "
+        "the producer published it again at 1.0065 s, and the broker crashed at 1.007 s before its confirm "
+        "had come.");
 }
 
 TEST_CASE("a copy that had no part in the effect is not told") {

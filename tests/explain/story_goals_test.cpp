@@ -115,12 +115,11 @@ TEST_CASE("no job is told to decide how many rows a record has, or what a board 
 }
 
 TEST_CASE("a sentence goes on in the order of time, and tells a crash once") {
-  CHECK(
-      cause_of("deliveries", R"({"board": {"users": {"jobs": 1}, "payments": {"handler": "id_check"}}, )" +
-                                 links("10 ms", "1 ms") +
-                                 R"(, "faults": [{"kind": "crash", "part": "broker", "at": "9 ms"}]})") ==
-      "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, and the users "
-      "published it again at 1.069 s.");
+  CHECK(cause_of("deliveries", R"({"board": {"users": {"jobs": 1}, "payments": {"handler": "id_check"}}, )" +
+                                   links("10 ms", "1 ms") +
+                                   R"(, "faults": [{"kind": "crash", "part": "broker", "at": "9 ms"}]})") ==
+        "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, and the "
+        "producer published it again at 1.069 s.");
 }
 
 TEST_CASE("who finishes without a connection is not told to acknowledge before the repeat that came first") {
@@ -142,8 +141,8 @@ TEST_CASE("a lease that ran on through a crash that is told is told with the cra
       "part": "broker", "at": "9 ms"}]})",
                                      kLeaseBoard);
   CHECK(cause ==
-        "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, the users "
-        "published it again at 1.069 s, and its lease expired at 2.005 s after that crash.");
+        "Job 1 was delivered 3 times: the broker crashed at 0.009 s before its confirm had come, the "
+        "producer published it again at 1.069 s, and its lease expired at 2.005 s after that crash.");
 }
 
 }  // namespace ackboard::story_goals_test

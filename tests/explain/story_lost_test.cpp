@@ -10,10 +10,11 @@ TEST_CASE("a lost publish is a lost write without confirms") {
         "confirmations are off.");
   CHECK(told_patched(kBoard, R"({"board": {"users": {"jobs": 2, "confirms": false, "arrivals": "every 1 ms"}},
                          "faults": [{"kind": "lose", "what": "publish", "job": 1}]})") ==
-        Sentences{"Job 1 was lost: its publish was lost with the users' connection at 0 s, and the producer "
-                  "did not notice, because publish confirmations are off.",
-                  "Job 2 was lost: the users published it at 0.001 s while their connection was down, and "
-                  "the producer did not notice, because publish confirmations are off."});
+        Sentences{
+            "Job 1 was lost: its publish was lost with the producer's connection at 0 s, and the producer "
+            "did not notice, because publish confirmations are off.",
+            "Job 2 was lost: the producer published it at 0.001 s while its connection was down, and "
+            "the producer did not notice, because publish confirmations are off."});
 }
 
 TEST_CASE("a full broker refuses, and without confirms nobody is told") {

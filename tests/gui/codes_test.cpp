@@ -53,7 +53,7 @@ TEST_CASE("a directory and a wrong name in a file are told", "[player][dialogs]"
   CHECK(driver.player.notice->words.find("it is a directory") != std::string::npos);
   driver.player.open_text(R"({"version": 1, "name": "a", "board": {"users": {"kind": "usrs"}}})",
                           "broken.json");
-  CHECK(driver.player.notice->words.find("Did you mean \"users\"?") != std::string::npos);
+  CHECK(driver.player.notice->words.find("Did you mean \"producer\"?") != std::string::npos);
 }
 
 }  // namespace ackboard::codes_test

@@ -259,7 +259,7 @@ TEST_CASE("the fault that breaks an answer is read as one of the board's") {
   constexpr std::string_view kFault = R"({"kind": "lose", "what": "delivery", "job": 1})";
   CHECK(spoilt(kFault, R"({"kind": "lose", "what": "delivry", "job": 1})") ==
         "35:76 level.answers.first.broken_by.what: Expected \"publish\", \"confirm\", \"delivery\", "
-        "\"acknowledgment\", \"request\" or \"answer\", found \"delivry\". -> delivery\n");
+        "\"acknowledgment\", \"request\" or \"response\", found \"delivry\". -> delivery\n");
   CHECK(spoilt(kFault, R"({"kind": "crash", "part": "payments", "at": "1 s"})") ==
         "35:51 level.answers.first.broken_by: The kind of this fault is none of the level's "
         "\"fault_kinds\".\n");

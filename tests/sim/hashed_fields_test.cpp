@@ -62,6 +62,7 @@ class Sample {
     state.scans = {{.old_enough = kStart + 1h}};
     state.relayed.resize(1);
     state.known.resize(1);
+    state.enqueued.resize(1);
     state.outbox.resize(1);
     state.record.resize(1);
     state.keys.resize(1);
@@ -194,10 +195,10 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          last_kept, commit_pending, settles_batch, gives_up, gives_up_for);
 
   State& state = sample.state;
-  sample.check("fingerprint", "skipped known fault_hits",
-               "now, skipped, known, record, load, next_consumer, fault_hits, fingerprint", state.now,
-               state.skipped, state.known[0], state.record[0], state.load[0], state.next_consumer[0],
-               state.fault_hits[0], state.fingerprint);
+  sample.check("fingerprint", "skipped known enqueued fault_hits",
+               "now, skipped, known, enqueued, record, load, next_consumer, fault_hits, fingerprint",
+               state.now, state.skipped, state.known[0], state.enqueued[0], state.record[0], state.load[0],
+               state.next_consumer[0], state.fault_hits[0], state.fingerprint);
 }
 
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {

@@ -220,7 +220,7 @@ TEST_CASE("a combination of recovery that makes no sense gets an error that says
               "needs a `read` of `effect`");
   check_error(shop(R"("handler": [{"step": "read", "lock": true}, "effect"])", "[]", kWallet),
               "only a transaction can hold");
-  check_error(shop(R"("handler": ["read", "effect"])"), "the users have none");
+  check_error(shop(R"("handler": ["read", "effect"])"), "the producers have none");
   check_error(shop(R"("handler": ["begin", "store_offset", "effect", "commit"])"), "needs offsets");
   check_error(shop(R"("handler": ["condition"])"), "condition");
   check_error(shop(kRefund, "[]", R"({"board": {"users": {"amount": 1.5, "entities": 1}}})"),

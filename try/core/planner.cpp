@@ -1,6 +1,7 @@
 #include "try/core/planner.hpp"
 
 #include <algorithm>
+#include <regex>
 #include <sstream>
 
 #include "io/text/nearest.hpp"
@@ -253,7 +254,8 @@ struct Planner {
   }
 
   // Keeps the schedule with this name, or all of them if the name is empty.
-  [[nodiscard]] Plan select(const std::string& wanted) const {
+  [[nodiscard]] Plan select(const std::string& given) const {
+    const std::string wanted = std::regex_replace(given, std::regex("the response"), "the answer");
     Plan plan;
     std::vector<std::string> names;
     std::string known;
@@ -269,7 +271,7 @@ struct Planner {
     }
     if (!plan.schedules.empty() || wanted.empty()) return plan;
     plan.nearest = nearest_name(wanted, std::vector<std::string_view>(names.begin(), names.end()));
-    plan.error = "there is no fault \"" + wanted + "\".";
+    plan.error = "there is no fault \"" + given + "\".";
     if (!known.empty())
       plan.error += " Each job has these faults, which `ackboard try --help` explains: " + known;
     return plan;

@@ -14,7 +14,8 @@ namespace {
 std::string names_of_kinds(const std::vector<const FaultKind*>& kinds) {
   std::vector<std::string> names;
   names.reserve(kinds.size());
-  for (const FaultKind* kind : kinds) names.emplace_back(kind->name);
+  for (const FaultKind* kind : kinds)
+    names.emplace_back(kind->name == "repeat" ? "repeat (a client retry)" : kind->name);
   return listed(names);
 }
 
@@ -29,9 +30,9 @@ std::string scope_of_search(const SearchOptions& options) {
   std::string text = "Fault kinds: " + names_of_kinds(options.kinds);
   if (options.most_faults == 1) return text + ", one at a time. --faults 2 tries pairs.";
   if (options.kinds_together.empty()) return text + ", up to " + most + " in one run.";
-  return text + ". Timed pairs vary the start and duration of any two. Other sets have up to " + most +
-         " of " + names_of_kinds(options.kinds_together) +
-         (is_tried(options, {"slow"}) ? ", or slow with crash." : ".");
+  return text + ". Timed pairs vary the start and duration of any two. Other runs combine up to " + most +
+         " faults of the kinds " + names_of_kinds(options.kinds_together) +
+         (is_tried(options, {"slow"}) ? ", or a slow step with a crash." : ".");
 }
 
 std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
