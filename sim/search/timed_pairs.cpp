@@ -1,6 +1,7 @@
 #include "sim/search/timed_pairs.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -9,7 +10,6 @@
 #include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
 #include "sim/search/probes.hpp"
-#include "sim/search/state_table.hpp"
 
 namespace ackboard {
 namespace {
@@ -25,16 +25,14 @@ std::multimap<std::size_t, Injection> in_turns(const Schedule& faults) {
   return turns;
 }
 
-// What one more fault did at one point, in each of its durations.
-struct ProbeResult {
-  struct Run {
-    Duration amount;
-    MissedGoals missed;
-    bool is_longest;
-  };
-  std::vector<Run> runs;
-  std::vector<std::pair<std::uint64_t, bool>>
-      situations;  // that the runs met, and whether each counted as new
+// One run of a probe, which adds a fault at one point in several durations.
+struct ProbeRun {
+  std::size_t probe = 0;
+  Duration amount{};
+  bool is_longest = false;
+  bool is_new = false;  // whether its situation counted as new
+  std::optional<std::uint64_t> situation{};
+  std::optional<MissedGoals> missed{};
   std::uint64_t work = 0;
 };
 
@@ -50,7 +48,10 @@ class PairTimer {
         retry_within_(options.assumed(board).retry_within.value_or(0s)),
         most_events_(most_events),
         judges_(std::max(options.threads, 1U)),
-        jobs_(first_jobs(board, 1)) {
+        jobs_(first_jobs(board, 1)),
+        claims_(options.threads > 1 && !options.tries_all_timings
+                    ? static_cast<std::size_t>(std::clamp<std::uint64_t>(most_events / 32, 1024, kMostClaims))
+                    : 0) {
     if (job_number(jobs_.back()) < board.jobs) jobs_.push_back(JobId{board.jobs - 1});
   }
 
@@ -81,11 +82,12 @@ class PairTimer {
  private:
   // A first fault that starts a tight retry loop must not use up the work of all others.
   static constexpr std::uint64_t kShares = 32;
+  static constexpr std::uint64_t kMostClaims = 4'000'000, kTaskMask = 0xFFFFF;
 
   struct Task {
     Schedule first;
     std::vector<Probe> probes;
-    std::vector<ProbeResult> ahead;  // for the first probes
+    std::vector<ProbeRun> ahead;  // of the first probes
   };
 
   RunJudge& judge_of(std::size_t thread) {
@@ -104,19 +106,17 @@ class PairTimer {
       tasks_[probed_].probes = probes_at(board_, options_, jobs_, tasks_[probed_].first, &seen_);
     Task task = std::move(tasks_[at]);
     const auto claims = [this, at](std::uint64_t situation) {
-      const StateTable::Hash hash{situation, situation >> 32U};
-      if (claimed_.find(hash).value_or(UINT64_MAX) <= at) return false;
-      claimed_.insert(hash, at);
+      std::atomic<std::uint64_t>& slot = claims_[static_cast<std::size_t>(situation % claims_.size())];
+      const std::uint64_t own = (situation & ~kTaskMask) | (at & kTaskMask),
+                          known = slot.load(std::memory_order_relaxed);
+      if ((known ^ own) <= kTaskMask && known <= own) return false;
+      slot.store(own, std::memory_order_relaxed);
       return true;
     };
-    std::uint64_t work = 0;
-    for (const Probe& probe : task.probes) {
-      if (judges_.size() == 1 || work > most_events_ / kShares || judge_of(thread).ask_to_stop()) break;
-      ProbeResult& result = task.ahead.emplace_back();
-      run(thread, task.first, probe, claims, result);
-      work += result.work;
-      if (std::any_of(result.runs.begin(), result.runs.end(),
-                      [](const auto& each) { return each.missed != 0; }))
+    RunJudge& judge = judge_of(thread);
+    const std::uint64_t most_work = judge.work() + most_events_ / kShares;
+    for (std::size_t probe = 0; judges_.size() > 1 && probe < task.probes.size(); ++probe) {
+      if (judge.work() > most_work || judge.ask_to_stop() || !run(judge, task, probe, claims, task.ahead))
         break;
     }
     return task;
@@ -124,47 +124,56 @@ class PairTimer {
 
   void commit(std::size_t thread, const Task& task, std::uint64_t most_work) {
     const auto is_new = [this](std::uint64_t situation) { return after_pairs_.insert(situation).second; };
-    for (std::size_t at = 0; at < task.probes.size() && goes_on(thread, most_work); ++at) {
-      const bool is_done = at < task.ahead.size() && confirms(task.ahead[at]);
-      if (!is_done) run(thread, task.first, task.probes[at], is_new, redone_);
-      count(task.first, task.probes[at].fault, is_done ? task.ahead[at] : redone_);
+    std::vector<ProbeRun> redone;
+    for (std::size_t probe = 0, end = 0; probe < task.probes.size() && goes_on(thread, most_work); ++probe) {
+      const std::size_t begin = end;
+      while (end < task.ahead.size() && task.ahead[end].probe == probe) ++end;
+      std::span<const ProbeRun> runs(task.ahead.data() + begin, end - begin);
+      if (runs.empty() || !confirms(runs)) {
+        redone.clear();
+        run(judge_of(thread), task, probe, is_new, redone);
+        runs = redone;
+      }
+      for (const ProbeRun& each : runs) count(task.first, task.probes[probe].fault, each);
     }
   }
 
-  // Adds the result's situations if every guess was right, and otherwise none.
-  bool confirms(const ProbeResult& result) {
-    for (std::size_t at = 0; at < result.situations.size(); ++at) {
-      const auto [situation, is_new] = result.situations[at];
-      if (is_new ? after_pairs_.insert(situation).second : after_pairs_.contains(situation)) continue;
-      for (const auto& [earlier, was_new] : std::span(result.situations).first(at)) {
-        if (was_new) after_pairs_.erase(earlier);
+  // Adds the situations of the runs if every guess was right, and otherwise none.
+  bool confirms(std::span<const ProbeRun> runs) {
+    for (std::size_t at = 0; at < runs.size(); ++at) {
+      const std::optional<std::uint64_t> situation = runs[at].situation;
+      if (!situation ||
+          (runs[at].is_new ? after_pairs_.insert(*situation).second : after_pairs_.contains(*situation)))
+        continue;
+      for (const ProbeRun& earlier : runs.first(at)) {
+        if (earlier.situation && earlier.is_new) after_pairs_.erase(*earlier.situation);
       }
       return false;
     }
     return true;
   }
 
-  void run(std::size_t thread, const Schedule& first, const Probe& probe,
-           const std::function<bool(std::uint64_t)>& is_new, ProbeResult& result) {
-    result.runs.clear();
-    result.situations.clear();
-    result.work = 0;
+  // Appends the runs of one probe. Returns false if any violates a goal.
+  bool run(RunJudge& judge, const Task& task, std::size_t at,
+           const std::function<bool(std::uint64_t)>& is_new, std::vector<ProbeRun>& runs) const {
+    const Schedule& first = task.first;
+    const Probe& probe = task.probes[at];
     if (!first.empty() && probe.fault.at == first.front().at && probe.fault.point == first.front().point)
-      return;
-    RunJudge& judge = judge_of(thread);
+      return true;
     std::array pair{first.empty() ? probe.fault : first.front(), probe.fault};
+    MissedGoals missed = 0;
     const auto try_with = [&](Duration amount, bool is_longest, std::vector<Duration>* shorter) {
+      ProbeRun& own = runs.emplace_back(ProbeRun{at, amount, is_longest});
       RunJudge::How how{.last_hits_at = probe.at, .shorter = shorter};
       if (!first.empty() && !options_.tries_all_timings && (is_longest || amount == 0s))
-        how.is_new = [&](std::uint64_t each) {
-          return result.situations.emplace_back(each, is_new(each)).second;
-        };
+        how.is_new = [&](std::uint64_t each) { return own.is_new = is_new(own.situation.emplace(each)); };
       pair.back().amount = amount;
-      if (const auto missed = judge.judge(std::span(pair).last(first.size() + 1), how))
-        result.runs.push_back(
-            {amount, *missed == 0 ? 0 : *missed & goals_on_harm(goals_, judge.last_ending()), is_longest});
+      const std::uint64_t work = judge.work();
+      own.missed = judge.judge(std::span(pair).last(first.size() + 1), how);
+      own.work = judge.work() - work;
+      if (own.missed && *own.missed != 0) *own.missed &= goals_on_harm(goals_, judge.last_ending());
+      missed |= own.missed.value_or(0);
     };
-    const std::uint64_t work = judge.work();
     const Assumption assumption = assumption_of(probe.fault);
     const Duration longest = assumption == &Assumptions::retry_within ? retry_within_ : probe.fault.amount;
     const bool varies = assumption != nullptr && longest > 0s && longest != kEndless;
@@ -172,23 +181,22 @@ class PairTimer {
     try_with(longest, true, varies ? &durations : nullptr);
     for (const Duration duration : durations) try_with(duration, false, nullptr);
     if (varies && assumption != &Assumptions::pause) try_with(0s, false, nullptr);
-    result.work = judge.work() - work;
+    return missed == 0;
   }
 
-  void count(const Schedule& first, Injection fault, const ProbeResult& result) {
-    work_ += result.work;
+  void count(const Schedule& first, Injection fault, const ProbeRun& done) {
+    work_ += done.work;
+    if (!done.missed) return;
+    const MissedGoals missed = *done.missed;
+    fault.amount = done.amount;
+    if (first.empty()) (done.is_longest ? longest_ : shorter_).push_back(fault);
     SafeAndBroken& sum = first.empty() ? result_.timings : result_.timed_pairs;
-    for (const auto& [amount, missed, is_longest] : result.runs) {
-      fault.amount = amount;
-      if (first.empty()) (is_longest ? longest_ : shorter_).push_back(fault);
-      ++(missed == 0 ? sum.safe : sum.broken);
-      if (missed != 0)
-        result_.add(
-            {missed, first.empty() ? Schedule{fault} : Schedule{first.front(), fault}, {}, first.empty()});
-    }
+    ++(missed == 0 ? sum.safe : sum.broken);
+    if (missed != 0)
+      result_.add(
+          {missed, first.empty() ? Schedule{fault} : Schedule{first.front(), fault}, {}, first.empty()});
   }
 
-  StateTable claimed_;  // for each situation, the first task that has met it so far
   const Board& board_;
   const std::vector<Goal>& goals_;
   const SearchOptions& options_;
@@ -196,12 +204,13 @@ class PairTimer {
   std::uint64_t most_events_;
   std::vector<std::unique_ptr<RunJudge>> judges_;  // by thread
   std::vector<JobId> jobs_;
+  // A lossy cache for the guesses: the high bits of a situation, and the first task that has met it so far.
+  std::vector<std::atomic<std::uint64_t>> claims_;
   std::vector<Task> tasks_;
   std::mutex mutex_;  // guards `seen_` and `probed_`
   Situations seen_;
   std::size_t probed_ = 0;  // tasks that have their probes
   Situations after_pairs_;
-  ProbeResult redone_;
   std::uint64_t work_ = 0;
   Schedule longest_, shorter_;  // the first faults, with the assumed duration and with others
   SearchResult result_;

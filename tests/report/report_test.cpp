@@ -22,7 +22,7 @@ std::vector<std::string> missing_run(const std::vector<std::string>& more) {
 std::string hostile_board() {
   std::string text = file_text(mini_board());
   const std::string label = "Every delivery runs the effect",
-                    expect = "\"expect\": {\"miss\": \"duplicates\"}";
+                    expect = "\"expect\": {\"fail\": \"duplicates\"}";
   text.replace(text.find(label), label.size(),
                R"(</testcase><b>%0A::error::x\u0001 & ]]> | `a` @you #1 ,\n\uffff)");
   text.replace(text.find(expect), expect.size(), "\"expect\": \"meet\"");
