@@ -3,12 +3,10 @@
 #include <algorithm>
 #include <new>
 #include <ostream>
-#include <utility>
 
 #include "cli/file_conflicts.hpp"
 #include "cli/site.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/unit_text.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/html/html_report.hpp"
 #include "report/text/findings_text.hpp"

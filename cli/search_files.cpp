@@ -14,7 +14,6 @@
 #include "cli/gate.hpp"
 #include "cli/search_progress.hpp"
 #include "io/text/quoted_text.hpp"
-#include "io/text/unit_text.hpp"
 #include "report/ci/summary.hpp"
 #include "report/text/findings_text.hpp"
 #include "report/text/result_text.hpp"

@@ -5,7 +5,6 @@
 
 #include "cli/progress.hpp"
 #include "io/scenario/open_values.hpp"
-#include "io/text/unit_text.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {

@@ -31,11 +31,8 @@ template <std::size_t PerMille>
 Amount latency(const Tally& tally, const Board&) {
   if (tally.latencies.empty()) return std::nullopt;
   const std::uint64_t rank = (std::uint64_t{tally.latencies.size()} * PerMille + 999) / 1000;
-  Duration low = kEndless, high = Duration::min();
-  for (const Duration each : tally.latencies) {
-    low = std::min(low, each);
-    high = std::max(high, each);
-  }
+  const auto [least, most] = std::minmax_element(tally.latencies.begin(), tally.latencies.end());
+  Duration low = *least, high = *most;
   while (PerMille < 1000 && low < high) {
     const Duration middle = low + (high - low) / 2;
     Duration below = low, above = high;

@@ -5,7 +5,6 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
-#include "sim/search/search.hpp"
 #include "verdict/search/chosen_jobs.hpp"
 
 namespace ackboard {

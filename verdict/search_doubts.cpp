@@ -9,7 +9,6 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/search/probes.hpp"
-#include "sim/search/timers.hpp"
 #include "verdict/run_doubts.hpp"
 
 namespace ackboard {

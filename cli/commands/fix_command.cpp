@@ -1,7 +1,6 @@
 // ackboard fix: finds the smallest changes after which the search passes.
 #include <algorithm>
 #include <memory>
-#include <utility>
 
 #include "cli/commands/command.hpp"
 #include "cli/commands/search_command.hpp"

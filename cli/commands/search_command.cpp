@@ -1,12 +1,10 @@
 // ackboard search: every fault, every pair of faults, and what they break.
 #include "cli/commands/search_command.hpp"
 
-#include <algorithm>
 #include <CLI/CLI.hpp>
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -1,6 +1,5 @@
 // The editor's actions that more than one button or key can start.
 #include "gui/logic/board_edit.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/node_edit.hpp"

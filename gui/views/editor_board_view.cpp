@@ -4,7 +4,6 @@
 
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"

@@ -1,5 +1,4 @@
 // The editor's page of goals: each with its bound, which can be typed, and its value in the current run.
-#include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"

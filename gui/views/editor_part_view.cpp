@@ -1,7 +1,6 @@
 // The editor's page for the selected part: its name, problems, settings, links and handler.
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"

@@ -1,5 +1,4 @@
 // The editor's page for the scenario's name and its variants.
-#include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "gui/views/editor_view.hpp"
 #include "gui/views/fields.hpp"

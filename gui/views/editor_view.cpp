@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"

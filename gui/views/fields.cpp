@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "gui/logic/step_words.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/patch.hpp"
 #include "io/text/unit_text.hpp"

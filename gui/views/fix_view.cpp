@@ -1,5 +1,4 @@
 // The button "Suggest a fix" of a failed search in free play, and the fix that it found.
-#include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/player.hpp"
 

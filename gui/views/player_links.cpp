@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "gui/logic/board_link.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "io/text/quoted_text.hpp"
 #include "levels/level/board_code.hpp"

@@ -1,7 +1,6 @@
 // The card of a won level: what its subject is called at work, and how it looks in a real product.
 #include <algorithm>
 
-#include "gui/logic/texts.hpp"
 #include "gui/views/stage_drawing.hpp"
 
 namespace ackboard {

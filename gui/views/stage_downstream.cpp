@@ -2,7 +2,6 @@
 // On a board without a relay, a scheduler takes that row.
 #include <algorithm>
 
-#include "gui/logic/texts.hpp"
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/scheduler.hpp"

@@ -3,7 +3,6 @@
 #include <numbers>
 
 #include "gui/logic/partitions.hpp"
-#include "gui/logic/texts.hpp"
 #include "gui/views/run_painter.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/parts/broker.hpp"

@@ -1,7 +1,6 @@
 #include "io/import/drift.hpp"
 
 #include <algorithm>
-#include <any>
 #include <array>
 #include <optional>
 #include <utility>
@@ -13,7 +12,6 @@
 #include "io/scenario/standard_words.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/values/value_text.hpp"
-#include "sim/part_kind.hpp"
 
 namespace ackboard::infra {
 namespace {
@@ -120,11 +118,11 @@ class BoardComparison {
     for (const Field& field : queue.fields) {
       if (!may_omit || field.parameter != "dead_letter_retention") {
         compare_field(field, broker);
-        continue;
+      } else {
+        drift_.uncompared.push_back(broker.name +
+                                    " has no dead_letter_retention, so a late redrive can pass wrongly (" +
+                                    source_text(imported_.file, field) + ").");
       }
-      drift_.uncompared.push_back(broker.name +
-                                  " has no dead_letter_retention, so a late redrive can pass wrongly (" +
-                                  source_text(imported_.file, field) + ").");
     }
     compare_with_product(queue, broker);
     add_possible_readers(queue);

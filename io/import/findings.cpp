@@ -1,6 +1,5 @@
 // What the numbers of a queue and its consumers imply, and what their scenario leaves out.
 #include <algorithm>
-#include <utility>
 
 #include "io/import/imported_queue.hpp"
 #include "io/text/layout.hpp"

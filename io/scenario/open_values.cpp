@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "io/scenario/board_reader.hpp"
-#include "io/text/quoted_text.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/part_kind.hpp"
 

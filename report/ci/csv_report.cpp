@@ -7,7 +7,6 @@
 #include "io/text/quoted_text.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/text/sweep_text.hpp"
-#include "verdict/run/run_words.hpp"
 
 namespace ackboard {
 namespace {

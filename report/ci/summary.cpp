@@ -8,7 +8,6 @@
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "verdict/run/run_words.hpp"
 
 namespace ackboard {
 namespace {

@@ -1,6 +1,5 @@
 #include "report/html/page_search.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <optional>
 

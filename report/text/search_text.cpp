@@ -1,7 +1,6 @@
 #include "report/text/search_text.hpp"
 
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include "explain/product_terms.hpp"

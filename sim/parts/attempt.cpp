@@ -5,7 +5,6 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
-#include "sim/stores/rows.hpp"
 
 namespace ackboard {
 namespace {

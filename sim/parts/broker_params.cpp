@@ -132,8 +132,8 @@ Sentence needs_dead_letters(const Board& board, std::size_t part) {
 
 Sentence needs_a_queue_that_lets_go(const Board& board, std::size_t part) {
   const auto& params = board.params<BrokerParams>(PartId{static_cast<std::uint16_t>(part)});
-  if (!params.dead_letter_queue) return "does nothing without \"dead_letter_queue\"";
-  if (params.length_limit || params.time_to_live) return {};
+  if (!params.dead_letter_queue || params.length_limit || params.time_to_live)
+    return needs_dead_letters(board, part);
   return "does nothing without \"time_to_live\" or \"length_limit\"";
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/parts/consumer.hpp"
 #include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {

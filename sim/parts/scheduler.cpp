@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/param.hpp"
-#include "sim/parts/machine.hpp"
 #include "sim/search/timers.hpp"
 #include "sim/simulation.hpp"
 

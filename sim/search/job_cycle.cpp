@@ -6,7 +6,6 @@
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/search/run_judge.hpp"
-#include "sim/search/timers.hpp"
 
 namespace ackboard {
 namespace {

@@ -5,7 +5,6 @@
 #include <mutex>
 
 #include "sim/run_on_threads.hpp"
-#include "sim/search/timers.hpp"
 
 namespace ackboard {
 namespace {

@@ -264,10 +264,9 @@ std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, c
 }
 
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options) {
-  std::vector<Schedule> schedules;
   if (!is_searched_kind(options, "redrive") ||
       std::none_of(board.parts.begin(), board.parts.end(), has_dead_letter_queue))
-    return schedules;
+    return {};
   Schedule faults;
   for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) faults.push_back(probe.fault);
   const std::size_t first_persistent = faults.size();
@@ -283,7 +282,7 @@ std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& op
       faults.push_back({point, probe.fault.amount, kNever - 1ns});
   }
 
-  schedules.resize(faults.size());
+  std::vector<Schedule> schedules(faults.size());
   std::vector<std::unique_ptr<Simulation>> simulations(std::max(options.threads, 1U));
   for_each_task(simulations.size(), faults.size(), [&](std::size_t thread, std::size_t at) {
     if (options.is_stopped()) return false;

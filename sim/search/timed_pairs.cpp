@@ -49,9 +49,7 @@ class PairTimer {
         most_events_(most_events),
         judges_(std::max(options.threads, 1U)),
         jobs_(first_jobs(board, 1)),
-        claims_(options.threads > 1 && !options.tries_all_timings
-                    ? static_cast<std::size_t>(std::clamp<std::uint64_t>(most_events / 32, 1024, kMostClaims))
-                    : 0) {
+        claims_(options.threads > 1 ? index(std::min(most_events / 32 + 1, kMostClaims)) : 0) {
     if (job_number(jobs_.back()) < board.jobs) jobs_.push_back(JobId{board.jobs - 1});
   }
 
@@ -82,7 +80,7 @@ class PairTimer {
  private:
   // A first fault that starts a tight retry loop must not use up the work of all others.
   static constexpr std::uint64_t kShares = 32;
-  static constexpr std::uint64_t kMostClaims = 4'000'000, kTaskMask = 0xFFFFF;
+  static constexpr std::uint64_t kMostClaims = 2'000'000, kTaskMask = 0xFFFFF;
 
   struct Task {
     Schedule first;

@@ -1,7 +1,6 @@
 #include "sim/search/timers.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "sim/parts/broker.hpp"
 

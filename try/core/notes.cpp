@@ -4,7 +4,6 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/checker.hpp"
-#include "try/core/kind.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "try/core/checker.hpp"
-#include "try/core/kind.hpp"
 
 namespace ackboard::trial {
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "io/files/whole_file.hpp"
-#include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/services/provider/live_keys.hpp"
 

@@ -80,6 +80,16 @@ ConsumerPointer Supervisor::start(Run& run) {
   return all_.emplace_back(consumer);
 }
 
+Task<> Supervisor::until_subscribed(Run& run) {
+  const Elapsed end = loop.now() + Timeouts::kSubscribe;
+  ConsumerPointer consumer = co_await running(run);
+  while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
+    co_await loop.changed();
+    if (consumer->is_dead) consumer = co_await running(run);
+  }
+  run.is_stuck = loop.is_ok() && (!consumer || !consumer->is_subscribed);
+}
+
 Task<ConsumerPointer> Supervisor::running(Run& run) {
   if (current_) co_await until_stopped(current_);
   if (current_ && !current_->is_dead) co_return current_;

@@ -20,6 +20,7 @@ class Supervisor : private TrialContext {
   // Both return nullptr if they cannot. running() restarts the current consumer if it has died.
   ConsumerPointer start(Run& run);
   Task<ConsumerPointer> running(Run& run);
+  Task<> until_subscribed(Run& run);  // sets Run::is_stuck if the consumer does not subscribe in time
   void kill(Consumer& consumer);
   // Sends SIGTERM. The caller must kill the consumer later, which ends until_stopped().
   void terminate(Consumer& consumer);

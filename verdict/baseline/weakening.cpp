@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
-#include <utility>
 
 #include "io/document/patch.hpp"
 #include "io/json/stored_values.hpp"

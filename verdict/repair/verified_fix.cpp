@@ -1,14 +1,12 @@
 #include "verdict/repair/verified_fix.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "io/document/document.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
-#include "sim/parts/consumer.hpp"
 #include "verdict/repair/repair.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/search_words.hpp"

@@ -12,7 +12,6 @@
 #include "io/counterexample/shrink.hpp"
 #include "io/document/document.hpp"
 #include "io/files/whole_file.hpp"
-#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "sim/report.hpp"
 #include "verdict/search/search_words.hpp"

@@ -6,7 +6,6 @@
 
 #include "io/values/goal_text.hpp"
 #include "sim/run_on_threads.hpp"
-#include "sim/search/search.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/run_verdict.hpp"
 

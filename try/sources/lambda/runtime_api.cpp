@@ -2,7 +2,6 @@
 
 #include <openssl/evp.h>
 
-#include <algorithm>
 #include <boost/algorithm/hex.hpp>
 #include <random>
 

@@ -114,13 +114,7 @@ class SqsSource : public Source, private SourceContext {
   }
 
   Task<> until_polling(Run& run) {
-    const Elapsed end = loop.now() + Timeouts::kSubscribe;
-    ConsumerPointer consumer = co_await supervisor.running(run);
-    while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
-      co_await loop.changed();
-      if (consumer->is_dead) consumer = co_await supervisor.running(run);
-    }
-    run.is_stuck = loop.is_ok() && (!consumer || !consumer->is_subscribed);
+    co_await supervisor.until_subscribed(run);
     const std::string& other = proxy_.other_queue();
     if (run.is_stuck && run.trouble.empty())
       run.trouble = other.empty() ? "the worker never polled the queue SQS_QUEUE_URL at AWS_ENDPOINT_URL"

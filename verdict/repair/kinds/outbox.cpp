@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "io/document/patch.hpp"
 #include "io/text/say.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"

@@ -1,10 +1,7 @@
 // Candidate changes to compensations and schedulers.
-#include <algorithm>
 
 #include "io/text/say.hpp"
-#include "sim/parts/consumer.hpp"
 #include "verdict/repair/kinds/all.hpp"
-#include "verdict/repair/kinds/steps.hpp"
 
 namespace ackboard {
 namespace {

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "io/text/say.hpp"
-#include "sim/parts/consumer.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"
 
