@@ -106,7 +106,7 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
   if (mentions(text, "AWS::Serverless-")) return std::nullopt;
   // A script may take its configuration from other files. Some projects give a function's entry point this
   // name.
-  const bool is_entry_point = mentions(text, "handler") && !mentions(text, "functions");
+  const bool is_entry_point = mentions(text, "export const handler") || mentions(text, "exports.handler");
   const bool is_default =
       (is_serverless_script(path) && !is_entry_point) ||
       (path.stem() == "serverless" && mentions(text, "service") && mentions(text, "provider"));

@@ -49,7 +49,9 @@ class PairTimer {
         most_events_(most_events),
         judges_(std::max(options.threads, 1U)),
         jobs_(first_jobs(board, 1)),
-        claims_(options.threads > 1 ? index(std::min(most_events / 32 + 1, kMostClaims)) : 0) {
+        claims_(options.threads == 1 || options.tries_all_timings
+                    ? 0
+                    : index(std::min(most_events / 32 + 1, kMostClaims))) {
     if (job_number(jobs_.back()) < board.jobs) jobs_.push_back(JobId{board.jobs - 1});
   }
 

@@ -204,7 +204,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
 TEST_CASE("the hashes tell two orders of the same buffered deliveries apart") {
   Sample sample;
   RowLog<DeliveryRow>& rows = sample.state.deliveries;
-  for (std::size_t at = 0; at < rows.size(); ++at) rows[at].client_side = ClientSide::buffered;
+  for (const std::uint32_t at : {0U, 1U, 2U}) rows[at].client_side = ClientSide::buffered;
   rows[0].next_buffered = 1;
   rows[1].next_buffered = 2;
   const auto before = sample.hashes();
