@@ -283,8 +283,8 @@ class BoardMaker {
       check_window(fault.select, complaints);
       for (const auto& complaint : complaints) {
         const std::string path = "faults." + std::to_string(at);
-        complain(complaint.where.empty() ? path : path + "." + std::string(complaint.where),
-                 complaint.message);
+        problems_.push_back({complaint.where.empty() ? path : path + "." + std::string(complaint.where),
+                             complaint.message, complaint.unknown_name, complaint.known_names});
       }
       if (!complaints.empty()) continue;
       if (fault.select.probability.value_or(0) > 0) fault.name_hash = draws_of(fault);

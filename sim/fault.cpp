@@ -3,6 +3,7 @@
 #include <array>
 
 #include "sim/assumptions.hpp"
+#include "sim/board.hpp"
 
 namespace ackboard {
 namespace {
@@ -46,6 +47,29 @@ std::string_view name_of(Handled handled) {
       "subscription", "dispatch",       "delivery",  "reconnection",
       "request",      "work",           "confirm"};
   return kNames[static_cast<std::size_t>(handled)];
+}
+
+std::string_view effect_of_call(const Board& board, const FaultPoint& point) {
+  for (const LinkId link : board.queues[point.queue].consumers) {
+    const Part& worker = board.parts[index(board.links[index(link)].client)];
+    if (point.step >= worker.steps.size()) continue;
+    const BoardStep& step = worker.steps[point.step];
+    if (step.role == StepRole::calls && !step.undoes &&
+        index(board.links[index(step.link)].server) == point.place)
+      return board.effects_of(worker)[step.effect].name;
+  }
+  return {};
+}
+
+[[gnu::noinline]] bool Injection::lasts_to(const Board& board, const FaultPoint& here) const {
+  if (here.job != point.job) return false;
+  if (point.question == Question::answering && board.parts[point.place].role == Role::called)
+    return here.place == point.place && here.after == point.after &&
+           effect_of_call(board, here) == effect_of_call(board, point);
+  FaultPoint asked = here;
+  asked.number = std::min(asked.number, point.number);
+  asked.place = point.place;  // whichever consumer has the delivery
+  return asked == point;
 }
 
 void Selector::name_exactly(const FaultPoint& point) {

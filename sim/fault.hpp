@@ -110,14 +110,21 @@ struct Injection {
   [[nodiscard]] bool hits_all_replicas() const {
     return point.question == Question::moment && point.copy == kAllReplicas;
   }
-  [[nodiscard]] bool hits(const FaultPoint& here, Time now) const {
-    if (at == kNever) return here == point;
-    FaultPoint asked = here;
-    asked.number = std::min(asked.number, point.number);
-    asked.place = point.place;  // whichever consumer has the delivery
-    return asked == point && now < at;
+  [[nodiscard]] bool is_lasting() const { return point.question != Question::moment && at != kNever; }
+  [[nodiscard]] bool hits(const Board& board, const FaultPoint& here, Time now) const {
+    return at == kNever ? here == point
+                        : here.question == point.question && now < at && lasts_to(board, here);
   }
+  // Whether a lasting fault covers that point. At a called part, it covers each call for the same job and
+  // effect.
+  [[nodiscard]] bool lasts_to(const Board& board, const FaultPoint& here) const;
 };
+
+// Injection::at of a lasting fault that never ends.
+inline constexpr Time kForGood = kNever - 1ns;
+
+// The effect that the request at this point of a called part applies. Empty for a lookup or an undo.
+std::string_view effect_of_call(const Board& board, const FaultPoint& point);
 
 // A fault of that signal at a component or a link, at a fixed time.
 constexpr Injection fault_at_moment(Signal signal, std::size_t place, Time at, Duration amount) {
@@ -168,6 +175,7 @@ struct Fault {
   std::uint16_t place = kAnyPlace;  // as in FaultPoint
   std::uint8_t position = 0;        // which of the steps of its kind, from 1; 0: all
   bool covers_replicas = false;     // `place` stands for all replicas of its part
+  std::string effect;               // if not empty, it hits only the calls that apply this effect
   Selector select;
   Time at = kNever;  // of a moment
   // How long: until what crashed is up again; how much longer something takes; until the user asks again;
@@ -191,6 +199,8 @@ struct FaultKind {
   struct Complaint {
     std::string_view where;  // the parameter at fault
     Sentence message;
+    std::string unknown_name{};  // as in BoardProblem
+    std::vector<std::string> known_names{};
   };
   // Fills `fault` from fault.params and appends what does not fit the board.
   void (*compile)(const Board&, Fault& fault, std::vector<Complaint>&);

@@ -128,6 +128,7 @@ ACKBOARD_INLINE bool Simulation::selects(std::size_t at, const FaultPoint& point
   if (!looks_at(fault, point.question, point.place)) return false;
   if (!fault.select.matches(point, state_.now)) return false;
   if (fault.position != 0 && index_of_draw(point) + 1 != fault.position) return false;
+  if (!fault.effect.empty() && effect_of_call(board_, point) != fault.effect) return false;
   if (fault.select.probability && !drawn(at, point)) return false;
   ++state_.fault_hits[at];
   return !fault.select.nth || state_.fault_hits[at] == *fault.select.nth;

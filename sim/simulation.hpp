@@ -471,7 +471,7 @@ void Simulation::for_each_hit(const FaultPoint& point, Visit visit) {
   }
   if (watched_ != nullptr && (watched_questions_ & only(point.question)) != 0) watched_->push_back(point);
   for (const Injection& injection : injections_) {
-    if (!injection.hits(point, state_.now)) continue;
+    if (!injection.hits(board_, point, state_.now)) continue;
     ++injections_hit_;
     points_at_last_hit_ = watched_ != nullptr ? watched_->size() : 0;
     visit(Verdict{true, injection.amount, 1, 0});

@@ -174,6 +174,7 @@ class ScenarioReader {
                                      std::none_of(of_variants.begin(), of_variants.end(),
                                                   [](const Setting& each) { return each.first == "faults"; });
     std::size_t wrong = 0;
+    bool has_recovery = false;
     for (const VariantPatch& patch : patches) {
       if (wrong > kMostProblems) break;
       std::vector<Problem> problems;
@@ -195,9 +196,11 @@ class ScenarioReader {
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
       if (!has_open_values(*variant)) notes_.add(*variant);  // a note could be about a stand-in
+      has_recovery = has_recovery || expects_recovery(*variant);
       suspend_if_open(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
     }
+    for (Variant& variant : variants) variant.file_has_recovery = has_recovery;
     return variants;
   }
 
@@ -296,6 +299,16 @@ class ScenarioReader {
 };
 
 }  // namespace
+
+bool expects_recovery(const Variant& variant) {
+  const std::vector<Part>& parts = variant.board.parts;
+  const auto allows_undone = [](const Goal& goal) {
+    return goal.measure->told_by == ToldBy::undone && goal.met_by(1);
+  };
+  return !variant.board.schedulers.empty() ||
+         std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone) ||
+         std::any_of(parts.begin(), parts.end(), [](const Part& part) { return part.compensates(); });
+}
 
 Variant for_search(Variant variant) {
   const Node* search = variant.document.find(kSearch);

@@ -48,7 +48,11 @@ struct Variant : VariantHead {
   bool search_expects_miss = false;
   std::vector<const MeasureKind*> search_expected_misses{};
   bool leaves_faults_untested = false;  // it replaces the file's faults, and no other variant keeps them
+  bool file_has_recovery = false;  // expects_recovery() is true of some variant of the file, chosen or not
 };
+
+// Whether the variant has a compensation or a scheduler, or a goal that allows undone jobs.
+bool expects_recovery(const Variant& variant);
 
 struct Scenario {
   std::string name;

@@ -1,5 +1,6 @@
 // Something ends in an error: a step of a handler throws, or somebody else's system answers with an error,
 // before or after it did what it was asked.
+#include <algorithm>
 #include <vector>
 
 #include "sim/board.hpp"
@@ -15,6 +16,7 @@ struct FailParams : Selector {
   std::optional<std::int64_t> step;  // an index into step_kinds()
   bool after_work = false;
   std::optional<std::int64_t> position;
+  std::string effect;
 };
 
 bool is_called(const Board& board, std::size_t part) { return board.parts[part].role == Role::called; }
@@ -50,9 +52,33 @@ std::span<const ParamSpec> fail_params() {
          .meaning = "Which of the worker's steps of that kind throws, from 1. The steps of `on_giving_up` "
                     "count last.",
          .unset = "all of them"}));
+    all.push_back(param<FailParams, &FailParams::effect>(
+        {.name = "effect",
+         .type = ParamType::name,
+         .meaning = "The called part fails only the calls that apply this effect, as for a declined card. "
+                    "Lookups and undos succeed.",
+         .unset = "all of them"}));
     return all;
   }();
   return specs;
+}
+
+void check_failed_effect(const Board& board, const Fault& fault,
+                         std::vector<FaultKind::Complaint>& complaints) {
+  std::vector<std::string> names;
+  for (const Part& worker : board.parts) {
+    for (const BoardStep& step : worker.steps) {
+      if (step.role == StepRole::calls && !step.undoes &&
+          index(board.links[index(step.link)].server) == fault.place)
+        names.push_back(board.effects_of(worker)[step.effect].name);
+    }
+  }
+  if (std::find(names.begin(), names.end(), fault.effect) != names.end()) return;
+  complaints.push_back({"effect",
+                        {"names `{1}`, but no call to `{2}` applies an effect of that name",
+                         {fault.effect, board.parts[fault.place].drafted}},
+                        fault.effect,
+                        names});
 }
 
 void compile_fail(const Board& board, Fault& fault, std::vector<FaultKind::Complaint>& complaints) {
@@ -70,6 +96,8 @@ void compile_fail(const Board& board, Fault& fault, std::vector<FaultKind::Compl
   if (!board.place_at_part(fault, params.part))
     return complaints.push_back({"part", {"is not a part of this board: `{1}`", {params.part}}});
   const Part& part = board.parts[fault.place];
+  fault.effect = params.effect;
+  if (!fault.effect.empty()) check_failed_effect(board, fault, complaints);
   if (part.role == Role::called) {
     if (params.step)
       complaints.push_back({"step", {"names a step, but `{1}` has no handler", {part.drafted}}});
@@ -94,7 +122,13 @@ std::any fail_exactly(const Board& board, const Injection& injection, std::uint3
   if (injection.at != kNever) {
     params.part = board.parts[point.place].drafted;
     params.delivery = Selector::kAny;
-    params.to = injection.at - kStart;
+    if (injection.at != kForGood) params.to = injection.at - kStart;
+    if (is_called(board, point.place)) {
+      params.effect = effect_of_call(board, point);
+      params.request = Selector::kAny;
+      params.message.reset();
+      return params;
+    }
     if (point.number > 1) params.from = injection.amount;
     const std::vector<BoardStep>& steps = board.parts[point.place].steps;
     const auto is_alike = [&point](const BoardStep& step) { return step.kind_index == point.what; };

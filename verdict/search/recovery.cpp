@@ -66,7 +66,9 @@ class RecoverySearch {
     std::vector<Probe> probes;
     for (points_.clear(); probes.size() < kMostFaultsInRecovery && simulation_.step(); points_.clear()) {
       for (const FaultPoint& point : points_) {
-        const auto is_hit = [&](const Injection& fault) { return fault.hits(point, simulation_.now()); };
+        const auto is_hit = [&](const Injection& fault) {
+          return fault.hits(board_, point, simulation_.now());
+        };
         if (simulation_.now() < from || std::find(jobs.begin(), jobs.end(), point.job) == jobs.end() ||
             menu_.kind_at(point) == nullptr || std::any_of(schedule.begin(), schedule.end(), is_hit))
           continue;
