@@ -7,6 +7,7 @@
 #include "sim/param.hpp"
 #include "sim/parts/consumer_order.hpp"
 #include "sim/parts/effect_layout.hpp"
+#include "sim/parts/end_rule_layout.hpp"
 #include "sim/random.hpp"
 
 namespace ackboard {
@@ -50,7 +51,7 @@ class BoardMaker {
 
  private:
   static constexpr std::size_t kMostParts = 1000, kMostLinks = 1000, kMostFaults = 1000, kMostQueues = 200;
-  static constexpr std::uint32_t kMostJobs = 100'000'000, kMostEffects = 200;
+  static constexpr std::uint32_t kMostJobs = 100'000'000;
 
   // Then nothing else is judged: most of what a thousandfold copy has wrong follows from that.
   bool is_too_large() {
@@ -270,7 +271,9 @@ class BoardMaker {
     resolve_effect_names(board_, problems_);
     if (problems_.empty()) lay_out_orders(board_, problems_);
     if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
-    if (board_.most_effects > kMostEffects) complain("board", "has more than 200 effects per job");
+    if (board_.most_effects > kMostEffectsOfJob) complain("board", "has more than 200 effects per job");
+    board_.outcomes = draft_.outcomes;
+    if (problems_.empty()) lay_out_end_rules(board_, problems_);
   }
 
   void add_faults() {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/end_rules.hpp"
 #include "sim/fault.hpp"
 #include "sim/ids.hpp"
 #include "sim/part_kind.hpp"
@@ -46,6 +47,7 @@ struct BoardDraft {
   std::vector<LinkDraft> links;
   std::vector<FaultDraft> faults;
   Duration until = kEndless;  // a run ends before this moment; kEndless: when nothing is left to happen
+  std::vector<AllowedOutcome> outcomes{};
 };
 
 // A business change that a job is to have. Steps of one name are one effect, and doing it twice is a
@@ -168,6 +170,8 @@ struct Part {
   Duration key_lifetime = kEndless;  // of its idempotency keys or deduplication records
   std::size_t rows_at = 0;           // of users, in State::totals; of a scheduler, in State::scans
 
+  EndRules end_rules;  // for the jobs that have this broker's `effects`
+
   [[nodiscard]] std::span<const BoardStep> handler() const { return std::span(steps).first(handler_steps); }
   [[nodiscard]] bool compensates() const { return steps.size() > handler_steps; }
 };
@@ -246,6 +250,10 @@ class Board {
   Duration longest_hold{};
   Duration longest_memory{};       // in which a broker drops repeated publishes; 0: none does
   std::uint32_t most_effects = 1;  // that a job is to have: rows of effects for each
+
+  std::vector<AllowedOutcome> outcomes;  // in the order of the file
+  bool judges_outcomes = false;          // it has outcomes, or effects that exclude each other
+  bool has_obligations = false;          // see EndRules::Obligation
 
   template <class Params>
   [[nodiscard]] const Params& params(PartId part) const {

@@ -28,6 +28,10 @@ struct EffectWrite {
   void note(What what) const { entry = simulation.note_of(what, part, delivery, entry, step.effect); }
   [[nodiscard]] const Effect& effect() const { return simulation.board().effects_of(job)[step.effect]; }
   [[nodiscard]] UndoRow& undo_row() const { return state.undos[simulation.effect_place(job, step.effect)]; }
+  [[nodiscard]] QueueId recovery_queue() const {
+    const QueueId queue = state.messages[index(state.deliveries[delivery].message)].queue;
+    return simulation.board().queues[index(queue)].is_for_recovery ? queue : UndoRow::kUnscheduled;
+  }
 
   [[gnu::always_inline]] void count(EffectRow& applied, bool is_first) const {
     ++state.counters.effects;
@@ -85,6 +89,7 @@ struct EffectWrite {
     UndoRow& row = write.undo_row();
     row.stands = !stood;
     row.is_declined = false;
+    if (simulation.board().has_obligations) row.changed_by = write.recovery_queue();
     if (row.stands && row.cancelled > 0) ++row.redone;
   }
   if (write.effect().is_required && stood) ++write.state.jobs[index(write.job)].missing;
@@ -108,24 +113,6 @@ std::uint8_t missing_at_first(const std::vector<Effect>& effects) {
   const auto required =
       std::count_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_required; });
   return static_cast<std::uint8_t>(std::max<std::ptrdiff_t>(required, 1));
-}
-
-Withdrawal withdrawal_of(const Simulation& simulation, JobId job) {
-  Withdrawal found;
-  if (simulation.state().undos.empty() || simulation.is_applied(job)) return found;
-  const std::vector<Effect>& effects = simulation.board().effects_of(job);
-  bool has_some = false;
-  for (std::size_t effect = 0; effect < effects.size(); ++effect) {
-    if (!effects[effect].is_required) continue;
-    const UndoRow& row = simulation.state().undos[simulation.effect_place(job, effect)];
-    has_some = has_some || simulation.stands(job, effect);
-    found.is_undone = found.is_undone || row.cancelled > 0;
-    found.is_declined = found.is_declined || row.is_declined;
-    found.at = std::max(found.at, row.last);
-  }
-  found.is_undone = found.is_undone && !has_some;
-  found.is_complete = !has_some && (found.is_undone || found.is_declined);
-  return found;
 }
 
 }  // namespace ackboard

@@ -29,8 +29,12 @@ struct UndoRow {                // one for each job and effect
   bool stands = false;
   bool is_declined = false;  // a test of `enough` on this total has failed since it was last applied
 
+  // The recovery queue whose handler last changed `stands`. It is only kept on a board with obligations.
+  static constexpr QueueId kUnscheduled{0xFF};
+  QueueId changed_by = kUnscheduled;
+
   void hash(StateHasher& to) const {
-    to.add(stands, is_declined, cancelled > 0, surplus > 0);
+    to.add(stands, is_declined, cancelled > 0, surplus > 0, changed_by);
     to.add_exact(to.history(last - kStart), cancelled, surplus, redone);
   }
 };
@@ -38,14 +42,6 @@ static_assert(sizeof(UndoRow) == 24);
 
 // The value of JobRow::missing before any of these effects is applied.
 std::uint8_t missing_at_first(const std::vector<Effect>& effects);
-
-// How a job that is not applied has ended.
-struct Withdrawal {
-  bool is_undone = false, is_declined = false;
-  bool is_complete = false;  // one of the two is true, and no required effect stands
-  Time at{};
-};
-Withdrawal withdrawal_of(const Simulation& simulation, JobId job);
 
 // Applies or undoes the effect of `step` at `part`, on behalf of that attempt and delivery. Nothing else
 // counts effects.

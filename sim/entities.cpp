@@ -1,5 +1,6 @@
 #include "sim/entities.hpp"
 
+#include "sim/job_end.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -43,7 +44,8 @@ std::uint64_t count_stale_entities(const Simulation& simulation, const Part& use
     std::size_t newest = 0;
     for (std::size_t at = entity; at < users.jobs; at += users.entities) {
       const JobId job{static_cast<std::uint32_t>(index(users.first_job) + at)};
-      if (state.jobs[index(job)].accepted && !withdrawal_of(simulation, job).is_complete)
+      if (state.jobs[index(job)].accepted &&
+          (simulation.is_applied(job) || !end_of(simulation, job).is_withdrawn))
         newest = job_number(users.first_job) + at;
     }
     bool is_stale = false;

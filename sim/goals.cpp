@@ -8,7 +8,7 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<ImpliedGoal, 6> kImplied{{
+constexpr std::array<ImpliedGoal, 7> kImplied{{
     {"applied", "every job must be applied", "\"applied\": \"at least %\""},
     {"settled", "the run must finish by itself, because nothing after its end is checked",
      "\"settled\": \"any\""},
@@ -17,6 +17,7 @@ constexpr std::array<ImpliedGoal, 6> kImplied{{
     {"stale", "each entity must end with the value of its newest event", "\"stale\": \"any\""},
     {"wrong_totals", "each total must have one amount for each applied job", R"("wrong_totals": "any")"},
     {"below_minimum", "no total may fall below the minimum", R"("below_minimum": "any")"},
+    {"wrong_outcomes", "each job must end in an allowed state", R"("wrong_outcomes": "any")"},
 }};
 
 }  // namespace
@@ -53,6 +54,8 @@ void add_implied_goals(std::vector<Goal>& goals, const Board& board) {
     if (implied.measure == "stale" && !board.has_versions) continue;
     if (implied.measure == "wrong_totals" && board.total_rows == 0) continue;
     if (implied.measure == "below_minimum" && !board.has_minimum) continue;
+    if (implied.measure == "wrong_outcomes" && !board.judges_outcomes) continue;
+    if (implied.measure == "applied" && !board.outcomes.empty()) continue;
     const bool must_be_zero = implied.measure != "applied" && implied.measure != "settled";
     // A bound on the other side says nothing: at most 20 jobs applied would let none pass.
     const bool is_written = std::any_of(goals.begin(), goals.end(), [&](const Goal& goal) {

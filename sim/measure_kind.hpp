@@ -67,6 +67,7 @@ enum class ToldBy : std::uint8_t {
   declined,
   wrong_total,
   below_minimum,
+  wrong_outcome,
   nothing,  // no job decides it
 };
 

@@ -292,6 +292,17 @@ constexpr MeasureKind kMeasures[] = {
      .of = [](const Tally& tally,
               const Board& board) { return board.has_minimum ? amount(tally.below_minimum) : std::nullopt; },
      .told_by = ToldBy::below_minimum},
+    {.name = "wrong_outcomes",
+     .label = "Wrong outcomes",
+     .meaning = "Accepted jobs whose effects equal none of the scenario's `outcomes`, or that have effects "
+                "of both branches of `enough`; undefined on a board with neither.",
+     .unit = Unit::count,
+     .counted = "jobs",
+     .of =
+         [](const Tally& tally, const Board& board) {
+           return board.judges_outcomes ? amount(tally.wrong_outcomes) : std::nullopt;
+         },
+     .told_by = ToldBy::wrong_outcome},
 };
 
 constexpr std::string_view kOf = " of ";
@@ -334,8 +345,8 @@ std::optional<std::int64_t> MeasureKind::value(const Tally& tally, const Board& 
 
 bool counts_harm(const MeasureKind& measure) {
   using enum ToldBy;
-  constexpr ToldBy kHarms[] = {duplicate,   lost_write, dead_letter, half_done,   told_wrong,
-                               told_failed, stale,      undone,      wrong_total, below_minimum};
+  constexpr ToldBy kHarms[] = {duplicate, lost_write, dead_letter, half_done,     told_wrong,   told_failed,
+                               stale,     undone,     wrong_total, below_minimum, wrong_outcome};
   return std::find(std::begin(kHarms), std::end(kHarms), measure.told_by) != std::end(kHarms) &&
          !measure.name.starts_with("effects");
 }

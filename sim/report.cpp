@@ -50,6 +50,8 @@ RunReport report_of(Simulation& simulation, const std::vector<Goal>& goals) {
   for (const MeasureKind* measure : measures_of_effects(board))
     report.measures.push_back({measure, measure->value(tally, board)});
   for (std::size_t at = 0; at < board.faults.size(); ++at) report.faults.push_back(simulation.hits_of(at));
+  for (std::size_t at = 0; at < board.outcomes.size(); ++at)
+    report.outcomes.push_back({board.outcomes[at], tally.outcomes[at]});
   report.met = true;
   for (const Goal& goal : goals) {
     const auto value = goal.measure->value(tally, board);

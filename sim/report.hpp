@@ -28,6 +28,11 @@ struct GoalResult {
   [[nodiscard]] bool is_shown() const { return !goal.is_implied || !met; }
 };
 
+struct OutcomeCount {
+  AllowedOutcome outcome;
+  std::uint64_t jobs = 0;
+};
+
 struct RunReport {
   Outcome outcome;                      // how the run ended
   std::uint64_t fingerprint = 0;        // of the whole trace
@@ -38,6 +43,7 @@ struct RunReport {
   bool met = false;                     // all goals met; true without goals
   std::uint64_t draws = 0;              // of chance, that the run made
   bool interrupted = false;
+  std::vector<OutcomeCount> outcomes;
 };
 
 // What a run amounts to so far; after its last event, what it amounted to. It keeps at least the fingerprint.

@@ -34,7 +34,7 @@ Simulation::Simulation(const Board& board) : board_(board) {
   }
   for (const Link& link : board.links) client_steps_.push_back(board.parts[index(link.client)].steps.data());
   initial_.part_bytes.resize(bytes);
-  if (board.has_undos || board.has_minimum)
+  if (board.has_undos || board.has_minimum || board.has_obligations)
     initial_.undos.resize(std::size_t{board.jobs} * board.most_effects);
   initial_.totals.resize(board.total_rows);
   initial_.scans.resize(board.jobs * board.schedulers.size());
@@ -55,6 +55,7 @@ Simulation::Simulation(const Board& board) : board_(board) {
   initial_.parts.resize(board.parts.size());
   initial_.fault_hits.resize(board.faults.size(), 0);
   streams_.resize(board.parts.size());
+  reach_.parts.resize(board.parts.size());
   fault_streams_.resize(board.faults.size());
   mark_questions();
 }

@@ -21,10 +21,13 @@
 #include "sim/entry.hpp"
 #include "sim/event.hpp"
 #include "sim/random.hpp"
+#include "sim/reach.hpp"
 #include "sim/state.hpp"
 #include "sim/tally.hpp"
 
 namespace ackboard {
+
+struct JobEnd;
 
 enum class Keep : std::uint8_t {
   tally,        // the fastest
@@ -156,6 +159,8 @@ class Simulation {
   [[nodiscard]] std::size_t injections_hit() const { return injections_hit_; }
   // How many points were watched when the last injection was hit, that one included.
   [[nodiscard]] std::size_t points_at_last_hit() const { return points_at_last_hit_; }
+  // What all runs of this object have reached. Neither reset() nor restore() clears it.
+  Reach& reach() { return reach_; }
 
   // For parts.
 
@@ -406,8 +411,10 @@ class Simulation {
   void count_jobs();
   void count_jobs_of(const Part& users, const Part& broker, std::size_t first_sum);
   void count_relayed(JobId job);
-  void count_effects(JobId job, const Part& broker, std::size_t first_sum);
-  void count_missing(JobId job, const Part& broker, std::size_t first_sum);
+  Time count_effects(JobId job, const Part& broker, std::size_t first_sum);
+  void count_applied(JobId job, Time complete);
+  void count_end(JobId job, const Part& broker, std::size_t first_sum, Time last_effect);
+  void count_missing(JobId job, const JobEnd& end, const Part& broker, std::size_t first_sum);
   void count_completion();
   void mark_recoveries();
   void count_undos(JobId job, const Part& broker, std::size_t first_sum);
@@ -424,8 +431,9 @@ class Simulation {
   State state_;
   State initial_;  // without the tables that reset_jobs() fills
   Tally tally_;
+  Reach reach_;
   std::array<std::uint64_t, 4> dropped_deliveries_{};  // by BrokerSide
-  std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect, while summing up
+  std::vector<std::uint8_t> fates_;  // job x queue, of the jobs that lack an effect; empty until needed
   std::vector<Entry> entries_;
   std::vector<PartView> views_;
   std::vector<const BoardStep*> client_steps_;  // by link

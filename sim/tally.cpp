@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/entities.hpp"
+#include "sim/job_end.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/simulation.hpp"
 
@@ -19,11 +20,14 @@ constexpr std::uint8_t kDeadLettered = 2;
 const Tally& Simulation::finish() {
   std::vector<Duration> latencies = std::move(tally_.latencies);
   std::vector<EffectSum> effects = std::move(tally_.effects);
+  std::vector<std::uint64_t> outcomes = std::move(tally_.outcomes);
+  outcomes.assign(board_.outcomes.size(), 0);
   latencies.clear();
   latencies.reserve(board_.jobs);
   tally_ = {};
   tally_.latencies = std::move(latencies);
   tally_.effects = std::move(effects);
+  tally_.outcomes = std::move(outcomes);
   tally_.counters = state_.counters;
   tally_.ending = ending_;
   if (!board_.schedulers.empty() && scans_without_end(*this))
@@ -61,9 +65,9 @@ bool Simulation::nothing_comes() const {
 }
 
 void Simulation::count_jobs() {
-  const bool all_applied =
-      std::all_of(state_.jobs.begin(), state_.jobs.end(), [](const JobRow& row) { return row.missing == 0; });
-  if (!all_applied) mark_fates();
+  fates_.clear();
+  if (std::any_of(state_.jobs.begin(), state_.jobs.end(), [](const JobRow& row) { return row.missing > 0; }))
+    mark_fates();
   tally_.first_published = kNever;
   std::size_t first_sum = 0;
   for (const Part& broker : board_.parts) {
@@ -83,10 +87,11 @@ void Simulation::count_jobs() {
     tally_.duplicates += tally_.effects[at].duplicates;
   }
   if (tally_.applied == board_.jobs) tally_.completed_at = tally_.last_applied_at;
-  if (!all_applied && tally_.without_end == 0) count_completion();
+  if (tally_.applied < board_.jobs && tally_.without_end == 0) count_completion();
 }
 
 void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_t first_sum) {
+  const bool is_plain = broker.end_rules.is_plain();
   for (std::uint32_t at = 0; at < users.jobs; ++at) {
     const JobId job{static_cast<std::uint32_t>(users.first_job) + at};
     const JobRow& row = state_.jobs[index(job)];
@@ -96,8 +101,9 @@ void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_
     if (board_.relayed > 0) count_relayed(job);
     tally_.accepted += std::uint64_t{row.accepted};
     tally_.told_failed += std::uint64_t{row.told_failed && !row.accepted};
-    count_effects(job, broker, first_sum);
-    if (row.missing > 0) count_missing(job, broker, first_sum);
+    const Time last_effect = count_effects(job, broker, first_sum);
+    row.missing == 0 && is_plain ? count_applied(job, last_effect)
+                                 : count_end(job, broker, first_sum, last_effect);
   }
   for (std::uint32_t at = 0; board_.has_undos && at < users.jobs; ++at)
     count_undos(JobId{static_cast<std::uint32_t>(users.first_job) + at}, broker, first_sum);
@@ -116,7 +122,8 @@ void Simulation::count_relayed(JobId job) {
   }
 }
 
-ACKBOARD_INLINE void Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
+// Returns when the job got the last of its effects.
+ACKBOARD_INLINE Time Simulation::count_effects(JobId job, const Part& broker, std::size_t first_sum) {
   const JobRow& job_row = state_.jobs[index(job)];
   Time complete = kStart;
   bool charged_twice = false;
@@ -135,7 +142,11 @@ ACKBOARD_INLINE void Simulation::count_effects(JobId job, const Part& broker, st
   tally_.jobs_charged_twice += std::uint64_t{charged_twice};
   if (job_row.told_failed && !job_row.accepted && job_row.missing < missing_at_first(broker.effects))
     ++tally_.told_wrong;
-  if (job_row.missing > 0) return;
+  return complete;
+}
+
+ACKBOARD_INLINE void Simulation::count_applied(JobId job, Time complete) {
+  const JobRow& job_row = state_.jobs[index(job)];
   ++tally_.applied;
   tally_.accepted_applied += std::uint64_t{job_row.accepted};
   tally_.latencies.push_back(complete - job_row.first_published);
@@ -147,39 +158,58 @@ void Simulation::count_undos(JobId job, const Part& broker, std::size_t first_su
     tally_.effects[first_sum + effect].duplicates += state_.undos[effect_place(job, effect)].surplus;
 }
 
+void Simulation::count_end(JobId job, const Part& broker, std::size_t first_sum, Time last_effect) {
+  const JobEffects effects = effects_in(*this, broker, job);
+  const JobEnd end = end_of(board_, broker.end_rules, effects);
+  if ((!end.is_applied || end.is_wrong) && fates_.empty()) mark_fates();
+  end.is_applied ? count_applied(job, last_effect) : count_missing(job, end, broker, first_sum);
+  if (!state_.jobs[index(job)].accepted) return;
+  if (end.outcome) {
+    ++tally_.outcomes[*end.outcome];
+    reach_.outcomes |= std::uint64_t{1} << *end.outcome;
+  }
+  if (!end.is_wrong) return;
+  ++tally_.wrong_outcomes;
+  if (ending_ == Ending::until && is_pending(job) && can_still_end_well(board_, broker, effects.standing)) {
+    ++tally_.cut_off_outcomes;
+    reach_.has_cut_off_job = true;
+  }
+}
+
 // Of a job that lacks effects: each has a queue whose consumers were to have it. One that is to have none
 // lacks one all the same, of the first queue.
-void Simulation::count_missing(JobId job, const Part& broker, std::size_t first_sum) {
+void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker, std::size_t first_sum) {
   const JobRow& row = state_.jobs[index(job)];
-  const Withdrawal withdrawal = withdrawal_of(*this, job);
-  tally_.undone += std::uint64_t{withdrawal.is_undone};
-  tally_.declined += std::uint64_t{withdrawal.is_declined};
-  if (withdrawal.is_complete) {
+  tally_.undone += std::uint64_t{end.is_undone};
+  tally_.declined += std::uint64_t{end.is_declined};
+  // A job can pass through an allowed outcome on its way to another.
+  if (end.is_withdrawn && (end.is_undone || end.is_declined || (row.accepted && !is_pending(job)))) {
     ++tally_.withdrawn;
-    tally_.declined_in_full += std::uint64_t{withdrawal.is_declined};
+    tally_.declined_in_full += std::uint64_t{end.is_declined};
     tally_.accepted_applied += std::uint64_t{row.accepted};
     return;
   }
   const bool is_told = row.accepted || row.told_failed;
   bool held = false, dead_lettered = false;
   std::uint64_t lost = 0;
-  const auto judge = [&](QueueId queue, EffectSum* sum) {
+  const auto judge = [&](QueueId queue, EffectSum* sum, bool is_missing) {
     const std::uint8_t fate = fates_[index(job) * board_.queues.size() + index(queue)];
     held = held || (fate & kHeld) != 0;
     dead_lettered = dead_lettered || (fate & kDeadLettered) != 0;
-    if (fate != 0 || withdrawal.is_declined) return;
+    if (fate != 0 || !is_missing) return;
     ++lost;
     if (row.accepted && sum != nullptr) ++sum->lost;
   };
   for (std::size_t effect = 0; effect < broker.effects.size(); ++effect) {
-    if (broker.effects[effect].is_required && !stands(job, effect))
-      judge(broker.effects[effect].queue, &tally_.effects[first_sum + effect]);
+    if (end.missing[effect] || end.not_undone[effect] ||
+        (broker.effects[effect].is_required && !stands(job, effect)))
+      judge(broker.effects[effect].queue, &tally_.effects[first_sum + effect], end.missing[effect]);
   }
-  if (broker.effects.empty() || !broker.effects.front().is_required) judge(broker.queues.front(), nullptr);
+  if (broker.end_rules.required.none())
+    judge(broker.queues.front(), nullptr, broker.end_rules.allowed.empty());
   // A run that was cut short leaves users who would have published again.
   const bool may_come = held || (!is_told && tally_.ending != Ending::drained);
-  const bool has_some = row.missing < missing_at_first(broker.effects);
-  tally_.half_done += std::uint64_t{has_some && !may_come};
+  tally_.half_done += std::uint64_t{end.is_partial && !may_come};
   tally_.without_end += std::uint64_t{!dead_lettered || held};
   if (!row.accepted) return;
   tally_.lost_writes += lost;
@@ -196,11 +226,17 @@ void Simulation::count_missing(JobId job, const Part& broker, std::size_t first_
 void Simulation::count_completion() {
   Time completed = tally_.last_applied_at;
   for (const MessageRow& row : state_.messages) {
-    if (row.state != MessageState::dead_lettered || is_applied(row.job)) continue;
+    if (row.state != MessageState::dead_lettered || end_of(*this, row.job).is_applied) continue;
     completed = std::max(completed, row.since);
   }
-  for (std::uint32_t job = 0; tally_.withdrawn > 0 && job < board_.jobs; ++job)
-    completed = std::max(completed, withdrawal_of(*this, JobId{job}).at);
+  for (std::uint32_t job = 0; tally_.withdrawn > 0 && job < board_.jobs; ++job) {
+    if (is_applied(JobId{job})) continue;
+    for (std::size_t effect = 0; effect < board_.most_effects; ++effect) {
+      const std::size_t place = effect_place(JobId{job}, effect);
+      if (!state_.undos.empty()) completed = std::max(completed, state_.undos[place].last);
+      if (!board_.outcomes.empty()) completed = std::max(completed, state_.effects[place].first);
+    }
+  }
   tally_.completed_at = completed;
 }
 

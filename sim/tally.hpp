@@ -74,7 +74,7 @@ struct Tally {
   std::uint64_t stale = 0;        // entities
   std::uint64_t wrong_totals = 0, below_minimum = 0;  // entities
   std::uint64_t undone = 0, declined = 0;
-  std::uint64_t withdrawn = 0;         // jobs that are undone or declined, with no effect left
+  std::uint64_t withdrawn = 0;         // jobs that are not applied, but have come to a clean end
   std::uint64_t declined_in_full = 0;  // the declined ones among them
   // Accepted jobs by the first class that holds: applied or withdrawn, held, dead-lettered, lost. They sum up
   // to `accepted`.
@@ -90,6 +90,10 @@ struct Tally {
   std::string fault;                // a broken invariant of the engine, found by the books; empty: none
   std::vector<Duration> latencies;  // publish to the last missing effect, of the applied jobs in order
   std::vector<EffectSum> effects;   // of each broker, in the order of the parts, as many as it has effects
+
+  std::vector<std::uint64_t> outcomes;  // accepted jobs, for each of Board::outcomes
+  std::uint64_t wrong_outcomes = 0;
+  std::uint64_t cut_off_outcomes = 0;  // wrong ones that could have ended well without `until`
 };
 
 }  // namespace ackboard

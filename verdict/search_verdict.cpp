@@ -10,6 +10,7 @@
 #include "verdict/enough_jobs.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/search/chosen_jobs.hpp"
+#include "verdict/search/coverage_doubts.hpp"
 #include "verdict/search/disruptions.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search_doubts.hpp"
@@ -101,6 +102,7 @@ class StagedSearch {
     if (!options_.tries_all_jobs && size_.is_endless && !variant.board.schedulers.empty())
       options_.most_pairs = 0;
     options_.always_counts_work |= size_.chooses_jobs;
+    if (options_.reached == nullptr) options_.reached = &reached_;
     judged_.result.exhausted = true;
   }
 
@@ -119,6 +121,7 @@ class StagedSearch {
     if (passes()) search_burst();
     if (passes() && options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
+    if (passes()) add_coverage();
     if (passes()) add_margins();
     judged_.coverage = coverage_;
     return std::move(judged_);
@@ -358,6 +361,13 @@ class StagedSearch {
         });
   }
 
+  // Margins go beyond the assumptions, so what they reach does not count.
+  void add_coverage() {
+    const Reach& reach = std::exchange(options_.reached, nullptr)->sum();
+    judged_.points = coverage_points(file_.board, reach);
+    judged_.doubts = doubts_about_coverage(file_, options_, reach);
+  }
+
   // Each round can only lower the margins of the round before it.
   void add_margins() {
     const bool starts_small = size_.is_large && first_.variant != nullptr;
@@ -406,7 +416,8 @@ class StagedSearch {
   const Variant& file_;
   SearchOptions options_;
   SearchSize size_;
-  Stage first_;  // set once the first jobs have been searched
+  ReachLog reached_{file_.board.parts.size()};  // unless the caller has one
+  Stage first_;                                 // set once the first jobs have been searched
   Coverage coverage_;
   JudgedSearch judged_;
 };

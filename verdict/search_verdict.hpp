@@ -10,6 +10,7 @@
 #include "sim/search/search.hpp"
 #include "verdict/conclusion.hpp"
 #include "verdict/margin_words.hpp"
+#include "verdict/search/coverage.hpp"
 #include "verdict/search/scopes.hpp"
 
 namespace ackboard {
@@ -35,6 +36,8 @@ struct JudgedSearch {
   Scope scope{};
   std::shared_ptr<const Variant> in_scope{};
   std::vector<JudgedSearch> later_failures{};  // only with SearchOptions::needs_every_goal
+  // What the runs within the assumptions have reached. Empty unless every stage has run without a violation.
+  std::vector<CoveragePoint> points{};
 };
 
 // Applies the file's "search" member, and removes the file's own faults unless they are to be kept.

@@ -7,6 +7,7 @@
 
 #include "io/document/error_limit.hpp"
 #include "io/scenario/open_values.hpp"
+#include "io/scenario/outcome_reader.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -203,6 +204,8 @@ class DraftReader {
     read_list("links", "a list of links", &DraftReader::read_link_at);
     read_list("faults", "a list of faults", &DraftReader::read_fault_at);
     read_until();
+    if (const std::optional<Spot> outcomes = document_.find("outcomes"))
+      draft_.outcomes = read_outcomes(*outcomes);
     return complete_ && !has_too_many_errors(document_.problems) ? std::optional(std::move(draft_))
                                                                  : std::nullopt;
   }

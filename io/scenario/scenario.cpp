@@ -251,6 +251,9 @@ class ScenarioReader {
                             R"(This board has no totals; set "entities" and "amount" on the producer.)");
       if (measure != nullptr && measure->told_by == ToldBy::below_minimum && !board.has_minimum)
         goals.complain_name(member, R"(This board has no minimum; set "minimum" on the producer.)");
+      if (measure != nullptr && measure->told_by == ToldBy::wrong_outcome && !board.judges_outcomes)
+        goals.complain_name(member,
+                            R"(No outcome can be wrong here; list the allowed ones under "outcomes".)");
       if (measure == nullptr || measure->effect.empty()) continue;
       if (std::find(names.begin(), names.end(), measure->effect) != names.end()) continue;
       goals.complain_name(member, "No job on this board has the effect " + in_quotes(measure->effect) +
@@ -276,11 +279,14 @@ class ScenarioReader {
                        listed(gone) + (gone.size() == 1 ? " was" : " were") +
                        " removed (write \"any\" to accept every value)");
     }
+    if (base.find("outcomes") != nullptr && variant.board.outcomes.empty())
+      doubts.emplace_back(
+          R"(the file's "outcomes" were removed (write "wrong_outcomes": "any" to accept every end state))");
     // Who says that duplicates may be any means it; who says it of the cost has said nothing yet.
     const bool any_written = std::any_of(variant.goals.begin(), variant.goals.end(), [](const Goal& goal) {
       return !goal.is_implied && (!goal.is_any() || goal.measure->told_by == ToldBy::duplicate);
     });
-    if (!any_written && doubts.empty())
+    if (!any_written && !has_default_goal_on_outcomes(variant) && doubts.empty())
       doubts.push_back("it has no goals; add one, such as \"duplicates\": \"none\"");
     for (const Goal& goal : variant.goals) {
       if (!goal.is_always_met(variant.board)) continue;
@@ -308,6 +314,13 @@ bool expects_recovery(const Variant& variant) {
   return !variant.board.schedulers.empty() ||
          std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone) ||
          std::any_of(parts.begin(), parts.end(), [](const Part& part) { return part.compensates(); });
+}
+
+bool has_default_goal_on_outcomes(const Variant& variant) {
+  return !variant.board.outcomes.empty() &&
+         std::any_of(variant.goals.begin(), variant.goals.end(), [](const Goal& goal) {
+           return goal.is_implied && goal.measure->told_by == ToldBy::wrong_outcome;
+         });
 }
 
 Variant for_search(Variant variant) {

@@ -83,6 +83,9 @@ struct ReadResult {
   std::vector<Problem> problems;  // sorted by place; empty exactly if there is a scenario
 };
 
+// Whether the variant has "outcomes", and no goal of its own on them. That counts as a written goal.
+bool has_default_goal_on_outcomes(const Variant& variant);
+
 // The variant with the goals that a search judges by: its own, changed by the file's "search": {"goals":
 // ...}. Of the member "search", its document keeps only the assumptions.
 Variant for_search(Variant variant);

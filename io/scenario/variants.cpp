@@ -15,13 +15,13 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<std::string_view, 15> kScenarioMembers{
-    "$schema", "version", "name",  "summary", "seed",     "board", "links", "faults",
-    "goals",   "show",    "until", "search",  "variants", "level", "try"};
-constexpr std::array<std::string_view, 6> kVariableMembers{"board", "links", "faults",
-                                                           "goals", "until", "search"};
-constexpr std::array<std::string_view, 9> kVariantMembers{"label",       "expect", "board", "links", "faults",
-                                                          "more_faults", "goals",  "until", "search"};
+constexpr std::array<std::string_view, 16> kScenarioMembers{
+    "$schema", "version",  "name", "summary", "seed",   "board",    "links", "faults",
+    "goals",   "outcomes", "show", "until",   "search", "variants", "level", "try"};
+constexpr std::array<std::string_view, 7> kVariableMembers{"board",    "links", "faults", "goals",
+                                                           "outcomes", "until", "search"};
+constexpr std::array<std::string_view, 10> kVariantMembers{
+    "label", "expect", "board", "links", "faults", "more_faults", "goals", "outcomes", "until", "search"};
 
 void check_version(const Spot& document) {
   const std::optional<Spot> version = document.find("version");

@@ -53,8 +53,10 @@ void Attempt::advance() {
   const Errand errand = own_errand();
   const BoardStep* const last =
       part_.steps.data() + (row_.gives_up ? part_.steps.size() : part_.handler_steps);
+  std::uint32_t& begun = simulation_.reach().parts[index(part_id_)].begun;
   // With `auto_ack`, a handler that only acknowledges has no steps.
   for (const BoardStep* step = part_.steps.data() + row_.step; step != last; ++step) {
+    begun |= 1U << row_.step;
     if (asked_ != 0 && is_hit_before()) return;
     if (step->link != kNoLink && !row_.throws) return begin_request(*step);
     if (step->takes_time) {
@@ -153,6 +155,7 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
     ++row_.step;
     return true;
   }
+  simulation_.reach().parts[index(part_id_)].diverted |= 1U << row_.step;
   if (result == StepResult::skip || row_.gives_up) {
     result == StepResult::skip ? skip_guarded_step(step) : end_giving_up();
     return false;

@@ -63,6 +63,7 @@ class Scheduler {
     own_.last_change = state_.now;
 
     if (row.is_candidate) {
+      simulation_.reach().parts[index(id_)].had_candidate = true;
       ++own_.candidates;
       ++in_block;
       scan_by(row.old_enough);
@@ -139,6 +140,7 @@ class Scheduler {
     const Passage whose{.job = job,
                         .copy = ++(has_users ? state_.jobs[index(job)].publishes
                                              : simulation_.relayed_row(job, broker).publishes)};
+    simulation_.reach().parts[index(id_)].has_selected = true;
     EntryId entry = simulation_.note(What::selected, id_, job, kNoMessage, 0, kNoEntry);
     entry = simulation_.note(What::published, id_, job, kNoMessage, whose.copy, entry, link_detail(link));
     const Event event{.signal = Signal::publish_arrives,

@@ -37,6 +37,9 @@ class EpisodeSimulator {
     trunk_.inject(first_faults_);
     trunk_.watch(&points_, menu_.questions());
     table_.is_complete = follow_trunk() && !judge_.was_stopped();
+    for (Simulation* each : {&trunk_, &branch_, &tail_}) {
+      if (!only_lists_) judge_.simulation().reach().add(each->reach());
+    }
     return std::move(table_);
   }
 

@@ -186,7 +186,8 @@ JobCycle::JobCycle(const Board& board, const std::vector<Goal>& goals) : board_(
 std::unique_ptr<JobCycle> JobCycle::of(const Board& board, const std::vector<Goal>& goals,
                                        const RunOptions& run) {
   if (board.jobs < kFewestCycleJobs || board.workers > kMostCycleWorkers || !board.faults.empty() ||
-      board.until != kEndless || board.has_tag_keys || any_part(board, tells_jobs_apart))
+      board.until != kEndless || board.has_tag_keys || board.judges_outcomes ||
+      any_part(board, tells_jobs_apart))
     return nullptr;
   if (goals.size() > Damage().size() || !std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes))
     return nullptr;

@@ -1,6 +1,7 @@
 #include "sim/search/run_judge.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/search/job_cycle.hpp"
 #include "sim/search/timers.hpp"
@@ -13,6 +14,7 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
       goals_(goals),
       options_(options),
       cycle_(cycle),
+      reached_(options.reached),
       event_limit_(options.event_limit != 0 ? options.event_limit : default_event_limit(board)),
       has_long_faults_(std::max(options.assumed(board).outage, options.assumed(board).pause) > kLongFault),
       may_loop_(board.faults.empty() && board.until == kEndless),
@@ -24,6 +26,14 @@ RunJudge::RunJudge(const Board& board, const std::vector<Goal>& goals, const Sea
   for (std::size_t at = 0; at < goals.size(); ++at) {
     if (options.excuses_pauses && is_on_time(*goals[at].measure)) excusable_ |= MissedGoals{1} << at;
   }
+}
+
+RunJudge::~RunJudge() {
+  if (reached_ != nullptr) reached_->add(simulation_.reach());
+}
+
+Reach RunJudge::take_reach() {
+  return std::exchange(simulation_.reach(), {.parts = std::vector<Reach::OfPart>(board_.parts.size())});
 }
 
 MissedGoals RunJudge::excused_goals(std::span<const Injection> faults) const {
@@ -120,7 +130,10 @@ std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> fault
   if (tally.ending != Ending::drained && !judges_settled_) missed |= kUnsettled;
   if (options_.event_limit == 0 && tally.ending == Ending::event_limit) missed |= kEndlessRun;
   for (std::size_t at = 0; at < goals_.size(); ++at) {
-    const std::optional<std::int64_t> value = goals_[at].measure->value(tally, board_);
+    std::optional<std::int64_t> value = goals_[at].measure->value(tally, board_);
+    // A job that a fault has delayed past `until` has no outcome yet. `settled` or a doubt reports it.
+    if (value && goals_[at].measure->told_by == ToldBy::wrong_outcome && !faults.empty())
+      *value -= static_cast<std::int64_t>(tally.cut_off_outcomes);
     // A time without a value means that a job was never done, which no pause excuses.
     if (!goals_[at].met_by(value)) missed |= (MissedGoals{1} << at) & ~(value ? excused_goals(faults) : 0);
   }

@@ -35,6 +35,14 @@ class RunJudge {
   // With a `cycle`, judge() ends a run as soon as only fault-free jobs remain. It may be null.
   RunJudge(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
            const JobCycle* cycle = nullptr);
+  RunJudge(const RunJudge&) = delete;
+  RunJudge& operator=(const RunJudge&) = delete;
+  // Adds what its runs have reached to SearchOptions::reached.
+  ~RunJudge();
+
+  // Returns what its runs have reached, and forgets it. A stage whose threads make runs that may not count
+  // takes this after each run, so that its coverage is the same for any number of threads.
+  Reach take_reach();
 
   [[nodiscard]] RunOptions run_options() const;
   Simulation& simulation() { return simulation_; }
@@ -94,6 +102,7 @@ class RunJudge {
   const std::vector<Goal>& goals_;
   const SearchOptions& options_;
   const JobCycle* cycle_;
+  ReachLog* reached_;
   std::uint64_t event_limit_;
   bool has_long_faults_;
   bool may_loop_;        // nothing outside the state can end a loop

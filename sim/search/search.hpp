@@ -29,6 +29,7 @@
 #include "sim/assumptions.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
+#include "sim/reach.hpp"
 
 namespace ackboard {
 
@@ -77,6 +78,8 @@ struct SearchOptions {
   std::uint32_t part = 0, parts = 1;
   StateTable* given = nullptr;                 // what others found out about states of most_faults faults
   std::vector<KnownState>* learned = nullptr;  // gets what was found out about them here
+  // Gets what the judged runs have reached. judge_search() starts from what it already has.
+  ReachLog* reached = nullptr;
   // Asked now and then, from any thread: true ends the search early.
   std::function<bool()> stop;
   // `stage` gets the name and the size of each stage. Any thread then tells `progress` of more that is done.

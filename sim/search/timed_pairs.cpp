@@ -34,6 +34,7 @@ struct ProbeRun {
   std::optional<std::uint64_t> situation{};
   std::optional<MissedGoals> missed{};
   std::uint64_t work = 0;
+  Reach reach{};
 };
 
 // Only the first pair that meets a situation is run to its end. Threads work ahead on later first faults and
@@ -171,6 +172,7 @@ class PairTimer {
       const std::uint64_t work = judge.work();
       own.missed = judge.judge(std::span(pair).last(first.size() + 1), how);
       own.work = judge.work() - work;
+      if (options_.reached != nullptr) own.reach = judge.take_reach();
       if (own.missed && *own.missed != 0) *own.missed &= goals_on_harm(goals_, judge.last_ending());
       missed |= own.missed.value_or(0);
     };
@@ -187,6 +189,7 @@ class PairTimer {
   void count(const Schedule& first, Injection fault, const ProbeRun& done) {
     work_ += done.work;
     if (!done.missed) return;
+    if (options_.reached != nullptr) options_.reached->add(done.reach);
     const MissedGoals missed = *done.missed;
     fault.amount = done.amount;
     if (first.empty()) (done.is_longest ? longest_ : shorter_).push_back(fault);

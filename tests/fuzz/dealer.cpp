@@ -296,6 +296,7 @@ Node Dealer::goals(const BoardDraft& draft) {
   for (const MeasureKind* measure : measure_kinds()) {
     if (!one_in(4) || (measure->told_by == ToldBy::stale && !has_entities)) continue;
     if (measure->told_by == ToldBy::wrong_total && !(made.board && made.board->total_rows > 0)) continue;
+    if (measure->told_by == ToldBy::wrong_outcome && !(made.board && made.board->judges_outcomes)) continue;
     if (measure->told_by == ToldBy::below_minimum && !(made.board && made.board->has_minimum)) continue;
     const bool truth = measure->unit == Unit::truth;
     const std::string amount_text = exact_text(measure->unit, amount(0, range_of(measure->unit).most));

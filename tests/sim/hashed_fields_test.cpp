@@ -127,7 +127,8 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   FIELDS(state.submissions[0], "entry call", "job identity amount stored_by", last_published, job, previous,
          next, entry, state, publishes, identity, amount, stored_by, call);
   FIELDS(state.effects[0], "entry", "first", first, entry, effects);
-  FIELDS(state.undos[0], "", "last redone", last, cancelled, surplus, redone, stands, is_declined);
+  FIELDS(state.undos[0], "", "last redone", last, cancelled, surplus, redone, stands, is_declined,
+         changed_by);
   FIELDS(state.totals[0], "", "", amounts, was_below_minimum);
   // `in_block` follows from the candidates.
   FIELDS(state.scans[0], "in_block", "old_enough", old_enough, is_candidate, in_block);

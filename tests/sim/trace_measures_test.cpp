@@ -51,6 +51,7 @@ TEST_CASE("every measure of the mini board is what counting by hand gives") {
       {"declined", 0},
       {"wrong_totals", std::nullopt},
       {"below_minimum", std::nullopt},
+      {"wrong_outcomes", std::nullopt},
       {"jobs_charged_twice", 1},
       {"completion_time", 1658 * kMs},
       {"drain_time", 1'658'500'000},

@@ -284,7 +284,7 @@ TraceMeasures measures_of_trace(std::span<const Entry> trace, const Board& board
   sum_up_latencies(story, all);
   all["stale"] = stale_entities(trace, board, story);
   all["undone"] = all["declined"] = 0;
-  all["wrong_totals"] = all["below_minimum"] = std::nullopt;
+  all["wrong_totals"] = all["below_minimum"] = all["wrong_outcomes"] = std::nullopt;
   all["monthly_cost"] = monthly_cost(board);
   all["order_kept"] = story.order_kept ? 1 : 0;
   all["settled"] = ending == Ending::drained ? 1 : 0;

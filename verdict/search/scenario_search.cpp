@@ -115,6 +115,10 @@ void take_part(SearchParts& parts, std::size_t variant, const Board& board, Sear
   options.given = is_alike ? parts.given[variant].get() : nullptr;
   if (parts.learned.size() <= variant) parts.learned.resize(variant + 1);
   options.learned = &parts.learned[variant];
+  if (parts.reached.size() <= variant) parts.reached.resize(variant + 1);
+  if (!is_alike || parts.reached[variant] == nullptr)
+    parts.reached[variant] = std::make_unique<ReachLog>(board.parts.size());
+  options.reached = parts.reached[variant].get();
 }
 
 Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
@@ -130,6 +134,7 @@ Parsed<const FaultKind*> parse_fault_kind(const std::string& name) {
 
 bool has_written_goal(const Variant& variant) {
   if (has_open_values(variant)) return true;  // its goals are only suspended, and it must not be skipped
+  if (has_default_goal_on_outcomes(variant)) return true;
   return std::any_of(variant.goals.begin(), variant.goals.end(),
                      [](const Goal& goal) { return !goal.is_implied; });
 }

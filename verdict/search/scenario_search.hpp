@@ -70,6 +70,7 @@ struct SearchParts {
   std::vector<std::unique_ptr<StateTable>> given{};
   std::vector<std::uint64_t> fingerprints{};  // of a run of each variant by the engines that gave them
   std::vector<std::vector<KnownState>> learned{};
+  std::vector<std::unique_ptr<ReachLog>> reached{};  // by the given shards, and then by this search too
 };
 
 enum class SearchEnd : std::uint8_t { finished, schedules, budget, memory, interrupted };  // the last wins

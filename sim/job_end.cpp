@@ -1,0 +1,162 @@
+#include "sim/job_end.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <tuple>
+
+#include "sim/simulation.hpp"
+
+namespace ackboard {
+namespace {
+
+bool is_subset(const EffectSet& some, const EffectSet& all) { return (some & ~all).none(); }
+
+EffectSet conflicts_in(const EndRules& rules, const EffectSet& standing) {
+  EffectSet conflicting;
+  for (const EndRules::Exclusion& each : rules.exclusions) {
+    if ((standing & each.if_enough).any() && (standing & each.unless_enough).any())
+      conflicting |= standing & (each.if_enough | each.unless_enough);
+  }
+  return conflicting;
+}
+
+JobEnd end_without_outcomes(const EndRules& rules, const JobEffects& job) {
+  JobEnd end;
+  end.missing = job.must_apply & ~job.applied;
+  end.not_undone = job.must_undo & job.standing & ~job.undone;
+  const bool is_owed = end.missing.any() || end.not_undone.any();
+  const bool has_some = (job.standing & rules.required).any();
+  end.is_applied = has_some && is_subset(rules.required, job.standing) && !is_owed;
+  end.is_undone = !has_some && (job.undone & rules.required).any();
+  end.is_declined = job.is_declined;
+  end.is_withdrawn = !has_some && (end.is_undone || end.is_declined) && !is_owed;
+  end.is_partial = !end.is_applied && (has_some || is_owed);
+  if (!end.is_undone && !end.is_declined) end.missing |= rules.required & ~job.standing;
+  return end;
+}
+
+// The outcome that the job was on its way to. Names break ties, so the order of the file changes no count.
+const EndRules::Allowed& intended_outcome(const Board& board, const EndRules& rules,
+                                          const EffectSet& listed) {
+  const auto rank = [&](const EndRules::Allowed& each) {
+    return std::tuple((listed & ~each.effects).count(), (each.effects & ~listed & ~rules.required).count(),
+                      (each.effects & ~listed).count(), std::string_view(board.outcomes[each.outcome].name));
+  };
+  return *std::min_element(rules.allowed.begin(), rules.allowed.end(),
+                           [&rank](const auto& one, const auto& other) { return rank(one) < rank(other); });
+}
+
+// Whether these are the listed effects of a job for which nothing goes wrong.
+bool is_success(const EndRules& rules, const EffectSet& listed) {
+  return listed.any() && listed == (rules.required & rules.listed);
+}
+
+JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEffects& job) {
+  JobEnd end;
+  const EffectSet listed = job.standing & rules.listed;
+  for (const EndRules::Allowed& each : rules.allowed) {
+    if (each.effects == listed) end.outcome = each.outcome;
+  }
+  end.is_wrong = !end.outcome;
+  end.is_declined = job.is_declined;
+  const bool has_undo = (job.undone & ~job.standing).any();
+  const EffectSet intended = end.is_wrong ? intended_outcome(board, rules, listed).effects : listed;
+  end.missing = intended & ~listed;
+  // Outcomes do not mention these effects, so they cannot excuse a successful job that has lost one.
+  if (is_success(rules, intended) && !has_undo && !job.is_declined)
+    end.missing |= rules.unconditional & ~job.standing;
+  // An empty outcome does not hide a message that has vanished without a trace.
+  if (job.applied.none() && !job.is_declined && !end.is_wrong)
+    end.missing = rules.unconditional.any() ? rules.unconditional : rules.required & rules.listed;
+  end.is_applied = rules.required.any() && is_subset(rules.required, job.standing) && end.missing.none();
+  end.is_withdrawn = !end.is_applied && !end.is_wrong && end.missing.none();
+  end.is_undone = has_undo && (end.is_withdrawn || (job.standing & rules.required).none());
+  end.is_partial = !end.is_applied && !end.is_withdrawn && job.standing.any();
+  return end;
+}
+
+}  // namespace
+
+void JobEffects::add_obligations(const EndRules& rules, std::size_t effect, QueueId changed_by) {
+  for (const EndRules::Obligation& each : rules.obligations) {
+    if (each.queue != changed_by || !(standing[effect] ? each.may_apply : each.may_undo)[effect]) continue;
+    must_apply |= each.must_apply;
+    must_undo |= each.must_undo;
+  }
+}
+
+JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) {
+  JobEnd end =
+      rules.allowed.empty() ? end_without_outcomes(rules, job) : end_with_outcomes(board, rules, job);
+  // Outcomes replace the default goal on `applied` also for the producers that they do not mention.
+  if (rules.allowed.empty() && !board.outcomes.empty()) end.is_wrong = !end.is_applied && !end.is_withdrawn;
+  end.conflicting = conflicts_in(rules, job.standing);
+  if (end.conflicting.any()) {
+    end.is_wrong = true;
+    end.outcome.reset();
+  }
+  return end;
+}
+
+JobEffects effects_in(const Simulation& simulation, const Part& origin, JobId job) {
+  const State& state = simulation.state();
+  JobEffects found;
+  for (std::size_t effect = 0; effect < origin.effects.size(); ++effect) {
+    const std::size_t place = simulation.effect_place(job, effect);
+    found.applied[effect] = state.effects[place].effects > 0;
+    found.standing[effect] = simulation.stands(job, effect);
+    if (state.undos.empty()) continue;
+    const UndoRow& row = state.undos[place];
+    found.undone[effect] = row.cancelled > 0;
+    found.is_declined = found.is_declined || row.is_declined;
+    if (row.changed_by != UndoRow::kUnscheduled)
+      found.add_obligations(origin.end_rules, effect, row.changed_by);
+  }
+  return found;
+}
+
+JobEnd end_of(const Simulation& simulation, JobId job) {
+  const Board& board = simulation.board();
+  const Part& origin = board.parts[index(board.origin_of(board.users_of(job)))];
+  return end_of(board, origin.end_rules, effects_in(simulation, origin, job));
+}
+
+const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet& standing) {
+  const EffectSet listed = standing & rules.listed;
+  const auto distance = [&listed](const EndRules::Allowed& each) {
+    return std::pair((each.effects ^ listed).count(), (listed & ~each.effects).count());
+  };
+  return *std::min_element(
+      rules.allowed.begin(), rules.allowed.end(),
+      [&distance](const auto& one, const auto& other) { return distance(one) < distance(other); });
+}
+
+bool can_still_end_well(const Board& board, const Part& origin, const EffectSet& standing) {
+  EffectSet lasting = standing;
+  for (const Part& part : board.parts) {
+    for (const BoardStep& step : part.steps) {
+      if (step.undoes && board.origin_of(part) == origin.origin) lasting[step.effect] = false;
+    }
+  }
+  const EndRules& rules = origin.end_rules;
+  const auto fits = [&](const EndRules::Allowed& each) {
+    return is_subset(lasting & rules.listed, each.effects);
+  };
+  return conflicts_in(rules, lasting).none() &&
+         (rules.allowed.empty() || std::any_of(rules.allowed.begin(), rules.allowed.end(), fits));
+}
+
+EffectSet effects_that_can_be_missing(const EndRules& rules) {
+  EffectSet effects = rules.allowed.empty() ? rules.required : rules.listed;
+  for (const EndRules::Allowed& each : rules.allowed) {
+    if (is_success(rules, each.effects)) effects |= rules.unconditional;
+  }
+  for (const EndRules::Obligation& each : rules.obligations) {
+    // A handler's only effect starts its own obligation, so that effect is never owed.
+    const bool has_one_change = each.may_apply.count() == 1 && each.may_undo.none();
+    effects |= has_one_change ? each.must_apply & ~each.may_apply : each.must_apply;
+  }
+  return effects;
+}
+
+}  // namespace ackboard

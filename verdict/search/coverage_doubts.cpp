@@ -1,0 +1,115 @@
+#include "verdict/search/coverage_doubts.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "sim/parts/broker.hpp"
+#include "sim/parts/consumer.hpp"
+#include "sim/parts/scheduler.hpp"
+#include "verdict/search/coverage.hpp"
+
+namespace ackboard {
+namespace {
+
+// After how many failed deliveries the worker runs `on_giving_up`. Nothing if it retries for ever.
+std::optional<std::int64_t> attempts_to_give_up(const Board& board, const Part& worker) {
+  const auto& params = std::any_cast<const ConsumerParams&>(worker.params);
+  const Link& link = board.links[index(worker.links.front())];
+  if (params.on_failure == OnFailure::crash) return std::nullopt;
+  if (params.on_failure == OnFailure::refuse || params.on_failure == OnFailure::ack) return 1;
+  if (params.on_failure == OnFailure::requeue && link.has_positions) return params.gives_up_after;
+  if (params.on_failure == OnFailure::requeue && !board.params<BrokerParams>(link.server).counts_given_back)
+    return std::nullopt;
+  const std::int64_t tries = board.parts[index(link.server)].tries;
+  return tries == INT64_MAX ? std::nullopt : std::optional(tries);
+}
+
+std::optional<std::string> doubt_about_compensation(const Board& board, const SearchOptions& options,
+                                                    const Part& worker) {
+  const bool fails_steps =
+      std::find(options.kinds.begin(), options.kinds.end(), find_fault_kind("fail")) != options.kinds.end();
+  const std::optional<std::int64_t> attempts = attempts_to_give_up(board, worker);
+  if (!attempts || !fails_steps) return std::nullopt;
+  const std::string doubt = "the search never reached on_giving_up of " + worker.drafted +
+                            ", which runs after " + number_text(static_cast<std::uint64_t>(*attempts)) +
+                            (*attempts == 1 ? " failed attempt" : " failed attempts");
+  if (board.until != kEndless) return doubt + R"(; raise or remove "until", or allow fewer attempts)";
+  return doubt + (*attempts > 1 ? "; search it with fewer attempts"
+                                : "; add a fault that leads there, and use --with-faults");
+}
+
+std::optional<std::string> doubt_about_scan(const Board& board, const SearchOptions& options,
+                                            const Reach& reach, const Part& scheduler) {
+  if (!reach_of(board, reach, scheduler).had_candidate) return std::nullopt;
+  const auto& params = std::any_cast<const SchedulerParams&>(scheduler.params);
+  const Duration first = params.scan_from(later(kStart + 1ns, params.older_than)) - kStart;
+  if (board.until != kEndless && (first >= board.until || !options.assume.pause))
+    return "\"until\" ends each run before a scan of " + scheduler.drafted +
+           " has selected a job, which takes at least " + exact_text(first) + "; raise or remove it";
+  if (!reach.hit_work_limit) return std::nullopt;
+  return "the search reached its limit on work before a scan of " + scheduler.drafted +
+         " had selected a job; search it with an earlier scan or slower retries";
+}
+
+bool has_tried_to_apply(const Board& board, const Reach& reach, std::string_view effect) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
+    const std::uint32_t begun = reach_of(board, reach, part).begun;
+    for (std::size_t at = 0; at < part.steps.size(); ++at) {
+      const BoardStep& step = part.steps[at];
+      if ((begun >> at & 1U) != 0 && has_effect(step.role) &&
+          board.effects_of(part)[step.effect].name == effect)
+        return true;
+    }
+    return false;
+  });
+}
+
+std::optional<std::string> doubt_about_goal(const Board& board, const Reach& reach, const Goal& goal) {
+  const MeasureKind& measure = *goal.measure;
+  if (goal.is_any()) return std::nullopt;
+  if (measure.told_by == ToldBy::wrong_outcome && !board.outcomes.empty() && reach.outcomes == 0)
+    return R"(no job ended in any of the "outcomes")";
+  // A goal on "effects of NAME" can ask for exactly this: that the step never runs.
+  const std::string_view effect = measure.name == "jobs_charged_twice" ? "charge" : measure.effect;
+  if (effect.empty() || !counts_harm(measure) || has_tried_to_apply(board, reach, effect))
+    return std::nullopt;
+  return "no run reached a step that applies " + in_quotes(effect) + ", so the goal on " +
+         in_quotes(measure.name) + " was never exercised";
+}
+
+// The goal on `settled` normally reports a job that `until` cuts off.
+bool hides_cut_off_jobs(const std::vector<Goal>& goals) {
+  const auto accepts = [&goals](std::string_view measure, std::int64_t value) {
+    return std::all_of(goals.begin(), goals.end(),
+                       [&](const Goal& goal) { return goal.measure->name != measure || goal.met_by(value); });
+  };
+  return accepts("settled", 0) && !accepts("wrong_outcomes", INT32_MAX);
+}
+
+}  // namespace
+
+std::vector<std::string> doubts_about_coverage(const Variant& variant, const SearchOptions& options,
+                                               const Reach& reach) {
+  const Board& board = variant.board;
+  std::vector<std::string> doubts;
+  const auto add = [&doubts](std::optional<std::string> doubt) {
+    if (doubt) doubts.push_back(std::move(*doubt));
+  };
+  for (const CoveragePoint& point : coverage_points(board, reach)) {
+    const std::optional<PartId> part = board.find_part(point.name);
+    if (point.is_reached || point.is_implied || !part) continue;
+    if (point.kind == CoveragePoint::Kind::compensation)
+      add(doubt_about_compensation(board, options, board.parts[index(*part)]));
+    if (point.kind == CoveragePoint::Kind::scan)
+      add(doubt_about_scan(board, options, reach, board.parts[index(*part)]));
+  }
+  for (const Goal& goal : variant.goals) add(doubt_about_goal(board, reach, goal));
+  if (reach.has_cut_off_job && hides_cut_off_jobs(variant.goals))
+    add(R"("until" ends some runs before each job has come to an outcome; raise or remove it)");
+  return doubts;
+}
+
+}  // namespace ackboard
