@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <any>
 
+#include "io/scenario/unchecked_effects.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
@@ -71,6 +72,7 @@ bool is_settled(const RunReport& report) {
 
 std::vector<std::string> doubts_of(const Variant& variant, const RunReport& report) {
   std::vector<std::string> doubts = variant.doubts;
+  for (std::string& doubt : doubts_about_blind_goals(variant)) doubts.push_back(std::move(doubt));
   for (const std::size_t at : idle_faults(variant.board, report.faults)) {
     doubts.push_back("`faults." + std::to_string(at) + "` (" + fault_text(variant.board.faults[at]) +
                      ") was never triggered; if that is intended, add \"optional\": true to it");

@@ -25,7 +25,7 @@ struct Coverage {
   bool stopped_early = false;  // a counterexample ended a large search before it had checked the other goals
 };
 
-// web/background_search.cpp sends this from a Worker to the page, so add new members there too.
+// web/background_search.cpp sends this from a Worker to the page, so add there what the player shows.
 struct JudgedSearch {
   SearchResult result{};
   std::vector<std::string> doubts{};  // why finding nothing proves nothing, each as the end of a sentence

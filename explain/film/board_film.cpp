@@ -297,7 +297,8 @@ Trouble first_trouble(const Recording& recording) {
     if (goal.met) continue;
     const Cause cause = tell_cause(recording.board(), recording.trace(), goal.goal.measure->told_by, goes_on);
     const ToldBy by = goal.goal.measure->told_by;
-    if ((by == ToldBy::stale || by == ToldBy::wrong_total || by == ToldBy::below_minimum) &&
+    if ((by == ToldBy::stale || by == ToldBy::wrong_total || by == ToldBy::below_minimum ||
+         by == ToldBy::wrong_outcome) &&
         cause.decided != kNoEntry)
       return {recording.entry(cause.decided).job, cause.sentence};
     for (const EntryId id : cause.entries) {

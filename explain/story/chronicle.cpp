@@ -11,32 +11,6 @@ bool removes_message(What what) {
          what == What::dropped || what == What::lost_in_crash;
 }
 
-Standing::Standing(std::span<const Effect> effects) {
-  rows_.reserve(effects.size());
-  for (const Effect& effect : effects) {
-    rows_.push_back({effect.is_required});
-    required_ += std::size_t{effect.is_required};
-  }
-}
-
-void Standing::read(EntryId id, const Entry& entry) {
-  if (entry.what == What::declined) rows_[entry.detail].is_declined = true;
-  if (entry.what == What::applied || entry.what == What::applied_again) {
-    Row& row = rows_[entry.detail];
-    row.is_declined = false;
-    if (row.count++ == 0 && row.is_required && ++standing_ == required_) completed_ = id;
-  }
-  if (entry.what != What::undone || --rows_[entry.detail].count > 0 || !rows_[entry.detail].is_required)
-    return;
-  --standing_;
-  was_undone_ = true;
-  completed_ = kNoEntry;
-}
-
-bool Standing::is_declined() const {
-  return std::any_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.is_declined; });
-}
-
 void StepCount::read(What what, std::uint8_t detail) {
   if (what == What::attempt_started) done_ = 0;  // a client library may have acknowledged it before
   is_over_ = is_over_ || what == What::attempt_stopped;
@@ -72,7 +46,7 @@ class JobReader {
  public:
   explicit JobReader(const Chronicle& chronicle, JobId job) : chronicle_(chronicle) {
     track_.job = job;
-    if (job != kNoJob) track_.standing = Standing(chronicle.board().effects_of(job));
+    if (job != kNoJob) track_.standing = Standing(chronicle.board(), job);
     track_.has_detour = chronicle.board().stores_offsets;
   }
 
@@ -337,7 +311,7 @@ PartId consumer_of(const Chronicle& chronicle, const DeliveryTrack& delivery) {
 }
 
 Standing Chronicle::standing_of(JobId job) const {
-  Standing standing(board_.effects_of(job));
+  Standing standing(board_, job);
   for (const EntryId id : entries_of(job)) standing.read(id, (*this)[id]);
   return standing;
 }

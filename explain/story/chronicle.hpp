@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "explain/product_terms.hpp"
+#include "explain/story/standing.hpp"
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 
@@ -73,33 +74,6 @@ struct MessageTrack {
   QueueId queue{};
   std::vector<DeliveryTrack> deliveries;
   EntryId gone = kNoEntry;  // settled, dead_lettered, dropped or lost_in_crash; kNoEntry: a broker holds it
-};
-
-// Which effects of a job stand. It reads the job's entries in the order of time.
-class Standing {
- public:
-  Standing() = default;
-  explicit Standing(std::span<const Effect> effects);
-  void read(EntryId id, const Entry& entry);
-
-  [[nodiscard]] bool stands(std::size_t effect) const {
-    return effect < rows_.size() && rows_[effect].count > 0;
-  }
-  [[nodiscard]] bool has_some() const { return standing_ > 0; }  // of the required effects
-  [[nodiscard]] EntryId completed() const { return completed_; }
-  [[nodiscard]] bool is_undone() const { return was_undone_ && !has_some(); }
-  [[nodiscard]] bool is_declined() const;
-  [[nodiscard]] bool is_withdrawn() const { return !has_some() && (was_undone_ || is_declined()); }
-
- private:
-  struct Row {
-    bool is_required = true, is_declined = false;
-    std::uint32_t count = 0;
-  };
-  std::vector<Row> rows_;
-  std::size_t required_ = 0, standing_ = 0;
-  EntryId completed_ = kNoEntry;
-  bool was_undone_ = false;
 };
 
 struct JobTrack {

@@ -45,7 +45,7 @@ void say_half_done(StoryDraft& draft, const Chronicle& chronicle, const JobTrack
   for (std::size_t at = 0; at < due.size(); ++at) {
     if (at < track.repeats_of.size() && !track.repeats_of[at].empty()) {
       done.push_back(done_words(chronicle, track.repeats_of[at].front()));
-    } else if (due[at].is_required) {
+    } else if (track.standing.end().missing[at]) {
       missing.push_back("`" + due[at].name + "`");
     }
   }

@@ -42,7 +42,7 @@ void Deciders::read(JobId job) {
   if (may_come && !unconfirmed) unconfirmed = job;
   if (failed != kNoEntry && !told_failed) told_failed = job;
   if (failed != kNoEntry && standing.has_some() && !told_wrong) told_wrong = job;
-  if (applied == kNoEntry && standing.has_some() && stored == gone && !half_done) half_done = job;
+  if (standing.end().is_partial && stored == gone && !half_done) half_done = job;
   if (stored > gone && !held) held = job;
   if (deliveries > 1 && deliveries > most_deliveries_) {
     most_deliveries_ = deliveries;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "explain/story/comeback.hpp"
+#include "explain/story/outcome.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
@@ -40,19 +41,27 @@ class Detour {
   }
 
   void say_end() {
-    if (track_.standing.is_undone()) draft.clause("{1}; in the end {2}").say("all its effects were undone");
-    if (!track_.standing.has_some() || track_.completed != kNoEntry) return;
-    draft.clause("{1}; in the end {2}").say("it has {1}, but lacks {2}", {names(true), names(false)});
+    const JobEnd& end = track_.standing.end();
+    if (end.outcome && end.missing.none())
+      return void(draft.clause("{1}; in the end {2}")
+                      .say("it has the outcome `{1}`", {chronicle_.board().outcomes[*end.outcome].name}));
+    if (end.is_undone) draft.clause("{1}; in the end {2}").say("all its effects were undone");
+    if (!end.is_undone && lacks_some())
+      draft.clause("{1}; in the end {2}").say("it has {1}, but lacks {2}", {names(true), names(false)});
   }
 
-  // The required effects that stand, or those that do not.
+  [[nodiscard]] bool lacks_some() const {
+    return track_.standing.end().is_partial && !names(true).empty() && !names(false).empty();
+  }
+
+  // The effects that count for the job's end and stand, or those that it lacks.
   [[nodiscard]] std::string names(bool stands) const {
-    std::vector<std::string> all;
-    for (std::size_t at = 0; at < effects_.size(); ++at) {
-      if (effects_[at].is_required && track_.standing.stands(at) == stands)
-        all.push_back('`' + effects_[at].name + '`');
-    }
-    return in_series(all);
+    const EndRules& rules = end_rules_of(chronicle_.board(), track_.job);
+    const EffectSet &standing = track_.standing.effects(), &missing = track_.standing.end().missing;
+    const EffectSet lacking = missing.any() ? missing : rules.required & ~standing;
+    const bool has_own_rules = !rules.allowed.empty() || (missing & ~rules.required).any();
+    const EffectSet present = has_own_rules ? standing : standing & rules.required;
+    return effect_list(chronicle_.board(), track_.job, stands ? present : lacking);
   }
 
   StoryDraft draft;
@@ -221,11 +230,20 @@ Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track,
 
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
   Detour detour(chronicle, track);
+  const Board& board = chronicle.board();
   const Standing& standing = track.standing;
+  const JobEnd& end = standing.end();
   const StoryPlace job = job_words(track.job);
   if (track.completed != kNoEntry) {
     detour.draft.say("{1} has all its effects", {job});
-  } else if (standing.has_some()) {
+  } else if (end.outcome && end.is_withdrawn) {
+    detour.draft.say("{1} has the outcome `{2}`", {job, board.outcomes[*end.outcome].name});
+  } else if (end.not_undone.any()) {
+    detour.draft.say("{1} still has {2}, which a scheduled handler had to undo",
+                     {job, effect_list(board, track.job, end.not_undone)});
+  } else if (end.is_undone && end.missing.any()) {
+    detour.draft.say("{1} was undone, but lacks {2}", {job, detour.names(false)});
+  } else if (detour.lacks_some()) {
     detour.draft.say("{1} has {2}, but lacks {3}", {job, detour.names(true), detour.names(false)});
   } else {
     detour.draft.say(standing.is_undone()     ? later("{1} was undone")
@@ -233,6 +251,12 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
                                               : later("{1} has no effect"),
                      {job});
   }
+  return tell_detour(chronicle, track, detour.draft);
+}
+
+Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const StoryDraft& head) {
+  Detour detour(chronicle, track);
+  detour.draft.say("{1}", {head});
   detour.say_events();
   const EntryId last = chronicle.entries_of(track.job).back();
   if (const PartId scheduler = awaited_scheduler(chronicle, track);

@@ -12,6 +12,8 @@ Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::s
 Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside);
 // Says how the job ended: applied, undone, declined, half done, or without an effect.
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track);
+// Tells the events after another beginning, which has one clause.
+Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const StoryDraft& head);
 
 // "found `charge` committed" or "did not find `paid`". The entry is a `condition_met` or a `step_skipped`.
 std::string condition_words(const Chronicle& chronicle, const JobTrack& track, const Entry& entry);

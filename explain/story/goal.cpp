@@ -9,6 +9,7 @@
 #include "explain/story/deciders.hpp"
 #include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
+#include "explain/story/outcome.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/stale.hpp"
@@ -365,6 +366,10 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
       return tell_wrong_total(chronicle);
     case ToldBy::below_minimum:
       return tell_overdraft(chronicle);
+    case ToldBy::wrong_outcome:
+      if (const std::optional<JobId> job = job_with_wrong_outcome(chronicle))
+        return tell_wrong_outcome(chronicle, chronicle.track(*job));
+      return Cause{};
     case ToldBy::undone:
       return deciders.undone ? story(deciders.undone).tell_without_effect() : Cause{};
     case ToldBy::declined:

@@ -507,7 +507,7 @@ bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
 
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
   std::vector<std::uint8_t> lost;
-  if (!is_accepted(chronicle, track) || track.standing.is_undone() || track.standing.is_declined() ||
+  if (!is_accepted(chronicle, track) || track.standing.is_withdrawn() ||
       awaited_scheduler(chronicle, track) != kNoPart)
     return lost;
   for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
@@ -519,16 +519,18 @@ std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrac
     if (!is_held(chronicle, track, queue) && !is_set_aside(chronicle, track, queue))
       lost.push_back(static_cast<std::uint8_t>(effect));
   };
-  const std::size_t due = std::max<std::size_t>(effects_due(chronicle, track).size(), 1);
-  for (std::size_t effect = 0; effect < due; ++effect) {
-    const bool is_required = effect == 0 || effects_due(chronicle, track)[effect].is_required;
-    if (is_required && !track.standing.stands(effect)) judge(effect, queue_of(chronicle, track, effect));
+  const EndRules& rules = end_rules_of(chronicle.board(), track.job);
+  if (rules.required.none() && rules.allowed.empty() && !track.standing.stands(0))
+    judge(0, queue_of(chronicle, track, 0));
+  for (std::size_t effect = 0; effect < effects_due(chronicle, track).size(); ++effect) {
+    if (track.standing.end().missing[effect]) judge(effect, queue_of(chronicle, track, effect));
   }
   return lost;
 }
 
 Story tell_lost_write(const Chronicle& chronicle, const JobTrack& track, std::uint8_t effect) {
-  if (track.has_detour && !effects_due(chronicle, track).empty())
+  const std::vector<Effect>& due = effects_due(chronicle, track);
+  if (!due.empty() && (track.has_detour || (effect > 0 && !due[effect].is_required)))
     return tell_detour_loss(chronicle, track, effect);
   return LostWrite(chronicle, track, effect).tell();
 }

@@ -20,8 +20,7 @@ std::size_t Customer::times(std::uint8_t effect) const {
 
 Scene::Scene(const Board& board) : customers(board.jobs), board_(&board), totals_(board) {
   if (board.has_versions) versions.assign(board.users_of(JobId{0}).entities, kNoJob);
-  for (std::uint32_t job = 0; job < board.jobs; ++job)
-    customers[job].standing = Standing(board.effects_of(JobId{job}));
+  for (std::uint32_t job = 0; job < board.jobs; ++job) customers[job].standing = Standing(board, JobId{job});
   auto rows = std::make_shared<std::vector<std::vector<BoardStep>>>();
   for (const Part& part : board.parts)
     std::erase_if(rows->emplace_back(part.steps),

@@ -337,8 +337,8 @@ std::size_t fixed_steps(const Level& level) {
 }
 
 bool is_incorrect(const BoardRun& run) {
-  return misses_by_losses(run) ||
-         misses(run, {"duplicates", "jobs_charged_twice", "stale", "wrong_totals", "below_minimum"});
+  return misses_by_losses(run) || misses(run, {"duplicates", "jobs_charged_twice", "stale", "wrong_totals",
+                                               "below_minimum", "wrong_outcomes"});
 }
 
 std::string par_words(const Level& level) {

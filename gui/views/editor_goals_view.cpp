@@ -30,7 +30,7 @@ std::string first_bound(const Session& session, const MeasureKind& measure) {
   if (measure.unit == Unit::truth) return "true";
   for (const ToldBy harm :
        {ToldBy::duplicate, ToldBy::lost_write, ToldBy::half_done, ToldBy::stale, ToldBy::dead_letter,
-        ToldBy::told_wrong, ToldBy::wrong_total, ToldBy::below_minimum}) {
+        ToldBy::told_wrong, ToldBy::wrong_total, ToldBy::below_minimum, ToldBy::wrong_outcome}) {
     if (measure.told_by == harm && measure.unit == Unit::count && measure.name != "effects" &&
         measure.name != "applied")
       return "none";

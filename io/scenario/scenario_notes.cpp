@@ -4,6 +4,7 @@
 
 #include "io/document/document.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/unchecked_effects.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
@@ -153,6 +154,9 @@ void NoteCollector::add_params(const Board& board, std::size_t element, std::spa
 
 void NoteCollector::add_goals(const Variant& variant) {
   const Node* goals = variant.document.find("goals");
+  if (const std::string words = unconstrained_effects_words(variant.board);
+      goals != nullptr && !words.empty())
+    add_value(*goals, "goals", "do not say " + words);
   for (const Goal& goal : variant.goals) {
     if (goal.is_implied) continue;
     const Node* value = goals->find(goal.measure->name);

@@ -84,6 +84,7 @@ class OffenceFinder {
     std::vector<Goal> written = level_.untouched.goals;
     std::erase_if(written, [](const Goal& goal) { return goal.is_implied; });
     if (!same_items(goals, written, same_goal)) complain_about("goals");
+    if (board.outcomes != own.outcomes) complain_about(later("outcomes"));
     if (board.until != own.until) complain_about("until");
   }
 

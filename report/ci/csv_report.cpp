@@ -55,6 +55,8 @@ std::string search_rows(const FileFindings& file, const Subject& variant) {
     text += row({start, csv_field(margin_name(margin)), json_line(duration_json(margin.safe_up_to)), "s", "",
                  "", csv_field(margin_sentence(margin))});
   }
+  for (const std::string& note : variant.coverage)
+    text += row({start, "coverage", "", "", "", "", csv_field(note)});
   return text;
 }
 

@@ -46,7 +46,7 @@ std::string annotation_text(const FailedCheck& failed) {
   return text + escaped_for_workflow(details_of(failed.check), false) + "\n";
 }
 
-// One notice for each variant that passes a search.
+// One notice for each variant that passes a search, with its margins and its coverage.
 std::string margin_notices(const Findings& report) {
   std::string text;
   std::size_t count = 0;
@@ -55,11 +55,16 @@ std::string margin_notices(const Findings& report) {
       std::string margins;
       for (const std::string& margin : margin_sentences(variant.margins))
         margins += (margins.empty() ? "" : "\n") + printable(margin);
+      for (const std::string& note : variant.coverage)
+        margins += (margins.empty() ? "" : "\n") + printable(note);
       if (margins.empty() || ++count > kMostAnnotations) continue;
-      text += "::notice " +
-              (file.file == "-" ? "" : "file=" + escaped_for_workflow(file.file, true) + ",line=1,") +
-              "title=" + escaped_for_workflow("ackboard: margins of " + variant.title, true) +
-              "::" + escaped_for_workflow(margins, false) + "\n";
+      text +=
+          "::notice " +
+          (file.file == "-" ? "" : "file=" + escaped_for_workflow(file.file, true) + ",line=1,") + "title=" +
+          escaped_for_workflow(
+              (variant.margins.empty() ? "ackboard: coverage of " : "ackboard: margins of ") + variant.title,
+              true) +
+          "::" + escaped_for_workflow(margins, false) + "\n";
     }
   }
   return text;

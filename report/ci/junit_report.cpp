@@ -63,7 +63,7 @@ struct Totals {
 };
 
 std::string suite_text(const std::string& file, const std::string& name, const std::vector<Check>& checks,
-                       Totals& all, const std::vector<std::string>& margins = {}) {
+                       Totals& all, const std::vector<std::string>& notes = {}) {
   Totals totals;
   std::string cases;
   for (const Check& check : checks) {
@@ -72,7 +72,7 @@ std::string suite_text(const std::string& file, const std::string& name, const s
     cases += case_text(check, name);
   }
   std::string output;
-  for (const std::string& margin : margins) output += printable(margin) + "\n";
+  for (const std::string& note : notes) output += printable(note) + "\n";
   if (!checks.empty()) output += checks.front().limits;
   if (!output.empty()) cases += "    <system-out>" + xml_text(output) + "</system-out>\n";
   return "  <testsuite" + attribute("name", name) + totals.text() + attribute("file", file) + ">\n" + cases +
@@ -93,8 +93,10 @@ std::string junit_report(const Findings& report) {
                         [&](const FileFindings& each) { return each.scenario == file.scenario; });
       const std::string scenario = namesakes > 1 ? file.file : file.scenario;
       const std::string name = title == file.scenario ? scenario : scenario + ": " + title;
-      suites += suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all,
-                           margin_sentences(variant.margins));
+      std::vector<std::string> notes = variant.coverage;
+      for (std::string& margin : margin_sentences(variant.margins)) notes.push_back(std::move(margin));
+      suites +=
+          suite_text(file.file, report.is_search() ? name + " (search)" : name, variant.checks, all, notes);
     }
     if (!file.problems.empty()) suites += suite_text(file.file, file.name, checks_of_problems(file), all);
   }

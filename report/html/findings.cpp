@@ -44,10 +44,12 @@ struct Harm {
   std::string_view measure;
   std::string_view one, many, none;  // `@`: payment or job
 };
-constexpr std::array<Harm, 9> kHarms{{
+constexpr std::array<Harm, 10> kHarms{{
     {"jobs_charged_twice", "1 card was charged twice", "% cards were charged twice",
      "no card was charged twice"},
     {"duplicates", "1 @ was done twice", "work was repeated % times", "nothing was done twice"},
+    {"wrong_outcomes", "1 @ ended in a state that is not allowed",
+     "% @s ended in a state that is not allowed", "every @ ended in an allowed state"},
     {"half_done", "1 @ was left half done", "% @s were left half done", "no @ was left half done"},
     {"lost_writes", "1 @ was lost", "% @s were lost", "nothing was lost"},
     {"wrong_totals", "1 total ended up wrong", "% totals ended up wrong", "every total is right"},
@@ -182,6 +184,13 @@ std::string outcome_words(const VariantResult& result, const Board& board) {
   if (harm != nullptr) return harm_words(*harm, result, noun);
   if (const auto miss = miss_words(result, board)) return *miss;
   std::vector<std::string> ends;
+  for (const OutcomeCount& each : result.report.outcomes) {
+    if (each.jobs > 0)
+      ends.push_back(filled(each.jobs == 1 ? "1 @ ended as " : "% @s ended as ",
+                            static_cast<std::int64_t>(each.jobs), noun) +
+                     each.outcome.name);
+  }
+  if (!ends.empty()) return listed(ends);
   for (const std::string end : {"applied", "undone", "declined"}) {
     if (const std::int64_t count = value_of(result.report, end).value_or(0); count > 0)
       ends.push_back(filled(count == 1 ? "1 @ was " : "% @s were ", count, noun) + end);

@@ -10,6 +10,7 @@
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
+#include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
 
@@ -40,11 +41,11 @@ std::string passed_search_html(const VariantSearch& judged, const Assumptions& a
                                                        : schedules_text(result.depths.back().schedules, 1));
   if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
   const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
-  return search_verdict_html("pass", tried + ".") + search_list(margin_sentences(judged.margins)) +
-         "<p class=\"note\">The search covered " + coverage_words(judged, judged.stated->board) +
-         " It assumed outages of up to " + length(assumed.outage) + ", pauses of up to " +
-         length(assumed.pause) + ", client retries within " + length(assumed.retry_within) +
-         " and redrives within " + length(assumed.redrive_within) + ".</p>";
+  return search_verdict_html("pass", tried + ".") + search_list(coverage_sentences(judged, *judged.stated)) +
+         search_list(margin_sentences(judged.margins)) + "<p class=\"note\">The search covered " +
+         coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
+         length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +
+         length(assumed.retry_within) + " and redrives within " + length(assumed.redrive_within) + ".</p>";
 }
 
 std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagram,

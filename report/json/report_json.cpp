@@ -80,6 +80,8 @@ Json searched_variant_json(const Subject& subject, const SearchOptions& options)
                {"goals", std::move(goals)},
                {"faults", std::move(faults)}};
   add_assumptions_json(json, variant.assume, with_defaults(variant.assume, variant.board));
+  for (const AllowedOutcome& each : variant.board.outcomes)
+    json["outcomes"][each.name]["effects"] = each.effects;
   json["failures"] = failures_json(subject.checks);
   json["search"] = variant_json(*subject.search, options);
   return json;

@@ -78,6 +78,8 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
                {"same_traffic", variant.conditions.traffic == first.conditions.traffic},
                {"same_faults", variant.conditions.faults == first.conditions.faults}};
   add_assumptions_json(json, variant.stated, variant.assumed);
+  for (const OutcomeCount& each : report.outcomes)
+    json["outcomes"][each.outcome.name] = {{"effects", each.outcome.effects}, {"jobs", each.jobs}};
   if (!variant.simplification.empty()) json["simplification"] = variant.simplification;
   if (report.draws > 0) json["draws"] = report.draws;
   if (variant.seeds > 1) json["seeds"] = {{"count", variant.seeds}, {"goals", spreads_json(variant)}};

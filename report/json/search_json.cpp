@@ -4,7 +4,9 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/scenario/unchecked_effects.hpp"
 #include "report/json/run_json.hpp"
+#include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {
@@ -100,6 +102,18 @@ Json assumptions_json(const Assumptions& assumed) {
           {"redrive_within", duration_json(assumed.redrive_within)}};
 }
 
+Json coverage_json(const VariantSearch& search) {
+  Json reached = Json::array(), unreached = Json::array();
+  for (const CoveragePoint& point : search.points) {
+    (point.is_reached ? reached : unreached)
+        .push_back({{"kind", name_of(point.kind)}, {"place", point.path}, {"text", point.words}});
+  }
+  return {{"reached", std::move(reached)},
+          {"never_reached", std::move(unreached)},
+          {"unchecked_effects", unchecked_effects(*search.stated)},
+          {"notes", coverage_sentences(search, *search.stated)}};
+}
+
 Json written_json(const ScenarioSearch& search) {
   if (!search.written) return {};
   const WrittenFile& written = *search.written;
@@ -159,6 +173,7 @@ Json variant_json(const VariantSearch& search, const SearchOptions& options) {
                            {"limited", search.result.has_more_timed_pairs}};
   if (conclusion_of(search) == Conclusion::pass)
     json["covered"] = coverage_words(search, search.stated->board);
+  if (!search.points.empty() && search.broken.empty()) json["coverage"] = coverage_json(search);
   if (covered.chosen_jobs > 0) json["chosen_jobs"] = covered.chosen_jobs;
   if (covered.first_jobs > 0) json["first_jobs"] = covered.first_jobs;
   if (covered.jobs_at_once > 0) json["jobs_at_once"] = covered.jobs_at_once;

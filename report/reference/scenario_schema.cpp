@@ -163,6 +163,19 @@ Json until_schema() {
   return param_schema(until);
 }
 
+// A variant can remove an outcome with null.
+Json outcomes_schema(bool is_change) {
+  const Json effects = {
+      {"description", "The effects that stand at the end. Effects that no outcome lists are ignored."},
+      {"type", "array"},
+      {"uniqueItems", true},
+      {"items", {{"type", "string"}}}};
+  return {{"description", "The allowed end states of a job, by name. Any other counts in wrong_outcomes."},
+          {"type", "object"},
+          {"propertyNames", {{"minLength", 1}, {"maxLength", 200}, {"not", {{"pattern", "\\."}}}}},
+          {"additionalProperties", is_change ? or_null(effects) : effects}};
+}
+
 Json variant_schema() {
   const Json board = {{"description", "Changes to the parts; null removes a part or a parameter."},
                       {"type", {"object", "null"}},
@@ -179,6 +192,7 @@ Json variant_schema() {
             {"faults", or_null(faults_schema("Its faults, instead of those of the file."))},
             {"more_faults", faults_schema("Faults besides those of the file.")},
             {"goals", or_null(reference_to("changed_goals"))},
+            {"outcomes", or_null(outcomes_schema(true))},
             {"until", or_null(until_schema())},
             {"search", or_null(search_schema(true))}}},
           {"additionalProperties", false}};
@@ -213,6 +227,7 @@ Json file_properties() {
           {"links", links_schema()},
           {"faults", faults_schema("The faults to inject, and where.")},
           {"goals", reference_to("goals")},
+          {"outcomes", outcomes_schema(false)},
           {"show",
            {{"description", "Measures to show in the table, besides those with a goal."},
             {"type", "array"},

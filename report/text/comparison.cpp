@@ -41,6 +41,7 @@ std::vector<const MeasureKind*> measures_shown(const ScenarioResult& scenario) {
     for (const GoalResult& result : variant.report.goals) {
       if (result.is_shown()) wanted.push_back(result.goal.measure);
     }
+    if (!variant.report.outcomes.empty()) wanted.push_back(find_measure_kind("wrong_outcomes"));
   }
   for (const std::string_view name : kTroubles) {
     if (went_wrong(scenario, name)) wanted.push_back(find_measure_kind(name));
@@ -97,6 +98,21 @@ ComparisonRow faults_row(const ScenarioResult& scenario) {
   return row;
 }
 
+// How many jobs ended in each outcome that some variant allows.
+void add_outcome_rows(const ScenarioResult& scenario, std::vector<ComparisonRow>& rows) {
+  const std::size_t columns = scenario.variants.size();
+  for (std::size_t column = 0; column < columns; ++column) {
+    for (const OutcomeCount& count : scenario.variants[column].report.outcomes) {
+      const std::string label = "Outcome " + printable(count.outcome.name);
+      auto row = std::find_if(rows.begin(), rows.end(),
+                              [&label](const ComparisonRow& each) { return each.label == label; });
+      if (row == rows.end())
+        row = rows.insert(row, {label, {}, std::vector(columns, ComparisonCell{"-", {}, {}, Ink::plain})});
+      row->cells[column].value = number_text(count.jobs);
+    }
+  }
+}
+
 }  // namespace
 
 Comparison comparison_of(const ScenarioResult& scenario) {
@@ -110,6 +126,7 @@ Comparison comparison_of(const ScenarioResult& scenario) {
     }
     comparison.rows.push_back(std::move(row));
   }
+  add_outcome_rows(scenario, comparison.rows);
   comparison.definitions = measure_definitions(measures_shown(scenario));
   const bool any_own = std::any_of(scenario.variants.begin(), scenario.variants.end(),
                                    [](const VariantResult& variant) { return variant.replaces_faults; });

@@ -35,6 +35,7 @@ std::string title_text(const Explanation& explanation) {
                      "dead-lettered messages")}) {
     if (!count.empty()) counts.push_back(count);
   }
+  if (explanation.job && !explanation.missed.empty()) counts.emplace_back("a wrong outcome");
   if (!explanation.violated.empty()) counts.push_back(counted(explanation.violated.size(), "violated goal"));
   return text + ": " + (counts.empty() ? "no duplicates, lost writes or dead letters" : listed(counts)) + ".";
 }

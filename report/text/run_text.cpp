@@ -40,6 +40,7 @@ std::string violations_text(const VariantResult& variant, const Style& style) {
   }
   for (const std::string& cause : variant.causes)
     text += paragraph("Cause: ", printable(cause), style.columns);
+  if (!variant.hint.empty()) text += paragraph("Note: ", variant.hint, style.columns);
   return text + fix_paragraphs(variant.fix, style);
 }
 

@@ -12,6 +12,7 @@
 #include "report/text/search_table.hpp"
 #include "sim/search/search.hpp"
 #include "verdict/run/run_words.hpp"
+#include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/search_limits.hpp"
 #include "verdict/search/search_words.hpp"
 
@@ -149,6 +150,14 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
   return text;
 }
 
+std::string hint_text(const VariantSearch& search, const Style& style) {
+  for (const BrokenGoal& broken : search.broken) {
+    const std::string hint = broken.goal ? outcomes_hint(*broken.goal, search.variant->board) : "";
+    if (!hint.empty()) return paragraph("Note: ", hint, style.columns);
+  }
+  return {};
+}
+
 std::string variant_details(const VariantSearch& search, const ScenarioSearch& whole,
                             std::vector<std::string>& definitions, const Style& style) {
   std::string text;
@@ -156,6 +165,8 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
   if (conclusion_of(search) == Conclusion::pass)
     text += paragraph("Covered: ", coverage_words(search, search.stated->board), style.columns);
+  for (const CoverageNote& note : coverage_notes(search, *search.stated))
+    text += paragraph(note.label + ": ", printable(note.text), style.columns);
   if (!search.scope.is_file() && (!search.broken.empty() || search.coverage.timed_jobs == 0)) {
     const Coverage& covered = search.coverage;
     const bool is_burst = covered.jobs_at_once > 0 && covered.first_jobs == 0 && covered.timed_jobs == 0;
@@ -173,7 +184,7 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);
-  text += counterexamples_text(search, whole, style);
+  text += counterexamples_text(search, whole, style) + hint_text(search, style);
   text += margins_text(search.margins, style);
   if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
   if (!search.broken.empty()) {
@@ -219,7 +230,8 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
   if (!search.broken.empty() || has_open_values(*search.variant)) return {};
   std::vector<std::string> goals;
   for (const Goal& goal : search.variant->goals) {
-    if (!goal.is_implied || goal.measure->counted == "entities")
+    if (!goal.is_implied || goal.measure->counted == "entities" ||
+        goal.measure->told_by == ToldBy::wrong_outcome)
       goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
   }
   std::string text = listed(goals) + ".";

@@ -39,7 +39,8 @@ TEST_CASE("single faults violate exactly the goals that each variant of a templa
       CAPTURE(path, variant.name);
       std::set<std::string> expected;
       for (const MeasureKind* measure : variant.search_expected_misses) expected.emplace(measure->name);
-      if (expected.contains("lost_writes")) expected.emplace("applied");  // a lost job is not applied
+      if (expected.contains("lost_writes") && variant.board.outcomes.empty())
+        expected.emplace("applied");  // a lost job is not applied
       const Answer search =
           ackboard_says({"search", path, "--variant", variant.name, "--faults", "1", "--format", "json"});
       CHECK(search.status == (variant.search_expects_miss ? 1 : 0));

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "explain/story/parts.hpp"
 #include "explain/story/totals.hpp"
 
 namespace ackboard {
 
 bool has_detours(const Board& board) {
-  return board.has_rows || board.has_undos || !board.schedulers.empty() ||
+  return board.judges_outcomes || board.has_rows || board.has_undos || !board.schedulers.empty() ||
          std::any_of(board.parts.begin(), board.parts.end(),
                      [](const Part& part) { return part.compensates(); });
 }
@@ -21,7 +22,7 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
   };
   TotalReplay totals(board);
   std::set<JobId> below, wrong;
-  std::int64_t duplicates = 0, applied = 0, undone = 0, declined = 0, half_done = 0;
+  std::int64_t duplicates = 0, applied = 0, undone = 0, declined = 0, half_done = 0, wrong_ends = 0;
   for (const Entry& entry : trace) {
     totals.read(entry);
     duplicates += std::int64_t{entry.what == What::applied_again || entry.what == What::undone_again};
@@ -37,7 +38,9 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
     applied += std::int64_t{is_applied};
     undone += std::int64_t{standing.is_undone()};
     declined += std::int64_t{standing.is_declined()};
-    half_done += std::int64_t{!is_applied && standing.has_some()};
+    wrong_ends +=
+        std::int64_t{standing.end().is_wrong && is_accepted(chronicle, chronicle.track(JobId{job}))};
+    half_done += std::int64_t{standing.end().is_partial};
     if (board.users_of(JobId{job}).amount != 0) applied_of[entity_of(JobId{job})] += std::int64_t{is_applied};
   }
   for (const auto& [entity, jobs] : applied_of) {
@@ -53,6 +56,7 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
   if (board.has_minimum) all["below_minimum"] = std::ssize(below);
   if (tally.ending != Ending::drained || !tally.drained_at || tally.deliveries_running > 0) return all;
   all["half_done"] = half_done;
+  if (board.judges_outcomes) all["wrong_outcomes"] = wrong_ends;
   if (board.total_rows > 0) all["wrong_totals"] = std::ssize(wrong);
   return all;
 }

@@ -155,6 +155,8 @@ class Comparing {
   void add_search(const Json& before, const Subject& variant, bool was_failing) {
     for (const std::string& margin : shrunk_margins(before, variant.margins))
       margins.push_back(where_ + ": " + margin);
+    for (const std::string& point : newly_unreached(before, *variant.search))
+      moved.push_back(where_ + ": the search no longer reaches " + point);
     const bool is_told = std::any_of(variant.checks.begin(), variant.checks.end(),
                                      [](const Check& check) { return !check.regression.empty(); });
     if (!was_failing || is_told) return;

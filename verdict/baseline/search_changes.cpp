@@ -34,6 +34,16 @@ std::vector<std::string> shrunk_margins(const Json& before, const std::vector<Ex
   return shrunk;
 }
 
+std::vector<std::string> newly_unreached(const Json& before, const JudgedSearch& now) {
+  const Json& reached = member_of(member_of(before, "coverage"), "reached");
+  std::vector<std::string> lost;
+  for (const CoveragePoint& point : now.points) {
+    if (!point.is_reached && !point.is_implied && find_by(reached, "text", point.words) != nullptr)
+      lost.push_back(point.words);
+  }
+  return lost;
+}
+
 std::vector<std::string> newly_unsafe_faults(const Json& before, const JudgedSearch& now) {
   std::vector<std::string> unsafe;
   for (const auto& [places, counts] : single_faults_by_place(now)) {

@@ -16,4 +16,7 @@ std::vector<std::string> shrunk_margins(const Json& before, const std::vector<Ex
 // "crash after effect at payments", for each single fault that was always safe and now violates a goal.
 std::vector<std::string> newly_unsafe_faults(const Json& before, const JudgedSearch& now);
 
+// What the search reached in the baseline and no longer does, in words.
+std::vector<std::string> newly_unreached(const Json& before, const JudgedSearch& now);
+
 }  // namespace ackboard

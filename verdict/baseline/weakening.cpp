@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 
 #include "io/document/patch.hpp"
 #include "io/json/stored_values.hpp"
@@ -60,6 +61,8 @@ void compare_goal(const Json& before, const Subject& variant, Differences& diffe
     if (now == nullptr) now = &result.goal;
     accepted.narrow(result.goal);
   }
+  if (now == nullptr && name == "applied" && text.empty() && !variant.variant->board.outcomes.empty())
+    return differences.regressions.push_back(R"("outcomes" have replaced the default goal on applied)");
   if (now == nullptr) return differences.regressions.push_back("the goal on " + name + " was removed");
   const std::optional<Goal> old = goal_in_baseline(before, *now->measure, variant);
   AcceptedValues accepted_before;
@@ -96,6 +99,36 @@ void compare_faults(const Json& before, const Board& board, Differences& differe
                                         (count == 0 ? " was removed" : " was removed or changed"));
     }
   }
+}
+
+// The names of outcomes do not matter, only the end states that they allow.
+void compare_outcomes(const Json& before, const Board& board, Differences& differences) {
+  using Names = std::set<std::string>;
+  if (!before.is_object()) return;
+  if (board.outcomes.empty()) return differences.regressions.push_back("the outcomes were removed");
+  std::set<Names> allowed;
+  Names known;
+  for (const Json& outcome : before) {
+    Names effects;
+    for (const Json& name : member_of(outcome, "effects")) {
+      if (name.is_string()) effects.insert(name.get<std::string>());
+    }
+    known.insert(effects.begin(), effects.end());
+    allowed.insert(std::move(effects));
+  }
+  Names dropped = known;
+  for (const AllowedOutcome& outcome : board.outcomes) {
+    Names effects;
+    for (const std::string& name : outcome.effects) {
+      if (known.contains(name)) effects.insert(name);
+      dropped.erase(name);
+    }
+    if (!allowed.contains(effects))
+      differences.regressions.push_back("the outcome " + in_quotes(outcome.name) +
+                                        " allows an end state that the baseline did not");
+  }
+  for (const std::string& name : dropped)
+    differences.regressions.push_back("no outcome lists " + in_quotes(name) + " any more");
 }
 
 std::string assumed_words(Duration duration) {
@@ -139,6 +172,7 @@ Differences differences_in_demands(const Json& before, const Subject& variant) {
   Differences differences;
   for (const Json& goal : member_of(before, "goals")) compare_goal(goal, variant, differences);
   compare_faults(member_of(before, "faults"), variant.variant->board, differences);
+  compare_outcomes(member_of(before, "outcomes"), variant.variant->board, differences);
   compare_assumptions(before, *variant.variant, differences);
   return differences;
 }

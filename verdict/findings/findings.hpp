@@ -57,6 +57,7 @@ struct Subject {
   std::string name, title;
   std::vector<Check> checks{};
   std::vector<ExplainedMargin> margins{};  // of a search that passes
+  std::vector<std::string> coverage{};     // see coverage_sentences()
   // The other members describe a variant. The pointers lead into its FileFindings.
   std::string tried{};  // the verdict, with the faults that were injected and the goals that were checked
   Verdict verdict = Verdict::meets;

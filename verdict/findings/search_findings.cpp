@@ -12,6 +12,7 @@
 #include "io/values/goal_text.hpp"
 #include "verdict/findings/findings.hpp"
 #include "verdict/run/run_words.hpp"
+#include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/search_limits.hpp"
 #include "verdict/search/search_words.hpp"
 
@@ -177,6 +178,7 @@ Subject subject_of_search(const VariantSearch& search, const ScenarioSearch& who
                   .title = variant.label.empty() ? variant.name : variant.label,
                   .checks = checks_of_search(search, whole),
                   .margins = search.margins,
+                  .coverage = coverage_sentences(search, variant),
                   .verdict = verdict_of_search(search),
                   .is_unfinished = is_unfinished(search),
                   .doubts = search.doubts,
@@ -194,6 +196,7 @@ Subject subject_of_search(const VariantSearch& search, const ScenarioSearch& who
                   ". Goals: " + listed(goals) + ".";
   if (subject.verdict == Verdict::meets)
     subject.tried += " Covered: " + coverage_words(search, variant.board);
+  for (const std::string& sentence : subject.coverage) subject.tried += " " + sentence;
   return subject;
 }
 

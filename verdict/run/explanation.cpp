@@ -1,10 +1,20 @@
 #include "verdict/run/explanation.hpp"
 
+#include "explain/story/outcome.hpp"
+#include "explain/story/parts.hpp"
 #include "sim/report.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
 namespace {
+
+// A wrong outcome has no story, so the timeline of its job would not mention it.
+void add_wrong_outcome(Explanation& explanation, JobId job) {
+  const Chronicle chronicle(explanation.variant.board, explanation.trace);
+  const JobTrack track = chronicle.track(job);
+  if (track.standing.end().is_wrong && is_accepted(chronicle, track))
+    explanation.missed.push_back({{}, tell_wrong_outcome(chronicle, track).sentence});
+}
 
 void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSettings& settings,
                      const Context& context, const std::function<void(const Explanation&)>& tell) {
@@ -21,6 +31,7 @@ void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSe
     explanation.job = JobId{*settings.job - 1};
     explanation.stories = tell_stories(variant.board, explanation.trace, *explanation.job, goes_on);
     explanation.moments = tell_job(variant.board, explanation.trace, *explanation.job, goes_on);
+    if (variant.board.judges_outcomes) add_wrong_outcome(explanation, *explanation.job);
   } else {
     explanation.stories = tell_stories(variant.board, explanation.trace, goes_on);
   }

@@ -22,7 +22,7 @@ struct Explanation {
   std::vector<Story> stories;          // of the job that was asked for, else of all
   std::optional<JobId> job;            // that was asked for
   std::vector<Moment> moments;         // of that job
-  std::vector<ExplainedMiss> missed;   // that no story is about; none if a job was asked for
+  std::vector<ExplainedMiss> missed;   // that no story is about; for one job, only its wrong outcome
   std::vector<GoalResult> violated{};  // all violated goals; none if a job was asked for
   std::optional<VerifiedFix> fix{};
 };

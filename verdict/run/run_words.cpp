@@ -104,6 +104,13 @@ std::string violation_text(const Goal& goal, std::optional<std::int64_t> value) 
          goal_phrase(goal);
 }
 
+std::string outcomes_hint(const Goal& goal, const Board& board) {
+  const ToldBy by = goal.measure->told_by;
+  if (!board.has_undos || !board.outcomes.empty() || (by != ToldBy::half_done && by != ToldBy::unapplied))
+    return {};
+  return R"(If a compensated job may keep some of its effects, list the allowed end states under "outcomes".)";
+}
+
 std::string implied_goal_text(const Goal& goal) {
   if (!goal.is_implied) return {};
   const ImpliedGoal& implied = implied_goal_on(*goal.measure);

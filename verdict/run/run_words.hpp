@@ -38,6 +38,10 @@ std::string violation_text(const Goal& goal, std::optional<std::int64_t> value);
 // Why a goal that the file does not state applies, and how to relax it. Empty for a stated goal.
 std::string implied_goal_text(const Goal& goal);
 
+// A compensated job may be meant to keep some effects. If a violation of this goal can come from that,
+// returns the sentence that says how to allow it.
+std::string outcomes_hint(const Goal& goal, const Board& board);
+
 // Sentences about a variant that its column cannot show: the spread over seeds, that the run did not finish,
 // that two runs agreed. `subject` is how they begin.
 std::vector<std::string> variant_notes(const VariantResult& variant, const std::string& subject);

@@ -46,6 +46,7 @@ struct VariantResult : JudgedRun {
   Assumptions stated, assumed;   // `search.assume`: as the file states it, and with defaults
   // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
   std::vector<std::string> causes;
+  std::string hint{};  // see outcomes_hint()
   std::optional<VerifiedFix> fix;
 
   [[nodiscard]] const std::string& title() const { return label.empty() ? name : label; }

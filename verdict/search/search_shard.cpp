@@ -51,6 +51,22 @@ std::string fingerprint_of(const VariantSearch& variant, const SearchOptions& op
   return hexadecimal(run_and_judge(variant.variant->board, options.seed, {}).fingerprint);
 }
 
+Json reach_json(const Reach& reach) {
+  Json parts = Json::array();
+  for (const Reach::OfPart& each : reach.parts)
+    parts.push_back({each.begun, each.diverted, each.had_candidate, each.has_selected});
+  return {{"parts", std::move(parts)}, {"outcomes", reach.outcomes}, {"cut_off_job", reach.has_cut_off_job}};
+}
+
+void add_reach(const Json& json, std::unique_ptr<ReachLog>& log) {
+  Reach reach{{}, json.at("outcomes").get<std::uint64_t>(), json.at("cut_off_job").get<bool>()};
+  for (const Json& each : json.at("parts"))
+    reach.parts.push_back({each.at(0).get<std::uint32_t>(), each.at(1).get<std::uint32_t>(),
+                           each.at(2).get<bool>(), each.at(3).get<bool>()});
+  if (log == nullptr) log = std::make_unique<ReachLog>(reach.parts.size());
+  log->add(reach);
+}
+
 std::string_view take_line(std::string_view& text) {
   const std::size_t end = std::min(text.find('\n'), text.size());
   const std::string_view line = text.substr(0, end);
@@ -84,7 +100,8 @@ std::string part_text(const SearchRequest& request, const ScenarioSearch& search
     const std::vector<KnownState>& learned = parts.learned[at];
     variants.push_back({{"name", search.variants[at].variant->name},
                         {"fingerprint", fingerprint_of(search.variants[at], search.options)},
-                        {"states", learned.size()}});
+                        {"states", learned.size()},
+                        {"reached", reach_json(parts.reached[at]->sum())}});
     for (const KnownState& state : learned)
       states +=
           hexadecimal(state.hash.high) + hexadecimal(state.hash.low) + " " + hexadecimal(state.missed) + "\n";
@@ -123,9 +140,13 @@ void read_part_file(std::string_view text, PartFile& parts) {
       parts.fault = "comes from a build that simulates differently than that of the first shard";
     if (parts.states.fingerprints.size() <= at)
       parts.states.fingerprints.push_back(number_of(variant["fingerprint"].get<std::string>()).value_or(0));
+    // An older shard does not say what its runs have reached, so the merge runs them again.
+    const bool has_reach = variant.contains("reached");
+    parts.states.reached.resize(parts.states.given.size());
+    if (has_reach) add_reach(variant["reached"], parts.states.reached[at]);
     for (std::size_t left = variant["states"].get<std::size_t>(); left > 0 && parts.fault.empty(); --left) {
       const std::optional<KnownState> state = state_of(take_line(text));
-      if (state) parts.states.given[at]->insert(state->hash, state->missed);
+      if (state && has_reach) parts.states.given[at]->insert(state->hash, state->missed);
       if (!state) parts.fault = "has an invalid line";
     }
   }

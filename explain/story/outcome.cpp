@@ -1,0 +1,79 @@
+#include "explain/story/outcome.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "explain/story/detour.hpp"
+#include "explain/story/parts.hpp"
+
+namespace ackboard {
+namespace {
+
+// Where the consumers of several queues apply effects of one name, the worker tells them apart.
+std::string distinct_effect_words(const Board& board, const std::vector<Effect>& all, const Effect& effect) {
+  const auto is_namesake = [&effect](const Effect& each) { return each.name == effect.name; };
+  if (std::count_if(all.begin(), all.end(), is_namesake) == 1) return '`' + effect.name + '`';
+  const Link& link = board.links[index(board.queues[index(effect.queue)].consumers.front())];
+  return say("effect `{1}` of {2}", {effect.name, board.parts[index(link.client)].drafted});
+}
+
+std::string difference_sentence(const Board& board, JobId job, const EffectSet& standing) {
+  const EndRules& rules = end_rules_of(board, job);
+  const EndRules::Allowed& nearest = nearest_outcome(rules, standing);
+  const std::string& name = board.outcomes[nearest.outcome].name;
+  const std::string missing = effect_list(board, job, nearest.effects & ~standing),
+                    extra = effect_list(board, job, standing & rules.listed & ~nearest.effects);
+  if (extra.empty()) return say("The nearest outcome is `{1}`, which also needs {2}.", {name, missing});
+  if (missing.empty()) return say("The nearest outcome is `{1}`, which does not allow {2}.", {name, extra});
+  return say("The nearest outcome is `{1}`, which also needs {2} and does not allow {3}.",
+             {name, missing, extra});
+}
+
+}  // namespace
+
+std::string effect_list(const Board& board, JobId job, const EffectSet& effects) {
+  const std::vector<Effect>& all = board.effects_of(job);
+  std::vector<std::string> names;
+  for (std::size_t at = 0; at < all.size(); ++at) {
+    if (effects[at]) names.push_back(distinct_effect_words(board, all, all[at]));
+  }
+  return names.empty() ? std::string() : in_series(names);
+}
+
+std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle) {
+  const Board& board = chronicle.board();
+  std::optional<JobId> first;
+  for (std::uint32_t at = 0; at < board.jobs; ++at) {
+    const JobId job{at};
+    const Standing standing = chronicle.standing_of(job);
+    if (!standing.end().is_wrong || !is_accepted(chronicle, chronicle.track(job))) continue;
+    const Part& origin = board.parts[index(board.origin_of(board.users_of(job)))];
+    if (!can_still_end_well(board, origin, standing.effects())) return job;
+    if (!first) first = job;
+  }
+  return first;
+}
+
+Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track) {
+  const Board& board = chronicle.board();
+  const EndRules& rules = end_rules_of(board, track.job);
+  const StoryPlace job = job_words(track.job);
+  StoryDraft head(chronicle);
+  if (const EffectSet& conflicting = track.standing.end().conflicting; conflicting.any()) {
+    head.say("{1} has {2}, which exclude each other as the two branches of `enough`",
+             {job, effect_list(board, track.job, conflicting)});
+    return tell_detour(chronicle, track, head);
+  }
+  if (rules.allowed.empty()) return tell_detour(chronicle, track);
+  if (const EffectSet listed = track.standing.effects() & rules.listed; listed.any()) {
+    head.say("{1} ended with {2}, which is not an allowed outcome",
+             {job, effect_list(board, track.job, listed)});
+  } else {
+    head.say("{1} ended with none of the listed effects, which is not an allowed outcome", {job});
+  }
+  Cause cause = tell_detour(chronicle, track, head);
+  cause.sentence += ' ' + difference_sentence(board, track.job, track.standing.effects());
+  return cause;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,22 @@
+// Says how a job's effects differ from those that it may end with.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "explain/story/draft.hpp"
+
+namespace ackboard {
+
+// "`order` and `charge`". Empty for an empty set.
+std::string effect_list(const Board& board, JobId job, const EffectSet& effects);
+
+// The first job that counts in `wrong_outcomes`. A job that could not have ended well later comes before one
+// that could.
+std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle);
+
+// Names the nearest outcome and the difference, or the effects that exclude each other, and then tells how
+// the job came there. Precondition: the job's end is wrong.
+Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track);
+
+}  // namespace ackboard

@@ -1,0 +1,51 @@
+#include "explain/story/standing.hpp"
+
+namespace ackboard {
+
+Standing::Standing(const Board& board, JobId job)
+    : board_(&board), rules_(&end_rules_of(board, job)), rows_(board.effects_of(job).size()) {
+  judge(kNoEntry);
+}
+
+void Standing::read(EntryId id, const Entry& entry) {
+  switch (entry.what) {
+    case What::attempt_started:
+      if (!rules_->obligations.empty())
+        queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
+      return;
+    case What::declined:
+      rows_[entry.detail].is_declined = true;
+      break;
+    case What::applied:
+    case What::applied_again:
+    case What::undone:
+      change(entry, entry.what == What::undone);
+      break;
+    default:
+      return;
+  }
+  judge(id);
+}
+
+void Standing::change(const Entry& entry, bool is_undo) {
+  Row& row = rows_[entry.detail];
+  is_undo ? --row.count : ++row.count;
+  (is_undo ? effects_.undone : effects_.applied)[entry.detail] = true;
+  if (stands(entry.detail) == (row.count > 0)) return;
+  effects_.standing.flip(entry.detail);
+  row.is_declined = false;
+  if (const auto queue = queues_.find(entry.message); queue != queues_.end()) row.changed_by = queue->second;
+}
+
+void Standing::judge(EntryId id) {
+  JobEffects job = effects_;
+  for (std::size_t at = 0; at < rows_.size(); ++at) {
+    const Row& row = rows_[at];
+    job.is_declined = job.is_declined || row.is_declined;
+    if (row.changed_by) job.add_obligations(*rules_, at, *row.changed_by);
+  }
+  end_ = end_of(*board_, *rules_, job);
+  if (end_.is_applied != (completed_ != kNoEntry)) completed_ = end_.is_applied ? id : kNoEntry;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,74 @@
+#include "verdict/search/coverage_notes.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "io/scenario/unchecked_effects.hpp"
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// "12 of 14 steps, 3 of 3 branches and 1 of 1 scan". Empty if there are only steps.
+std::string reached_words(const std::vector<CoveragePoint>& points) {
+  struct Count {
+    std::size_t reached = 0, all = 0;
+  };
+  std::map<CoveragePoint::Kind, Count> counts;
+  for (const CoveragePoint& point : points) {
+    ++counts[point.kind].all;
+    counts[point.kind].reached += point.is_reached ? 1 : 0;
+  }
+  if (counts.size() < 2) return {};
+  std::vector<std::string> parts;
+  for (const auto& [kind, count] : counts) {
+    std::string noun(name_of(kind));
+    if (count.all > 1) noun += kind == CoveragePoint::Kind::branch ? "es" : "s";
+    parts.push_back(std::to_string(count.reached) + " of " + std::to_string(count.all) + ' ' + noun);
+  }
+  return listed(parts);
+}
+
+std::string unreached_words(const std::vector<CoveragePoint>& points) {
+  std::vector<std::string> parts;
+  for (const CoveragePoint& point : points) {
+    if (!point.is_reached && !point.is_implied) parts.push_back(point.words);
+  }
+  return joined(parts, "; ");
+}
+
+std::string unchecked_words(const Variant& variant) {
+  std::vector<std::string> names, parts;
+  for (const std::string_view name : unchecked_effects(variant))
+    names.push_back('`' + std::string(name) + '`');
+  if (!names.empty())
+    parts.push_back("whether " + listed(names) + (names.size() == 1 ? " is" : " are") + " missing");
+  if (std::string words = unconstrained_effects_words(variant.board); !words.empty())
+    parts.push_back(std::move(words));
+  return joined(parts, ", or ");
+}
+
+}  // namespace
+
+std::vector<CoverageNote> coverage_notes(const JudgedSearch& search, const Variant& variant) {
+  std::vector<CoverageNote> notes;
+  if (search.points.empty() || !search.result.breaks.empty()) return notes;
+  const auto add = [&notes](const char* label, const std::string& text) {
+    if (!text.empty()) notes.push_back({label, text + '.'});
+  };
+  add("Reached", reached_words(search.points));
+  add("Never reached", unreached_words(search.points));
+  add("No goal checks", unchecked_words(variant));
+  return notes;
+}
+
+std::vector<std::string> coverage_sentences(const JudgedSearch& search, const Variant& variant) {
+  std::vector<std::string> sentences;
+  for (const CoverageNote& note : coverage_notes(search, variant))
+    sentences.push_back(note.label + ": " + note.text);
+  return sentences;
+}
+
+}  // namespace ackboard
