@@ -70,6 +70,20 @@ void close_overdue_channels(Broker& broker) {
   if (earliest != kNever) watch_channels(broker, earliest);
 }
 
+// On RabbitMQ 3.10.8, a requeue races with the other connections that close at that moment. Each one that
+// loses costs a delivery attempt. The simulated broker sees them all first (docs/fidelity.md).
+bool is_another_closing_now(Broker& broker) {
+  const Simulation& simulation = broker.simulation();
+  bool is_closing = false;
+  if (simulation.instant_is_over()) return false;
+  simulation.state().queue.for_each([&](Time at, std::uint64_t, const Event& event) {
+    if (at != simulation.now() || event.signal != Signal::connection_closed || event.part != broker.id())
+      return;
+    is_closing = is_closing || simulation.board().links[index(event.link)].talk == Talk::consuming;
+  });
+  return is_closing;
+}
+
 }  // namespace
 
 extern const QueueKind connection_queue;
@@ -85,7 +99,7 @@ const QueueKind connection_queue{
     .on_client =
         [](Broker& broker, const Event& event, bool up, EntryId cause) {
           if (!up) broker.return_deliveries_of(event.link, event.session, cause);
-          broker.dispatch();
+          !up&& is_another_closing_now(broker) ? broker.dispatch_soon() : broker.dispatch();
         },
     // The connections that the crash ended are known to be gone now.
     .on_restart = [](Broker& broker, EntryId cause) { broker.return_all_deliveries(cause); },
