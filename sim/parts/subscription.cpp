@@ -93,7 +93,8 @@ void Subscription::acknowledge(AttemptRow& row, bool ends) {
   if (!keeps_place) row.holds_place = false;
   const auto aux = keeps_place ? AcknowledgmentAux::keeps_place : AcknowledgmentAux::settles;
   const Sent sent = send_acknowledgment(row.delivery, aux, row.entry);
-  if (sent == Sent::lost && ends && link_.is_read)
+  // A new connection counts the places again, so the loss of the old one must not free a place too.
+  if (sent == Sent::lost && ends && link_.is_read && connection().client_up)
     tell_broker(row.delivery, AcknowledgmentAux::lost, row.entry);
 }
 
