@@ -8,6 +8,7 @@
 #include "sim/parts/consumer_order.hpp"
 #include "sim/parts/effect_layout.hpp"
 #include "sim/parts/end_rule_layout.hpp"
+#include "sim/parts/entity_layout.hpp"
 #include "sim/random.hpp"
 
 namespace ackboard {
@@ -262,13 +263,12 @@ class BoardMaker {
         board_.parts[at].kind->lay_out(board_, PartId{static_cast<std::uint16_t>(at)});
       }
     }
-    for (Part& part : board_.parts) {
-      part.values_at = board_.record_rows;
-      board_.record_rows += std::size_t{part.entities} * board_.most_effects;
-    }
+    group_entities(board_, problems_);
+    if (!problems_.empty()) return;
     board_.offsets_at = board_.record_rows;
     if (board_.stores_offsets) board_.record_rows += board_.partitions;
     resolve_effect_names(board_, problems_);
+    if (problems_.empty()) lay_out_entity_steps(board_, problems_);
     if (problems_.empty()) lay_out_orders(board_, problems_);
     if (board_.jobs > kMostJobs) complain("board", "has more than 100,000,000 jobs");
     if (board_.most_effects > kMostEffectsOfJob) complain("board", "has more than 200 effects per job");

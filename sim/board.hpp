@@ -72,7 +72,7 @@ struct Effect {
 
 // What a step with StepRole::tests checks.
 struct Condition {
-  enum class On : std::uint8_t { effect, redelivered, enough };
+  enum class On : std::uint8_t { effect, redelivered, enough, newer };
   On on = On::effect;
   bool wants = true;        // false for `unless`
   std::uint8_t guards = 0;  // the step that it allows or skips
@@ -111,6 +111,10 @@ struct BoardStep {
   bool locks = false;       // it waits for its row, and keeps it until its transaction ends
   bool uses_rows = false;   // see stores/rows.hpp
   bool only_counts = true;  // applying its effect changes nothing but the counts
+  // A column of State::reads. A `read` or `fetch` fills it, and later steps use it. 0: there is none.
+  std::uint8_t read_column = 0;
+  bool is_waiver = false;              // see waivers.hpp
+  std::vector<std::uint8_t> waives{};  // the effects that count as applied if this condition skips its step
   static constexpr std::uint8_t kNoRequirement = 0xFF;
 };
 
@@ -131,6 +135,25 @@ struct BrokerQueue {
   std::uint32_t first_partition = 0;  // of all queues
   std::vector<QueueId> fed_by;        // whose consumers publish what comes here; empty: users do
   bool is_for_recovery = false;       // a job that goes well never comes here
+};
+
+// A total or a value that each entity of a group has, such as `balance` in one database.
+struct EntityColumn {
+  struct Writer {
+    PartId producer{};
+    std::uint8_t effect = 0;  // of that producer's jobs
+  };
+  std::size_t first_cell = 0;
+  std::vector<Writer> writers;
+};
+
+// The entities of one producer, which other producers may share.
+struct EntityGroup {
+  std::vector<PartId> producers;  // the first one states the entities, and the others name it
+  std::uint32_t first_entity = 0, entities = 0;
+  std::vector<EntityColumn> columns{};
+
+  [[nodiscard]] bool is_shared() const { return producers.size() > 1; }
 };
 
 struct Part {
@@ -159,16 +182,18 @@ struct Part {
   std::uint8_t handler_steps = 0;  // where the handler ends
   std::uint32_t first_worker = 0;  // of a consumer: its rows of State::attempts
   std::uint32_t workers = 0;
-  std::uint32_t entities = 0;            // of users; 0: their jobs are unrelated
-  std::size_t values_at = 0;             // the rows of State::record that hold the values of those entities
-  std::uint32_t concurrency = 0;         // of a store or called part; 0: unlimited
-  Duration request_gap{};                // one over its rate limit; 0: it has none
-  std::size_t load_at = 0;               // its rows of State::load
-  PartId notifies = kNoPart;             // the broker to which a provider sends an event for each charge
+  std::uint32_t entities = 0;            // of users: how many their jobs are about; 0: the jobs are unrelated
+  std::uint16_t entity_group = 0;        // of users with entities
+  std::vector<std::size_t> first_cells;  // of users with entities: EntityColumn::first_cell by effect
+  std::uint8_t final_cleanup = 0;  // of a consumer: 1 + its last step with StepKind::runs_at_end; 0: none
+  std::uint32_t concurrency = 0;   // of a store or called part; 0: unlimited
+  Duration request_gap{};          // one over its rate limit; 0: it has none
+  std::size_t load_at = 0;         // its rows of State::load
+  PartId notifies = kNoPart;       // the broker to which a provider sends an event for each charge
   std::int64_t amount = 0, opening = 0;  // of users; an amount of 0 means that they have no totals
   std::optional<std::int64_t> minimum;
   Duration key_lifetime = kEndless;  // of its idempotency keys or deduplication records
-  std::size_t rows_at = 0;           // of users, in State::totals; of a scheduler, in State::scans
+  std::size_t rows_at = 0;           // of a scheduler, in State::scans
 
   EndRules end_rules;  // for the jobs that have this broker's `effects`
 
@@ -238,12 +263,23 @@ class Board {
   std::size_t record_rows = 0;
   std::size_t load_rows = 0;
   std::size_t total_rows = 0;
+  std::vector<EntityGroup> entity_groups;
+  std::uint32_t entities = 0;      // of all groups
+  std::uint32_t read_columns = 0;  // of State::reads
+  // Rows of State::record:
+  std::size_t values_at = 0;  // the version in each cell
+  std::size_t arrivals_at =
+      0;  // with `tracks_arrivals`, each entity's newest version, then each job's version
+  std::size_t waivers_at = 0;  // with `tests_newer`, whether each effect of each job is waived
   std::size_t offsets_at = 0;  // the rows of State::record for `store_offset`, one for each partition
   std::vector<PartId> schedulers;
   bool has_undos = false, has_conditions = false, has_minimum = false, stores_offsets = false;
   bool has_rows = false;      // see stores/rows.hpp
   bool has_versions = false;  // a `set` effect writes the version of an entity
   bool has_entities = false;
+  bool shares_entities = false;      // several producers have the same entities
+  bool tracks_arrivals = false;      // the number of a job does not tell which version it writes
+  bool tests_newer = false;          // a step has the condition `newer`
   bool has_tag_keys = false;         // a step uses the delivery tag as its key
   bool has_blocking_client = false;  // a consumer sends no heartbeats while its handler runs
   // The longest lease, poll interval or store timeout, which a slow handler can exceed; 0: there is none.

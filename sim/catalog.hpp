@@ -72,12 +72,13 @@ struct ProductFacts {
 struct ParamSpec {
   std::string_view name{};
   ParamType type{};
-  Value standard{};            // the default; monostate where `unset` or `required` says more
-  Value least{}, most{};       // bounds, both allowed; monostate: none beyond the type's
-  std::string_view meaning{};  // one sentence
-  std::string_view source{};   // where the default comes from
-  std::string_view unset{};    // what holds when it is not set and there is no fixed default
-  std::string_view endless{};  // the word for "no limit" where one is allowed: unlimited, never
+  Value standard{};                // the default; monostate where `unset` or `required` says more
+  Value least{}, most{};           // bounds, both allowed; monostate: none beyond the type's
+  std::string_view meaning{};      // one sentence
+  std::string_view source{};       // where the default comes from
+  std::string_view unset{};        // what holds when it is not set and there is no fixed default
+  std::string_view endless{};      // the word for "no limit" where one is allowed: unlimited, never
+  bool may_name_producer = false;  // a count that can be the name of a producer instead, as a string_view
   std::span<const std::string_view> choices{};  // of a choice
   bool required = false;
   bool makes_bigger = false;  // more of it is a bigger part, which is what money buys: sizes, workers

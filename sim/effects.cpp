@@ -1,8 +1,9 @@
 #include "sim/effects.hpp"
 
-#include "sim/entities.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/simulation.hpp"
+#include "sim/versions.hpp"
+#include "sim/waivers.hpp"
 
 namespace ackboard {
 namespace {
@@ -49,15 +50,19 @@ struct EffectWrite {
   // Only the first `set` of a job counts, even if it is skipped. A repeat can still change the entity's
   // value.
   void apply(bool stood) const {
+    if (step.is_waiver) return count(simulation.effect_row(job, step.effect), true);
     const EntityWrite write = step.sets && simulation.board().has_entities
-                                  ? write_entity(simulation, step, job)
+                                  ? write_entity(simulation, step, delivery)
                                   : EntityWrite::same;
-    if (step.sets && stood) {
+    if (end_waiver(simulation, job, step.effect) && stood) {
+      note(What::applied_late);
+      change_total();
+    } else if (step.sets && stood) {
       note(write == EntityWrite::newer || write == EntityWrite::overwrote ? What::rewritten
                                                                           : What::unchanged);
     } else {
       count(simulation.effect_row(job, step.effect), !stood);
-      change_total(1);
+      change_total();
     }
     if (write == EntityWrite::overwrote) note(What::overwrote);
     if (write == EntityWrite::skipped) note(What::kept_newer);
@@ -68,12 +73,12 @@ struct EffectWrite {
     ++(stood ? undo_row().cancelled : undo_row().surplus);
     if (stood) undo_row().last = state.now;
     note(stood ? What::undone : What::undone_again);
-    change_total(-1);
+    change_total();
   }
 
-  void change_total(std::int32_t amounts) const {
+  void change_total() const {
     if (!has_total(simulation.board(), job, step.effect)) return;
-    const TotalWrite write = write_total(simulation, step, job, delivery, amounts);
+    const TotalWrite write = write_total(simulation, step, delivery);
     if (write.loses_update) note(What::update_lost);
     if (write.is_below_minimum) note(What::overdrawn);
   }

@@ -148,6 +148,11 @@ std::span<const EventKind> event_kinds() {
       {What::selected, "selected", "selected it in a scan", warning},
       {What::scans_futile, "scans_futile", "would select it in every later scan, without changing anything",
        damage},
+      {What::arrived, "arrived", "made it the newest version of its entity", routine},
+      {What::fetched, "fetched", "returned the current version of its entity", routine, kEndsStep},
+      {What::waived, "waived", "skipped an effect because of `newer`, so it counts as applied", warning},
+      {What::applied_late, "applied_late", "applied an effect that another attempt had skipped", warning,
+       kEndsStep},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
   static const std::vector<EventKind> kinds = [] {

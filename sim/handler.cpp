@@ -72,6 +72,8 @@ const char* why_meaningless(std::span<const HandlerStep> earlier, const HandlerS
     return R"({1} has both "undoes" and "only_if"; an undo writes no version)";
   if (!step.undoes.empty() && step.undoes == step.unless)
     return "{1} runs only when there is nothing to undo; use \"if\"";
+  if (step.adds_to_read && step.kind->role == StepRole::calls)
+    return "{1} has `add_to_read`, but only an `effect` has a total";
   if (!has_read && (step.if_true == kEnough || step.unless == kEnough))
     return "{1} tests `enough`, which needs a `read` step before it";
   if (!is_in_transaction && (step.locks || step.kind->role == StepRole::stores_offset))
@@ -82,8 +84,8 @@ const char* why_meaningless(std::span<const HandlerStep> earlier, const HandlerS
 }  // namespace
 
 std::span<const std::string_view> key_names() {
-  static constexpr std::string_view kNames[] = {"none",         "business_id", "message_id",
-                                                "delivery_tag", "fresh",       "per_call"};
+  static constexpr std::string_view kNames[] = {"none",  "business_id", "message_id", "delivery_tag",
+                                                "fresh", "per_call",    "entity"};
   return kNames;
 }
 

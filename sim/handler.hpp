@@ -27,6 +27,7 @@ enum class KeyOf : std::uint8_t {
   delivery_tag,  // of the channel: counts from 1 again on each connection
   fresh,         // new for each request, a repeated one too
   per_call,      // new for each call, and kept while that is repeated
+  entity,        // the same for all jobs of one entity, whichever queue they come from
 };
 std::span<const std::string_view> key_names();  // by KeyOf
 
@@ -51,9 +52,9 @@ inline constexpr std::size_t kMostStepOptions = 4;
 inline constexpr std::size_t kMostSteps = 32;  // bits of TransactionRow::pending_effects
 
 // The conditions that name no effect.
-inline constexpr std::string_view kRedelivered = "redelivered", kEnough = "enough";
+inline constexpr std::string_view kRedelivered = "redelivered", kEnough = "enough", kNewer = "newer";
 constexpr bool names_effect(std::string_view condition) {
-  return !condition.empty() && condition != kRedelivered && condition != kEnough;
+  return !condition.empty() && condition != kRedelivered && condition != kEnough && condition != kNewer;
 }
 
 struct HandlerStep {
@@ -73,7 +74,7 @@ struct HandlerStep {
   bool only_if_newer = false;             // a `set` effect does not overwrite a newer version of its entity
   std::string required{};                 // an effect of the same job that must be committed first
   std::optional<IfMissing> if_missing{};  // not set: the handler fails
-  std::string if_true{}, unless{};        // an effect's name, kRedelivered or kEnough
+  std::string if_true{}, unless{};        // an effect's name, kRedelivered, kEnough or kNewer
   std::string undoes{};                   // the effect that the step cancels
   bool adds_to_read = false;              // it writes the total that the attempt read, plus the amount
   bool locks = false;                     // a `read` keeps its row until the transaction ends

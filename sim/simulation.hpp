@@ -265,6 +265,9 @@ class Simulation {
   [[nodiscard]] std::size_t effect_place(JobId job, std::size_t effect) const {
     return index(job) * board_.most_effects + effect;
   }
+  [[nodiscard]] JobId job_of(std::uint32_t delivery) const {
+    return state_.messages[index(state_.deliveries[delivery].message)].job;
+  }
   // Whether the effect was committed more often than it was undone.
   [[nodiscard]] bool stands(JobId job, std::size_t effect) const {
     const std::size_t at = effect_place(job, effect);

@@ -61,10 +61,11 @@ struct SubmissionRow {
   std::uint8_t identity = 0;    // which business id it comes with: 0 is that of the job
   std::uint8_t amount = 0;      // which amount: 0 is that of the job
   std::uint16_t stored_by = 0;  // 1 + the process of its publisher that a broker has stored it from
+  bool lacks_confirm = false;   // a relay has published it without confirms
   std::uint32_t call = kNone;   // of a handler that publishes it to a broker and waits; kNone: it does not
   void hash(StateHasher& to) const {
     to.add(state, publishes);
-    to.add_exact(job, identity, amount, stored_by);
+    to.add_exact(job, identity, amount, stored_by, lacks_confirm);
     if (state == SubmissionState::unconfirmed) to.add(last_published, previous, next);
   }
 };
@@ -210,9 +211,10 @@ static_assert(sizeof(PositionRow) == 16);
 enum class AttemptPhase : std::uint8_t {
   idle,          // the worker has no delivery, or is between two deliveries of a batch
   running,       // a step takes its time, or waits for a key, a response or a retry
-  reconnecting,  // the next request waits for a new connection to its store
+  reconnecting,  // the next request waits for a new connection
   paused,        // a fault holds the handler before its next step
   failing,       // the handler has failed; it cleans up and pauses before it settles the delivery
+  releasing,     // the handler has ended without failing, and releases what it holds
 };
 
 struct AttemptRow {  // one for each worker
@@ -241,6 +243,7 @@ struct AttemptRow {  // one for each worker
   bool has_effect = false;     // it made one, the first or a duplicate
   bool gives_up = false;       // it runs `on_giving_up`
   [[nodiscard]] bool is_active() const { return phase != AttemptPhase::idle; }
+  [[nodiscard]] bool cleans_up() const { return phase >= AttemptPhase::failing; }
   void hash(StateHasher& to) const {
     if (!is_active()) return to.add(phase);
     to.add(phase, step, requests, open, throws, acknowledged, holds_place, applied_first, has_effect,
@@ -405,8 +408,8 @@ struct State {
   RowVector<SubmissionRow> submissions;  // the first of each job, then the others as they come
   RowVector<EffectRow> effects;          // job x most_effects
   RowVector<UndoRow> undos;              // as `effects`, on a board with undos or a minimum
-  RowVector<TotalRow> totals;            // entity x most_effects
-  RowVector<std::int32_t> reads;         // delivery x most_effects: the TotalRow::amounts that it read
+  RowVector<TotalRow> totals;            // by cell; see entities.hpp
+  RowVector<std::int64_t> reads;         // delivery x Board::read_columns; see read_by()
   RowVector<ScanRow> scans;
   RowVector<RelayedRow> relayed;  // job x brokers without users
   RowVector<Time> known;          // job x brokers that drop repeats: its first publish; kNever: none
@@ -419,7 +422,7 @@ struct State {
   RowVector<TransactionRow> transactions;  // one for each attempt row, then commits that were left behind
   RowVector<WaitingRow> waiting;           // for keys, in the order in which they came
   RowLog<CallRow> calls;
-  RowVector<std::uint32_t> record;  // key space x job: keys that are business ids; then entity x effect
+  RowVector<std::uint32_t> record;  // key space x job: keys that are business ids; then see Board
   RowVector<KeyRow> keys;           // all others, sorted
   RowVector<KeptRow> kept;
   RowVector<StoreRow> store_rows;
@@ -447,7 +450,7 @@ struct State {
            deliveries.size() * sizeof(DeliveryRow) + record.size() * sizeof(std::uint32_t) +
            keys.size() * sizeof(KeyRow) + kept.size() * sizeof(KeptRow) + calls.size() * sizeof(CallRow) +
            store_rows.size() * sizeof(StoreRow) + undos.size() * sizeof(UndoRow) +
-           totals.size() * sizeof(TotalRow) + reads.size() * sizeof(std::int32_t) +
+           totals.size() * sizeof(TotalRow) + reads.size() * sizeof(std::int64_t) +
            scans.size() * sizeof(ScanRow);
   }
 };

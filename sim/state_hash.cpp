@@ -63,10 +63,10 @@ void StateHasher::add_delivery(const DeliveryRow& row) {
                        ? row.number
                        : simulation_.state().messages[index(row.message)].deliveries - row.number);
   const State& state = simulation_.state();
-  if (state.totals.empty()) return;
-  const std::size_t effects = simulation_.board().most_effects;
-  const std::size_t first = static_cast<std::size_t>(&row - &state.deliveries[0]) * effects;
-  for (std::size_t at = first; at < first + effects; ++at) add(at < state.reads.size() ? state.reads[at] : 0);
+  const std::size_t columns = simulation_.board().read_columns;
+  if (columns == 0) return;
+  const std::size_t first = static_cast<std::size_t>(&row - &state.deliveries[0]) * columns;
+  for (std::size_t at = first; at < first + columns; ++at) add(at < state.reads.size() ? state.reads[at] : 0);
 }
 
 void StateHasher::add_delivery(std::uint32_t delivery) {

@@ -28,10 +28,14 @@ enum class StepRole : std::uint8_t {
   reads,
   stores_offset,
   tests,  // the `if` or `unless` of a later step; a file never lists it as a step
+  fetches,
 };
 
 // Whether a job is to have what this step does.
 constexpr bool has_effect(StepRole role) { return role == StepRole::applies || role == StepRole::calls; }
+
+// Whether it sends a request to a service or provider, with a timeout and retries.
+constexpr bool asks_service(StepRole role) { return role == StepRole::calls || role == StepRole::fetches; }
 
 // Whether it knows a job by a key.
 constexpr bool has_key(StepRole role) {
@@ -63,6 +67,8 @@ struct StepKind {
   void (*on_commit)(Request&) = nullptr;
   // Whether the worker sends the step again, as a cleanup, if the handler fails after it.
   bool (*runs_on_failure)(const BoardStep&) = [](const BoardStep&) { return false; };
+  // Whether the worker sends that cleanup whenever the handler ends, even past a step with `ends_cleanup`.
+  bool (*runs_at_end)(const BoardStep&) = [](const BoardStep&) { return false; };
   // Why the step is probably not what its author meant, as a note on the handler. Empty if it looks right.
   Sentence (*doubt)(const Board&, const Part&, const BoardStep&) = nullptr;
   bool ends_cleanup = false;  // a failure at or after this step does not clean up the step that it follows

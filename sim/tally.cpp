@@ -82,6 +82,7 @@ void Simulation::count_jobs() {
     }
     first_sum = sums;
   }
+  if (board_.has_entities) count_entities(*this, tally_);
   for (std::size_t at = 0; at < first_sum; ++at) {
     tally_.effects_in_rows += tally_.effects[at].effects;
     tally_.duplicates += tally_.effects[at].duplicates;
@@ -107,9 +108,6 @@ void Simulation::count_jobs_of(const Part& users, const Part& broker, std::size_
   }
   for (std::uint32_t at = 0; board_.has_undos && at < users.jobs; ++at)
     count_undos(JobId{static_cast<std::uint32_t>(users.first_job) + at}, broker, first_sum);
-  if (users.entities == 0) return;
-  tally_.stale += count_stale_entities(*this, users);
-  count_totals(*this, users, tally_);
 }
 
 // Its messages at brokers that have no users.

@@ -80,9 +80,13 @@ bool has_enough_jobs(const Board& board, std::uint64_t seed, std::uint32_t neede
   return unfilled.empty() && state.counters.held_peak >= needed * board.queues.size();
 }
 
-bool is_burst_of(const Part& part, std::uint32_t jobs) {
+bool is_burst_of(const Board& board, const Part& part, std::uint32_t jobs) {
   const auto* users = std::any_cast<UsersParams>(&part.params);
-  if (part.minimum && part.amount < 0 &&
+  const bool is_shared = part.entities > 0 && board.entity_groups[part.entity_group].is_shared();
+  if (is_shared && part.opening != opening_of_burst(board, board.entity_groups[part.entity_group],
+                                                    {Scope::Traffic::at_once, jobs}))
+    return false;
+  if (!is_shared && part.minimum && part.amount < 0 &&
       (part.opening - *part.minimum) / -part.amount != std::int64_t{jobs} - 1)
     return false;
   return users == nullptr ||
@@ -95,7 +99,8 @@ std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_
   const std::uint32_t needed = jobs_needed_at_once(variant);
   if (needed == 1 || !variant.board.faults.empty()) return std::nullopt;
   const std::vector<Part>& all = variant.board.parts;
-  if (std::all_of(all.begin(), all.end(), [needed](const Part& part) { return is_burst_of(part, needed); }) ||
+  if (std::all_of(all.begin(), all.end(),
+                  [&](const Part& part) { return is_burst_of(variant.board, part, needed); }) ||
       has_enough_jobs(variant.board, seed, needed))
     return std::nullopt;
   return Scope{Scope::Traffic::at_once, needed};

@@ -19,6 +19,10 @@ std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_
 std::optional<Scope> scope_of_two_jobs(const Variant& variant);
 
 // How many jobs race for an entity. With a minimum, two get their amount and a third is one too many.
-inline std::uint32_t jobs_of_one_entity(const Board& board) { return board.has_minimum ? 3 : 2; }
+// Producers that share entities get their three jobs one producer at a time; see rival_producers.hpp.
+inline constexpr std::uint32_t kJobsForOneTotal = 3;
+inline std::uint32_t jobs_of_one_entity(const Board& board) {
+  return board.has_minimum && !board.shares_entities ? kJobsForOneTotal : 2;
+}
 
 }  // namespace ackboard

@@ -13,6 +13,7 @@
 #include "verdict/search/coverage_doubts.hpp"
 #include "verdict/search/disruptions.hpp"
 #include "verdict/search/recovery.hpp"
+#include "verdict/search/rival_producers.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -118,6 +119,7 @@ class StagedSearch {
     options_.learned = nullptr;
     if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
+    if (passes()) search_rival_producers();
     if (passes()) search_burst();
     if (passes() && options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
@@ -282,6 +284,15 @@ class StagedSearch {
     judged_.doubts = doubts_of(variant, report);
     for (std::string& each : doubts_of_search(variant, options_, judged_.result))
       judged_.doubts.push_back(std::move(each));
+  }
+
+  void search_rival_producers() {
+    for (const auto& [scope, needs_faults] : scopes_of_rival_producers(file_, options_.seed)) {
+      std::optional<Variant> variant = passes() ? variant_in(file_, scope) : std::nullopt;
+      if (!variant) continue;
+      judge({scope, std::make_shared<const Variant>(std::move(*variant))},
+            with_faults_up_to(needs_faults ? 1 : 0, options_));
+    }
   }
 
   // Pairs of faults are costly in a burst, so they are only tried in a small one whose single faults pass.

@@ -28,7 +28,7 @@ bool deserves_note(What what) {
   if (category != EventCategory::routine && category != EventCategory::connection) return true;
   return is_fault_event(what) || what > What::end_of_built_in ||
          is_any_event(what, {What::applied, What::key_not_found, What::key_recorded, What::total_read,
-                             What::put_in_outbox, What::partition_moved});
+                             What::fetched, What::put_in_outbox, What::partition_moved});
 }
 
 std::string request_label(const Board& board, const Link& link, const Flight& flight) {

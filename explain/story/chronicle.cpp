@@ -16,13 +16,15 @@ void StepCount::read(What what, std::uint8_t detail) {
   is_over_ = is_over_ || what == What::attempt_stopped;
   if (is_over_) return;
   if (what == What::step_skipped) done_ = guarded_place(detail);
-  if (what == What::giving_up) done_ = detail;
+  if (what == What::waived) ++by_commit_;  // the `applied` after it is no step either
+  if (what == What::giving_up || what == What::fetched) done_ = detail;
   if (what == What::transaction_begun) pending_ = 0;
   if (what == What::transaction_begun || what == What::transaction_committed)
     is_open_ = what == What::transaction_begun;
   if (what == What::effect_done) ++pending_;
   const bool is_write = what == What::applied || what == What::applied_again || what == What::unchanged ||
-                        what == What::rewritten || what == What::undone || what == What::undone_again;
+                        what == What::applied_late || what == What::rewritten || what == What::undone ||
+                        what == What::undone_again;
   if (is_write && by_commit_ > 0) {
     --by_commit_;
     return;

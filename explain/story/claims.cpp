@@ -176,11 +176,35 @@ bool say_key_erased(StoryDraft& draft, const Chronicle& chronicle, EntryId writt
   return true;
 }
 
+void say_lost_lock(StoryDraft& draft, const Chronicle& chronicle, EntryId write) {
+  const ClaimEvents& events = claim_events();
+  const DeliveryTrack writer = chronicle.track(chronicle[write].job).delivery(chronicle[write]);
+  const EntryId claimed = writer[events.claimed];
+  if (claimed == kNoEntry || claimed > write ||
+      step_named(chronicle.part_of(writer[What::attempt_started]), "claim")->key != KeyOf::entity)
+    return;
+  for (auto id = static_cast<std::uint32_t>(claimed); EntryId{id} < write; ++id) {
+    const Entry& entry = chronicle[EntryId{id}];
+    if (entry.kept_by != claimed) continue;
+    if (entry.what == events.released)
+      draft.clause().say("the lock of {1} was released {2}", {job_words(writer.job), at_time(EntryId{id})});
+    if (entry.what == events.expired)
+      draft.mention(EntryId{id})
+          .clause()
+          .say("the lock that {1} had taken {2} had expired",
+               {job_words(writer.job), lifetime_words(chronicle, writer, "claim")});
+    if (entry.what == events.released || entry.what == events.expired) return;
+  }
+  say_key_erased(draft, chronicle, claimed, write);
+}
+
 bool say_claim_let_through(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTrack& first,
                            const DeliveryTrack& repeat, EntryId again) {
   const ClaimEvents& events = claim_events();
   const BoardStep* const claim = step_named(chronicle.part_of(repeat[What::attempt_started]), "claim");
-  if (claim == nullptr) return false;
+  // A mutex is not meant to remember a job, so the other steps explain the duplicate.
+  const bool is_mutex = claim != nullptr && claim->kind->runs_at_end(*claim) && first.has(events.released);
+  if (claim == nullptr || claim->key == KeyOf::entity || is_mutex) return false;
   if (!repeat.has(events.claimed) || repeat[events.claimed] > again || !first.has(events.claimed)) {
     draft.clause().say("the key was not claimed before the {1}", {effect_noun(chronicle, again)});
     return true;

@@ -32,4 +32,8 @@ bool say_claim_let_through(StoryDraft& draft, const Chronicle& chronicle, const 
 // Adds a clause if a crash erased the key that `written` had stored, before `until`. Returns whether one did.
 bool say_key_erased(StoryDraft& draft, const Chronicle& chronicle, EntryId written, EntryId until);
 
+// Says why the lock on its entity did not protect this write. Says nothing if the attempt took none, or still
+// had it.
+void say_lost_lock(StoryDraft& draft, const Chronicle& chronicle, EntryId write);
+
 }  // namespace ackboard

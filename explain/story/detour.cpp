@@ -75,7 +75,10 @@ class Detour {
       clause.say(words, {effects_[entry.detail].name, at_time(id)});
     };
     switch (entry.what) {
+      case What::applied_late:
+        return of_effect(later("`{1}` was applied {2}"));
       case What::applied:
+        if (chronicle_[entry.cause].what == What::waived) return of_effect(later("`{1}` was left out {2}"));
         return of_effect(id == track_.repeats_of[entry.detail].front()
                              ? later("`{1}` was applied {2}")
                              : later("`{1}` was applied again {2}"));
@@ -177,6 +180,8 @@ std::string condition_words(const Chronicle& chronicle, const JobTrack& track, c
   const bool is_true = (entry.what == What::condition_met) == step.condition.wants;
   if (step.condition.on == Condition::On::redelivered)
     return is_true ? say("saw a redelivery") : say("saw a first delivery");
+  if (step.condition.on == Condition::On::newer)
+    return is_true ? say("found no newer version") : say("found a newer version");
   const std::string& name = board.effects_of(entry.job)[step.effect].name;
   if (step.condition.on == Condition::On::enough)
     return is_true ? say("found enough in `{1}`", {name}) : say("found too little in `{1}`", {name});

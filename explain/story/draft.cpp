@@ -47,6 +47,12 @@ StoryPiece bare_time(EntryId entry) { return entry == kNoEntry ? StoryPiece{} : 
 StoryPiece job_words(JobId job) { return {std::string(translated(later("job {1}"))), kNoEntry, job}; }
 StoryPiece count_words(std::string words) { return {std::move(words), kNoEntry, kNoJob, true}; }
 
+StoryPiece job_with_producer(const Board& board, JobId job) {
+  StoryPiece piece = job_words(job);
+  if (board.shares_entities) piece.text += " (" + board.users_of(job).drafted + ')';
+  return piece;
+}
+
 void StoryDraft::put_piece(StoryPiece piece) {
   Clause& clause = clauses_.back();
   const bool has_blank = !clause.pieces.empty() && clause.pieces.back().text.ends_with(' ');

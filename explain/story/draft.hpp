@@ -51,6 +51,8 @@ StoryPiece until_time(EntryId entry);       // "until 6 s"
 StoryPiece bare_time(EntryId entry);        // "0.601 s"
 StoryPiece job_words(JobId job);            // "job 4"
 StoryPiece count_words(std::string words);  // "a third time": stories that differ in it are alike
+// "job 4 (topups)" if several producers share entities, otherwise "job 4".
+StoryPiece job_with_producer(const Board& board, JobId job);
 
 class StoryDraft {
  public:

@@ -57,6 +57,8 @@ std::string why_not_in_record(KeyOf key) {
     case KeyOf::fresh:
     case KeyOf::per_call:
       return say("its deduplication key was new for each attempt");
+    case KeyOf::entity:
+      return say("the key of its entity was no longer recorded");
     case KeyOf::none:
     case KeyOf::business_id:
       break;
@@ -82,6 +84,7 @@ std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const 
     case KeyOf::delivery_tag:
       return say("its idempotency key was the delivery tag, which had changed, so {1} saw a new payment",
                  {asked});
+    case KeyOf::entity:
     case KeyOf::business_id:
       break;
   }

@@ -2,54 +2,39 @@
 
 #include <algorithm>
 
+#include "explain/story/claims.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
+#include "explain/story/version_history.hpp"
 #include "explain/story/webhook.hpp"
+#include "sim/entities.hpp"
 
 namespace ackboard {
 namespace {
 
-// A skipped conditional write counts as applied, and is followed by `kept_newer`.
-bool sets_value(const Chronicle& chronicle, EntryId id, std::size_t effect) {
-  const Entry& entry = chronicle[id];
-  const bool writes =
-      entry.what == What::applied || entry.what == What::rewritten || entry.what == What::unchanged;
-  const bool is_last = index(id) == chronicle.trace().size();
-  if (!writes || entry.detail != effect) return false;
-  if (!is_last && chronicle.trace()[index(id)].what == What::kept_newer) return false;
-  EntryId start = id;  // two consumers of one queue may differ in whether their step sets or adds
-  while (start != kNoEntry && chronicle[start].what != What::attempt_started) start = chronicle[start].cause;
-  const std::vector<BoardStep>& steps = chronicle.part_of(start).steps;
-  return std::any_of(steps.begin(), steps.end(),
-                     [&](const BoardStep& step) { return step.sets && step.effect == effect; });
-}
-
-// `jobs` are the entity's events, newest first.
-std::optional<StaleValue> stale_value_of(const Chronicle& chronicle, const std::vector<JobId>& jobs) {
-  const auto newest = std::find_if(jobs.begin(), jobs.end(), [&](JobId job) {
-    return is_accepted(chronicle, chronicle.track(job)) && !chronicle.standing_of(job).is_withdrawn();
+std::optional<StaleValue> stale_value_of(const Chronicle& chronicle, const VersionHistory& history,
+                                         const EntityColumn& column, std::uint32_t entity) {
+  StaleValue value;
+  std::uint32_t newest = 0;
+  for_each_writer(chronicle.board(), column, entity, &Effect::sets, [&](JobId job, std::uint8_t effect) {
+    if (history.version_of(job) <= newest || history.is_waived(job, effect) ||
+        !is_accepted(chronicle, chronicle.track(job)) || chronicle.standing_of(job).is_withdrawn())
+      return;
+    newest = history.version_of(job);
+    value = {job, effect};
   });
-  if (newest == jobs.end()) return std::nullopt;
-  const std::vector<Effect>& effects = chronicle.board().effects_of(*newest);
-  for (std::size_t effect = 0; effect < effects.size(); ++effect) {
-    if (!effects[effect].sets) continue;
-    StaleValue value{*newest, static_cast<std::uint8_t>(effect)};
-    // The newer jobs come first, so `written` is final when the older ones are compared with it.
-    for (const JobId job : jobs) {
-      for (const EntryId id : chronicle.entries_of(job)) {
-        if (id < value.written || !sets_value(chronicle, id, effect)) continue;
-        if (job >= *newest) {
-          value.written = id;
-        } else if (value.overwritten == kNoEntry || id < value.overwritten) {
-          value.overwritten = id;
-        }
-      }
+  if (newest == 0) return std::nullopt;
+  for (const VersionHistory::Write& write : history.writes_to(column.first_cell + entity)) {
+    if (write.version >= newest) {
+      value = {value.newest, value.effect, write.entry};
+    } else if (value.overwritten == kNoEntry) {
+      value.overwritten = write.entry;
+      value.fetched = write.fetched;
     }
-    if (value.written == kNoEntry || value.overwritten != kNoEntry) return value;
   }
-  return std::nullopt;
+  return value.written == kNoEntry || value.overwritten != kNoEntry ? std::optional(value) : std::nullopt;
 }
 
 // Says where the newer event overtook an older one that met with no fault.
@@ -70,13 +55,12 @@ void say_overtaking(StoryDraft& draft, const Chronicle& chronicle, const Deliver
 }  // namespace
 
 std::optional<StaleValue> find_stale_value(const Chronicle& chronicle) {
-  for (const Part& users : chronicle.board().parts) {
-    for (std::uint32_t entity = 0; entity < users.entities; ++entity) {
-      std::vector<JobId> jobs;
-      for (std::uint32_t at = entity; at < users.jobs; at += users.entities)
-        jobs.push_back(JobId{static_cast<std::uint32_t>(users.first_job) + at});
-      std::reverse(jobs.begin(), jobs.end());
-      if (const auto value = stale_value_of(chronicle, jobs)) return value;
+  const VersionHistory history(chronicle);
+  for (const EntityGroup& group : chronicle.board().entity_groups) {
+    for (std::uint32_t entity = 0; entity < group.entities; ++entity) {
+      for (const EntityColumn& column : group.columns) {
+        if (const auto value = stale_value_of(chronicle, history, column, entity)) return value;
+      }
     }
   }
   return std::nullopt;
@@ -89,9 +73,14 @@ Cause tell_overwrite(const Chronicle& chronicle, const StaleValue& stale) {
   const MessageTrack& message = track.message(write.message);
   const DeliveryTrack& delivery = track.delivery(write);
   StoryDraft draft(chronicle);
-  draft.say("{1} set `{2}` {3}, and the older {4} overwrote it {5}",
-            {job_words(newer.job), board.effects_of(write.job)[stale.effect].name, at_time(stale.written),
-             job_words(write.job), at_time(stale.overwritten)});
+  draft.say(stale.fetched == kNoEntry
+                ? later("{1} set `{2}` {3}, and the older {4} overwrote it {5}")
+                : later("{1} set `{2}` {3}, and {4} overwrote it with an older state {5}"),
+            {job_with_producer(board, newer.job), board.effects_of(write.job)[write.detail].name,
+             at_time(stale.written), job_with_producer(board, write.job), at_time(stale.overwritten)});
+  if (stale.fetched != kNoEntry)
+    draft.clause().say("it had fetched that state from {1} {2}",
+                       {chronicle.part_of(stale.fetched).name, at_time(stale.fetched)});
   Road road(draft, chronicle, track);
   road.end_at(stale.overwritten);
   road.add_comebacks(message, delivery.number);
@@ -109,6 +98,7 @@ Cause tell_overwrite(const Chronicle& chronicle, const StaleValue& stale) {
   if (trouble != kNoEntry) say_trouble(draft.clause(), chronicle, trouble);
   if (draft.is_head_alone())
     say_overtaking(draft, chronicle, delivery, chronicle.track(newer.job).delivery(newer));
+  say_lost_lock(draft, chronicle, stale.overwritten);
   draft.clause().say("the write does not compare versions");
   return {draft.sentence(), draft.entries(), stale.overwritten};
 }

@@ -14,6 +14,7 @@ struct StaleValue {
   std::uint8_t effect = 0;
   EntryId written = kNoEntry;      // the last write that was not stale; kNoEntry: there was none
   EntryId overwritten = kNoEntry;  // the write that followed it
+  EntryId fetched = kNoEntry;      // the fetch that gave that write its version, if any
 };
 
 // Returns the first stale value of the run.

@@ -2,15 +2,18 @@
 
 #include <algorithm>
 
+#include "explain/story/claims.hpp"
 #include "io/text/say.hpp"
+#include "sim/entities.hpp"
 #include "sim/totals.hpp"
 
 namespace ackboard {
 namespace {
 
+// `waived` cancels the `applied` that follows it.
 std::int32_t amounts_of(What what) {
-  if (what == What::applied || what == What::applied_again) return 1;
-  return what == What::undone || what == What::undone_again ? -1 : 0;
+  if (what == What::applied || what == What::applied_again || what == What::applied_late) return 1;
+  return what == What::undone || what == What::undone_again || what == What::waived ? -1 : 0;
 }
 
 // The total that the entry reads or writes, just after it.
@@ -23,9 +26,8 @@ std::string value_after(const Chronicle& chronicle, EntryId id) {
 std::string total_words(const Board& board, JobId job, std::size_t effect) {
   const Part& users = board.users_of(job);
   const std::string& name = board.effects_of(job)[effect].name;
-  if (users.entities == 1) return say("the total `{1}`", {name});
-  return say("the total `{1}` of entity {2}",
-             {name, (index(job) - index(users.first_job)) % users.entities + 1});
+  if (board.entity_groups[users.entity_group].entities == 1) return say("the total `{1}`", {name});
+  return say("the total `{1}` of entity {2}", {name, entity_in_group(board, job) + 1});
 }
 
 // Says what the attempt of this write had read, and which job changed the total in between. Returns false if
@@ -36,47 +38,62 @@ bool say_outdated_read(StoryDraft& draft, const Chronicle& chronicle, EntryId wr
   EntryId change = kNoEntry;
   for (EntryId id = write; id != kNoEntry; id = EntryId{static_cast<std::uint32_t>(id) - 1}) {
     const Entry& entry = chronicle[id];
-    if (entry.detail != own.detail) continue;
     const bool is_own = entry.message == own.message && entry.delivery == own.delivery;
     const bool writes = amounts_of(entry.what) != 0 || entry.what == What::update_lost;
     if (!is_own && change == kNoEntry && writes && has_total(board, entry.job, entry.detail) &&
-        total_place(board, entry.job, entry.detail) == total_place(board, own.job, own.detail))
+        cell_of(board, entry.job, entry.detail) == cell_of(board, own.job, own.detail))
       change = id;
-    if (!is_own || entry.what != What::total_read) continue;
+    if (!is_own || entry.what != What::total_read || entry.detail != own.detail) continue;
     if (change == kNoEntry) return false;
-    draft.clause().say("{1} read {2} {3}", {job_words(own.job), value_after(chronicle, id), at_time(id)});
-    draft.clause().say("{1} changed it to {2} {3}",
-                       {job_words(chronicle[change].job), value_after(chronicle, change), at_time(change)});
+    draft.clause().say("{1} read {2} {3}",
+                       {job_with_producer(board, own.job), value_after(chronicle, id), at_time(id)});
+    draft.clause().say("{1} changed it to {2} {3}", {job_with_producer(board, chronicle[change].job),
+                                                     value_after(chronicle, change), at_time(change)});
     return true;
   }
   return false;
 }
 
-// Returns nothing if the total of this entity is right. `first` is the entity's first job.
-std::optional<WrongTotal> check_total(const Chronicle& chronicle, const TotalReplay& replay, JobId first,
-                                      std::size_t effect) {
-  const Part& users = chronicle.board().users_of(first);
-  std::int64_t applied = 0;
-  EntryId lost = kNoEntry;
-  JobId odd = kNoJob;
-  for (std::size_t at = index(first); at < index(users.first_job) + users.jobs; at += users.entities) {
-    const JobId job{static_cast<std::uint32_t>(at)};
+// What the jobs of one entity should have done to a total.
+struct Audit {
+  JobId any = kNoJob;
+  std::size_t effect = 0;  // of that job
+  std::int64_t change = 0;
+  EntryId lost = kNoEntry;  // the first lost update
+  JobId odd = kNoJob;       // the first job that changed it too often or too seldom
+};
+
+Audit audit_of(const Chronicle& chronicle, const EntityColumn& column, std::uint32_t entity) {
+  Audit audit;
+  for_each_writer(chronicle.board(), column, entity, &Effect::has_total, [&](JobId job, std::uint8_t effect) {
     std::int64_t due = chronicle.standing_of(job).completed() != kNoEntry ? 1 : 0;
-    applied += due;
+    audit.any = job;
+    audit.effect = effect;
+    audit.change += due * chronicle.board().users_of(job).amount;
     for (const EntryId id : chronicle.entries_of(job)) {
       if (chronicle[id].detail != effect) continue;
       due -= amounts_of(chronicle[id].what);
-      if (chronicle[id].what == What::update_lost && lost == kNoEntry) lost = id;
+      if (chronicle[id].what == What::update_lost && audit.lost == kNoEntry) audit.lost = id;
     }
-    if (due != 0 && odd == kNoJob) odd = job;
-  }
-  const std::int64_t value = replay.value(first, effect), expected = total_value(users, applied);
+    if (due != 0 && audit.odd == kNoJob) audit.odd = job;
+  });
+  return audit;
+}
+
+// Returns nothing if the total is right.
+std::optional<WrongTotal> check_total(const Chronicle& chronicle, const TotalReplay& replay,
+                                      const Audit& audit) {
+  const auto& [job, effect, change, lost, odd] = audit;
+  if (job == kNoJob) return std::nullopt;
+  const std::int64_t value = replay.value(job, effect),
+                     expected = chronicle.board().users_of(job).opening + change;
   if (value == expected) return std::nullopt;
   StoryDraft draft(chronicle);
   draft.say("{1} is {2} instead of {3}",
-            {total_words(chronicle.board(), first, effect), std::to_string(value), std::to_string(expected)});
+            {total_words(chronicle.board(), job, effect), std::to_string(value), std::to_string(expected)});
   if (lost == kNoEntry || !say_outdated_read(draft, chronicle, lost))
     return WrongTotal{{draft.sentence(), {}}, odd};
+  say_lost_lock(draft, chronicle, lost);
   draft.clause().say("{1} overwrote that with {2} {3}",
                      {job_words(chronicle[lost].job), value_after(chronicle, lost), at_time(lost)});
   return WrongTotal{{draft.sentence(), draft.entries(), lost}};
@@ -85,32 +102,33 @@ std::optional<WrongTotal> check_total(const Chronicle& chronicle, const TotalRep
 }  // namespace
 
 void TotalReplay::read(const Entry& entry) {
-  const std::int32_t change = amounts_of(entry.what);
-  if ((change == 0 && entry.what != What::total_read && entry.what != What::update_lost) ||
-      !has_total(*board_, entry.job, entry.detail))
-    return;
-  std::int32_t& amounts = amounts_[total_place(*board_, entry.job, entry.detail)];
-  const std::tuple key(entry.message, entry.delivery, entry.detail);
-  if (entry.what == What::total_read) reads_[key] = amounts;
-  amounts = entry.what == What::update_lost ? reads_[key] + last_change_ : amounts + change;
+  const What what = entry.what;
+  const bool is_about_total = amounts_of(what) != 0 || what == What::total_read ||
+                              what == What::update_lost || what == What::effect_done;
+  if (!is_about_total || !has_total(*board_, entry.job, entry.detail)) return;
+  const std::int64_t change = amounts_of(what) * board_->users_of(entry.job).amount;
+  std::int64_t& total = changes_[cell_of(*board_, entry.job, entry.detail)];
+  Read& read = reads_[{entry.message, entry.delivery, entry.detail}];
+  if (what == What::total_read && !read.is_used) read.change = total;
+  if (what != What::total_read) read.is_used = what == What::effect_done;
+  total = what == What::update_lost ? read.change + last_change_ : total + change;
   last_change_ = change;
 }
 
 std::int64_t TotalReplay::value(JobId job, std::size_t effect) const {
   if (!has_total(*board_, job, effect)) return 0;
-  return total_value(board_->users_of(job), amounts_[total_place(*board_, job, effect)]);
+  return board_->users_of(job).opening + changes_[cell_of(*board_, job, effect)];
 }
 
 WrongTotal find_wrong_total(const Chronicle& chronicle) {
   const Board& board = chronicle.board();
   TotalReplay replay(board);
   for (const Entry& entry : chronicle.trace()) replay.read(entry);
-  for (const Part& users : board.parts) {
-    for (std::uint32_t entity = 0; entity < users.entities; ++entity) {
-      const JobId first{static_cast<std::uint32_t>(users.first_job) + entity};
-      for (std::size_t effect = 0; effect < board.effects_of(users).size(); ++effect) {
-        if (!has_total(board, first, effect)) continue;
-        if (const auto wrong = check_total(chronicle, replay, first, effect)) return *wrong;
+  for (const EntityGroup& group : board.entity_groups) {
+    for (std::uint32_t entity = 0; entity < group.entities; ++entity) {
+      for (const EntityColumn& column : group.columns) {
+        if (const auto wrong = check_total(chronicle, replay, audit_of(chronicle, column, entity)))
+          return *wrong;
       }
     }
   }
@@ -134,6 +152,7 @@ Cause tell_overdraft(const Chronicle& chronicle) {
     return step.condition.on == Condition::On::enough && steps[step.condition.guards].effect == entry->detail;
   });
   const bool has_raced = is_tested && say_outdated_read(draft, chronicle, id);
+  if (has_raced) say_lost_lock(draft, chronicle, id);
   draft.clause().say(has_raced ? later("{1} still relied on the value that it had read")
                                : later("{1} changed it without a test for `enough`"),
                      {job_words(entry->job)});

@@ -11,7 +11,7 @@ namespace ackboard {
 // Replays the totals of a run. It reads all entries in the order of time.
 class TotalReplay {
  public:
-  explicit TotalReplay(const Board& board) : board_(&board), amounts_(board.total_rows) {}
+  explicit TotalReplay(const Board& board) : board_(&board), changes_(board.total_rows) {}
 
   void read(const Entry& entry);
   // The present value for the job's entity. It is 0 if the effect has no total.
@@ -19,10 +19,13 @@ class TotalReplay {
 
  private:
   const Board* board_;
-  std::vector<std::int32_t> amounts_;
-  std::map<std::tuple<MessageId, std::uint32_t, std::uint8_t>, std::int32_t>
-      reads_;  // by delivery and effect
-  std::int32_t last_change_ = 0;
+  struct Read {
+    std::int64_t change = 0;
+    bool is_used = false;  // by a write that is not committed yet
+  };
+  std::vector<std::int64_t> changes_;                                         // by cell
+  std::map<std::tuple<MessageId, std::uint32_t, std::uint8_t>, Read> reads_;  // by delivery and effect
+  std::int64_t last_change_ = 0;
 };
 
 struct WrongTotal {

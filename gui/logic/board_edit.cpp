@@ -39,7 +39,8 @@ struct Renaming {
     for (const ParamSpec& spec : specs) {
       Node* value = object.find(spec.name);
       if (value == nullptr) continue;
-      if (spec.type == ParamType::part) found |= in_name(value->text, may_be_replica);
+      if (spec.type == ParamType::part || (spec.may_name_producer && value->kind == Node::Kind::string))
+        found |= in_name(value->text, may_be_replica);
       const std::size_t arrow = value->text.find("->");
       if (spec.type != ParamType::link || arrow == std::string::npos) continue;
       std::string from = value->text.substr(0, arrow), to = value->text.substr(arrow + 2);

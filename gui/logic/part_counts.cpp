@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/entities.hpp"
 #include "sim/queues/queue_kind.hpp"
 #include "sim/totals.hpp"
 
@@ -76,13 +77,11 @@ std::vector<PartCounts> part_counts(BoardRun& run, std::size_t position) {
   count_messages(state, counts);
   count_deliveries(board, state, counts);
   count_outbox(board, state, counts);
-  for (std::size_t at = 0; board.total_rows == board.most_effects && at < board.effects_of(JobId{0}).size();
-       ++at) {
+  for (std::size_t at = 0; board.entities == 1 && at < board.effects_of(JobId{0}).size(); ++at) {
     const Effect& effect = board.effects_of(JobId{0})[at];
     if (effect.has_total)
       counts[index(effect.holder)].totals.emplace_back(
-          effect.name,
-          total_value(board.users_of(JobId{0}), state.totals[total_place(board, JobId{0}, at)].amounts));
+          effect.name, board.users_of(JobId{0}).opening + state.totals[cell_of(board, JobId{0}, at)].change);
   }
   const PartCounts effects = count_effects(board, state);
   const auto consumers = std::count_if(board.parts.begin(), board.parts.end(),

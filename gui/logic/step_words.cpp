@@ -116,6 +116,8 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
                        say("write to outbox"));
     case StepRole::saves:
       return line_with(later("stored response"), say("keep the result beside the ID"));
+    case StepRole::fetches:
+      return line_with("GET", say("ask for the current state"));
     case StepRole::stores_offset:
     case StepRole::tests:
     case StepRole::custom:
@@ -151,6 +153,7 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
     const std::string name = member_text(step, member);
     return names_effect(name) ? say("the {1} exists", {with_words(name)})
            : name == kEnough  ? say("there is enough")
+           : name == kNewer   ? say("the event is not outdated")
                               : say("redelivered");
   };
   if (step.find("if") != nullptr) line.does = say("if {2}: {1}", {line.does, condition("if")});

@@ -34,7 +34,6 @@ const StepKind* read_step_kind(const Spot& spot) {
 // ---- what a step can state, besides its name
 
 bool is_any(StepRole) { return true; }
-bool has_own_effect(StepRole role) { return role == StepRole::applies; }
 bool may_require(StepRole role) { return role != StepRole::acknowledges; }
 bool reads_total(StepRole role) { return role == StepRole::reads; }
 bool has_effect_name(StepRole role) { return has_effect(role) || reads_total(role); }
@@ -97,7 +96,8 @@ std::string name_text(const HandlerStep& step) {
 }
 
 constexpr std::string_view kOnlySkipped = "Only an effect, a call or a publish has a condition";
-constexpr std::string_view kOnlyCalls = "Only a call waits for a response and retries";
+constexpr std::string_view kOnlyCalls = "Only a call or a fetch waits for a response and retries";
+constexpr std::string_view kOnlyKeyedCalls = "Only a call sends an idempotency key";
 constexpr std::string_view kOnlyRecord =
     "Only a step that uses the deduplication table has a subscriber in its key";
 constexpr std::string_view kConditions[] = {"newer"};
@@ -132,8 +132,8 @@ const StepMember kStepMembers[] = {
                  "duplicate. add_to_read: writes the total that a `read` step saw, plus the amount.",
       .unset = "add",
       .choices = kWaysToDo},
-     has_own_effect,
-     "Only an effect adds or sets",
+     has_effect,
+     "Only an effect or a call adds or sets",
      read_does,
      [](const HandlerStep& step) {
        return std::string(step.sets ? "\"set\"" : step.adds_to_read ? "\"add_to_read\"" : "");
@@ -152,7 +152,8 @@ const StepMember kStepMembers[] = {
       .type = ParamType::choice,
       .meaning = "The deduplication key, or the idempotency key of a call. business_id: one per job. "
                  "message_id: one per message. delivery_tag: one per delivery. fresh: new for each request. "
-                 "per_call: new for each call, and reused by its retries.",
+                 "per_call: new for each call, and reused by its retries. entity: one for all jobs of an "
+                 "entity, from every queue.",
       .unset = "none for a call, otherwise business_id",
       .choices = key_names()},
      has_key,
@@ -177,7 +178,7 @@ const StepMember kStepMembers[] = {
       .most = std::int64_t{100},
       .meaning = "Maximum attempts of the call before the handler fails.",
       .source = "Ackboard's choice: two retries"},
-     calls,
+     asks_service,
      kOnlyCalls,
      read_number<std::int64_t, &HandlerStep::requests>,
      [](const HandlerStep& step) { return step.requests ? std::to_string(*step.requests) : ""; }},
@@ -187,7 +188,7 @@ const StepMember kStepMembers[] = {
       .least = Duration{1ms},
       .meaning = "How long each attempt waits for a response.",
       .source = "Ackboard's choice; stripe-node waits for 80 s"},
-     calls,
+     asks_service,
      kOnlyCalls,
      read_number<Duration, &HandlerStep::timeout>,
      [](const HandlerStep& step) { return step.timeout ? in_quotes(exact_text(*step.timeout)) : ""; }},
@@ -197,7 +198,7 @@ const StepMember kStepMembers[] = {
       .unset = "retry",
       .choices = after_answer_names()},
      calls,
-     kOnlyCalls,
+     kOnlyKeyedCalls,
      read_word<&HandlerStep::on_409>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_409>(after_answer_names(), step); }},
     {{.name = "on_422",
@@ -206,7 +207,7 @@ const StepMember kStepMembers[] = {
       .unset = "refuse",
       .choices = after_answer_names()},
      calls,
-     kOnlyCalls,
+     kOnlyKeyedCalls,
      read_word<&HandlerStep::on_422>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_422>(after_answer_names(), step); }},
     {{.name = "on_error",
@@ -214,7 +215,7 @@ const StepMember kStepMembers[] = {
       .meaning = "What to do when the called part returns an error.",
       .unset = "retry",
       .choices = after_answer_names()},
-     calls,
+     asks_service,
      kOnlyCalls,
      read_word<&HandlerStep::on_error>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_error>(after_answer_names(), step); }},
@@ -224,8 +225,8 @@ const StepMember kStepMembers[] = {
                  "write counts as applied.",
       .unset = "the last write wins",
       .choices = kConditions},
-     has_own_effect,
-     "Only an effect has a condition",
+     has_effect,
+     "Only an effect or a call writes a version",
      [](const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
        step.only_if_newer = read_value(spec, spot).has_value();
      },
@@ -260,8 +261,9 @@ const StepMember kStepMembers[] = {
      name_text<&HandlerStep::undoes>},
     {{.name = "if",
       .type = ParamType::name,
-      .meaning = "Runs the step only if this is true: the name of an effect that stands, `redelivered` or "
-                 "`enough`. Looking up an effect is a request of its own.",
+      .meaning = "Runs the step only if this is true: the name of an effect that stands, `redelivered`, "
+                 "`enough`, or `newer` (no `only_if` write of this attempt was skipped). Looking up an "
+                 "effect is a request of its own.",
       .unset = "none"},
      may_be_skipped,
      kOnlySkipped,

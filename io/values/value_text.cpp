@@ -37,6 +37,11 @@ std::optional<Value> read_reference(const ParamSpec& spec, const Spot& spot) {
   return std::nullopt;
 }
 
+// A number in quotes gets the error of a count.
+bool is_a_name(const Node& node) {
+  return node.kind == Node::Kind::string && node.text.find_first_not_of("0123456789") != std::string::npos;
+}
+
 std::optional<Value> read_one_amount(const ParamSpec& spec, const Spot& spot) {
   const std::optional<std::int64_t> amount = read_amount(spec, quantity_of(spec.type).value(), spot);
   if (!amount) return std::nullopt;
@@ -117,6 +122,7 @@ std::string base_form(const ParamSpec& spec) {
 }  // namespace
 
 std::optional<Value> read_value(const ParamSpec& spec, const Spot& spot) {
+  if (spec.may_name_producer && is_a_name(spot.node)) return read_reference(spec, spot);
   switch (spec.type) {
     case ParamType::boolean:
       return read_boolean(spec, spot);
@@ -155,6 +161,7 @@ std::string value_text(const ParamSpec& spec, const Value& value) { return std::
 
 std::string form_text(const ParamSpec& spec) {
   const std::string text = base_form(spec);
+  if (spec.may_name_producer) return say("{1}, or the name of another producer", {text});
   return spec.endless.empty() ? text : say("{1}, or {2}", {text, in_quotes(spec.endless)});
 }
 
@@ -172,8 +179,9 @@ std::string fault_text(const Fault& fault) {
 // Names are strings, whatever else they look like.
 Node value_node(const ParamSpec& spec, const Value& value) {
   const std::string text = value_text(spec, value);
-  const bool is_name = spec.type == ParamType::part || spec.type == ParamType::link ||
-                       spec.type == ParamType::name || spec.type == ParamType::choice;
+  const bool is_name = std::holds_alternative<std::string_view>(value) || spec.type == ParamType::part ||
+                       spec.type == ParamType::link || spec.type == ParamType::name ||
+                       spec.type == ParamType::choice;
   if (!is_name) return value_from_text(text);
   return string_node(text);
 }

@@ -393,7 +393,7 @@ class PictureWriter {
         words = std::to_string(effects) + " for " + plural(jobs.size(), job_noun(board_));
         if (undos > 0)
           words += ", " + std::to_string(undos) + " " + undone_word(board_.effects_of(stay.job)[stay.which]);
-        if (stay.total && of_.others == 0 && board_.total_rows == board_.most_effects)
+        if (stay.total && of_.others == 0 && board_.entities == 1)
           words += "; total " + std::to_string(board_.users_of(stay.job).opening) + " → " +
                    std::to_string(*stay.total);
         classes = has_duplicate ? "count bad" : "count";

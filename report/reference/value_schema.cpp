@@ -81,6 +81,7 @@ Json amount_schema(const ParamSpec& spec, Quantity quantity) {
     forms.push_back(wrapped_reference("exponential"));
     forms.push_back(wrapped_reference("percentiles"));
   }
+  if (spec.may_name_producer) forms.push_back({{"type", "string"}, {"pattern", "[^0-9]"}});
   if (!spec.endless.empty()) forms.push_back(choice_schema({&spec.endless, 1}));
   return any_of(std::move(forms));
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/entities.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
@@ -66,7 +67,7 @@ void Attempt::advance() {
     }
     if (!complete_step(*step, errand)) return;
   }
-  row_.gives_up ? end_giving_up() : end();
+  row_.gives_up ? end_giving_up() : end_handler();
 }
 
 ACKBOARD_INLINE bool Attempt::pauses() {
@@ -165,7 +166,7 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   note(What::suppressed, row_);
   roll_back();
   if (!row_.acknowledged) Subscription(*this).acknowledge(row_, true);
-  if (row_.is_active()) end();
+  if (row_.is_active()) end_handler();
   return false;
 }
 
@@ -218,6 +219,7 @@ ACKBOARD_INLINE std::uint64_t Attempt::key_of(const BoardStep& step, std::uint32
     return named(message_name(simulation_, delivery_row(row_.delivery).message));
   if (step.key == KeyOf::delivery_tag) return named(delivery_row(row_.delivery).tag);
   if (step.key == KeyOf::none) return 0;
+  if (step.key == KeyOf::entity) return named(entity_of(simulation_.board(), message.job));
   return named(step.key == KeyOf::fresh ? call : row_.first_call);
 }
 
@@ -283,15 +285,27 @@ bool Attempt::is_past_cleanup(const BoardStep& step) const {
   return end <= failed && (!end->is_inside || std::any_of(end, failed, commits));
 }
 
-// Sends those of the first `steps` steps that run on failure, last first and one at a time. Then it pauses.
+ACKBOARD_INLINE void Attempt::end_handler() { part_.final_cleanup == 0 ? end() : release(); }
+
+[[gnu::noinline]] void Attempt::release() {
+  const std::uint8_t done = row_.step;
+  row_.step = part_.final_cleanup - 1;
+  row_.phase = AttemptPhase::releasing;
+  clean_up(done);
+}
+
+// Sends the cleanups of the first `steps` steps, last first and one at a time. A failed handler then pauses.
 void Attempt::clean_up(std::uint8_t steps) {
+  const bool has_failed = row_.phase == AttemptPhase::failing;
   row_.call = kNone;
   while (steps-- > 0) {
     const BoardStep& step = part_.steps[steps];
-    if (!step.kind->runs_on_failure(step) || is_past_cleanup(step)) continue;
+    const bool is_due = has_failed && step.kind->runs_on_failure(step) && !is_past_cleanup(step);
+    if (!is_due && !step.kind->runs_at_end(step)) continue;
     if (step.link == kNoLink) return ask_itself(steps);
     if (send_request(step.link, steps, false)) return;
   }
+  if (!has_failed) return schedule(Duration::zero(), Signal::pause_over);
   const bool waits =
       OnFailure{row_.failure} == OnFailure::requeue && !(row_.batch != kNone && params_.lists_failures);
   schedule(waits && !has_to_give_up() ? params_.requeue_after : Duration::zero(), Signal::pause_over);
@@ -300,9 +314,10 @@ void Attempt::clean_up(std::uint8_t steps) {
 void Attempt::on_timer(Signal signal) {
   row_.event = kNone;
   if (signal == Signal::answer_overdue) {
+    if (row_.phase == AttemptPhase::reconnecting) row_.phase = AttemptPhase::running;
     if (!is_in(AttemptPhase::running)) return;
     const LinkId link = current_step().link;
-    if (!closes_at_confirm_timeout(simulation_.board(), link)) return ask_again();
+    if (row_.call == kNone || !closes_at_confirm_timeout(simulation_.board(), link)) return ask_again();
     // The attempt retries when it learns that the connection is gone.
     return close_at_confirm_timeout(simulation_, link, simulation_.state().calls[row_.call].entry);
   }
@@ -311,6 +326,7 @@ void Attempt::on_timer(Signal signal) {
     has_paused_ = true;
     return advance();
   }
+  if (row_.phase == AttemptPhase::releasing) return end();
   row_.phase == AttemptPhase::failing ? end_failed() : ask();
 }
 

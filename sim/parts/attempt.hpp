@@ -2,6 +2,8 @@
 //
 //   idle -> running -> idle        running <-> reconnecting, paused        running -> failing -> idle
 //
+// A handler with a final cleanup ends through `releasing`, unless it fails.
+//
 // On its last try, a failed attempt goes through `running` and `failing` once more, for `on_giving_up`.
 //
 // A lost connection can fail or stop an attempt in any phase, even inside one of its own sends.
@@ -41,6 +43,8 @@ class Attempt : ConsumerContext {
   void fail(OnFailure then);
   [[nodiscard]] bool is_past_cleanup(const BoardStep& step) const;
   void clean_up(std::uint8_t steps);
+  void end_handler();
+  void release();
   void end_failed();
   [[nodiscard]] bool has_to_give_up();
   void give_up();

@@ -30,9 +30,8 @@ void Attempt::ask() {
   }
   if (send_request(step.link, row_.step, false)) return;
   row_.kept_by = link.lost;
-  if (!is_store(step.link)) return ask_again();
-  // The request waits if a new connection is being opened, and fails if the store refuses connections.
-  if (link.connecting == kNone) return fail(params_.on_failure);
+  // The request waits if a new connection is being opened, and fails if the server refuses connections.
+  if (link.connecting == kNone) return is_store(step.link) ? fail(params_.on_failure) : ask_again();
   row_.phase = AttemptPhase::reconnecting;
 }
 
@@ -40,14 +39,13 @@ void Attempt::ask() {
 void Attempt::ask_itself(std::uint8_t step) {
   RowLog<CallRow>& calls = simulation_.state().calls;
   row_.call = static_cast<std::uint32_t>(calls.size());
-  calls.emplace_back() = {
-      .key = key_of(part_.steps[step], row_.call),
-      .attempt = id_,
-      .delivery = row_.delivery,
-      .entry = row_.entry,
-      .link = link_id_,
-      .step = step,
-      .request = row_.phase == AttemptPhase::failing ? Request::kCleanup : std::uint8_t{1}};
+  calls.emplace_back() = {.key = key_of(part_.steps[step], row_.call),
+                          .attempt = id_,
+                          .delivery = row_.delivery,
+                          .entry = row_.entry,
+                          .link = link_id_,
+                          .step = step,
+                          .request = row_.cleans_up() ? Request::kCleanup : std::uint8_t{1}};
   on_own_request({.part = part_id_, .signal = Signal::work_done, .subject = row_.call});
 }
 
@@ -74,8 +72,7 @@ ACKBOARD_INLINE bool Attempt::send_request(LinkId over, std::uint8_t step, bool 
   if (!rolls_back) {
     row_.call = id;
     call.key = key_of(part_.steps[step], id);
-    call.request =
-        row_.phase == AttemptPhase::failing ? Request::kCleanup : std::max<std::uint8_t>(row_.requests, 1);
+    call.request = row_.cleans_up() ? Request::kCleanup : std::max<std::uint8_t>(row_.requests, 1);
     if (is_store(over)) call.takes = time_of(part_.steps[step]);
   }
   if (simulation_.board().links[index(over)].talk == Talk::publishing) {
@@ -133,7 +130,7 @@ ACKBOARD_INLINE void Attempt::on_answer(std::uint32_t id, Answer answer, const E
   cancel_event();
   row_.call = kNone;
   row_.entry = event.cause;
-  if (row_.phase == AttemptPhase::failing) return clean_up(call.step);
+  if (row_.cleans_up()) return clean_up(call.step);
   if (!is_in(AttemptPhase::running)) return;
   const BoardStep& step = current_step();
   if (answer == Answer::skip) return void(finish_step(step, StepResult::skip));
@@ -170,8 +167,9 @@ void Attempt::ask_again() {
 
 void Attempt::on_connection_up(LinkId link) {
   if (row_.phase != AttemptPhase::reconnecting || current_step().link != link) return;
+  if (!link_row(link).client_up) return;  // another attempt's request has lost the new connection
   row_.phase = AttemptPhase::running;
-  ask();
+  send_request(link, row_.step, false);
 }
 
 // Losing a store's connection fails the attempts that were using it. A request to another part is retried.
@@ -179,7 +177,7 @@ void Attempt::on_connection_lost(LinkId link, EntryId cause) {
   if (!row_.is_active()) return;
   const RowLog<CallRow>& calls = simulation_.state().calls;
   const bool asks = row_.call != kNone && calls[row_.call].link == link;
-  if (row_.phase == AttemptPhase::failing) return asks ? clean_up(calls[row_.call].step) : void();
+  if (row_.cleans_up()) return asks ? clean_up(calls[row_.call].step) : void();
   if (!is_store(link)) return asks ? ask_again() : void();
   const bool waits = row_.phase == AttemptPhase::reconnecting && current_step().link == link;
   if (!asks && !waits && !(row_.open && transaction_link() == link)) return;

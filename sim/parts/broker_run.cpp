@@ -229,10 +229,10 @@ void Broker::return_all_deliveries(EntryId cause) {
   }
 }
 
-// Messages of users without confirms may not have come to its disk, so none of them outlives a crash.
+// Messages published without confirms may not have come to its disk, so none of them outlives a crash.
 bool Broker::outlives_crash(const MessageRow& row) const {
   if (params_.outlives_crash == OutlivesCrash::nothing) return false;
-  if (part_.origin != part_id_) return true;
+  if (part_.origin != part_id_) return !simulation_.state().submissions[index(row.submission)].lacks_confirm;
   const JobRow& job = simulation_.state().jobs[index(row.job)];
   return job.has_confirms && (job.is_persistent || params_.outlives_crash == OutlivesCrash::confirmed);
 }

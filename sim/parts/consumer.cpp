@@ -248,7 +248,7 @@ void Consumer::drop_buffer(EntryId cause) {
 }
 
 // An attempt that has sent its own acknowledgment ends with the connection that carried it. With a real
-// product, a handler that has steps after its `ack` still runs them.
+// product, a handler that has steps after its `ack` still runs them, and a final cleanup always runs.
 void Consumer::drop_all_but_running(EntryId cause) {
   drop_buffer(cause);
   if (params_.auto_ack) return;
@@ -259,7 +259,8 @@ void Consumer::drop_all_but_running(EntryId cause) {
     const auto last = part_.steps.begin() + part_.handler_steps - 1,
                ack = std::find_if(part_.steps.begin(), last, is_ack);
     const bool has_work = ack != last && row.step >= ack - part_.steps.begin();
-    if (has_work && simulation_.params<BrokerParams>(link_.server).product) continue;
+    if (part_.final_cleanup != 0 || (has_work && simulation_.params<BrokerParams>(link_.server).product))
+      continue;
     Attempt(*this, at).stop(cause);
     free_worker(at);
   }
@@ -285,7 +286,7 @@ std::uint32_t Consumer::held() {
   };
   std::uint32_t count = length(state_.first_buffered);
   for (const AttemptRow& row : workers())
-    count += row.batch != kNone ? length(row.batch) : std::uint32_t{row.is_active()};
+    count += row.batch != kNone ? length(row.batch) : std::uint32_t{row.is_active() && row.holds_place};
   return count;
 }
 

@@ -124,7 +124,7 @@ void check_asked(const Board& board, const Part& part, const StatedStep& stated,
                  std::vector<PartKind::Complaint>& complaints) {
   const HandlerStep& step = stated.step;
   const StepRole role = step.kind->role;
-  const bool needs_link = role == StepRole::calls || role == StepRole::publishes ||
+  const bool needs_link = asks_service(role) || role == StepRole::publishes ||
                           (role == StepRole::custom && !step.kind->runs_in_worker);
   const std::string& to = destination_of(part, step);
   const bool is_ambiguous = to.empty() && (role == StepRole::custom || cache_links(board, part).size() > 1) &&
@@ -137,16 +137,15 @@ void check_asked(const Board& board, const Part& part, const StatedStep& stated,
         {stated.list(),
          {"step {1}, `{2}`, names `{3}`, but this part has no suitable link to it", {place, name, step.to}}});
   }
-  const char* message = role == StepRole::calls
-                            ? "step {1}, `{2}`, could call several parts: add \"to\""
-                            : "step {1}, `{2}`, has several possible destinations: add \"to\"";
+  const char* message = asks_service(role) ? "step {1}, `{2}`, could call several parts: add \"to\""
+                                           : "step {1}, `{2}`, has several possible destinations: add \"to\"";
   if (candidates_for(board, part, step).empty()) {
-    message =
-        role == StepRole::custom  ? "step {1}, `{2}`, has no store: link this part to one that supports it"
-        : role == StepRole::calls ? "step {1}, `{2}`, has nothing to call: add a link from this part to a "
-                                    "payment_provider or a service"
-                                  : "step {1}, `{2}`, has no destination: link this part to a broker, "
-                                    "or link a relay to its database";
+    message = role == StepRole::custom
+                  ? "step {1}, `{2}`, has no store: link this part to one that supports it"
+              : asks_service(role) ? "step {1}, `{2}`, has nothing to call: add a link from this part to a "
+                                     "payment_provider or a service"
+                                   : "step {1}, `{2}`, has no destination: link this part to a broker, "
+                                     "or link a relay to its database";
   }
   complaints.push_back({stated.list(), {message, {place, name}}});
 }
@@ -157,7 +156,8 @@ std::uint16_t key_space_of(Board& board, PartId consumer, const BoardStep& step,
                            bool is_giving_up) {
   const Part& part = board.parts[index(consumer)];
   const PartId keeper = step.link == kNoLink ? consumer : board.links[index(step.link)].server;
-  const bool names_subscriber = step.kind->role != StepRole::calls && !leader_of(part, stated).is_shared;
+  const bool names_subscriber =
+      step.kind->role != StepRole::calls && step.key != KeyOf::entity && !leader_of(part, stated).is_shared;
   const QueueId queue = link_of(board, index(consumer)).queue;
   const auto subscriber = static_cast<std::uint8_t>(names_subscriber ? index(queue) + 1 : 0);
   std::string operation = step.role == StepRole::calls ? effect_of_step(board, part, stated).name : "";
@@ -249,6 +249,16 @@ bool joins_transaction(const Board& board, const BoardStep& step) {
                                          : step.kind->joins_transaction && !server.keeps_records;
 }
 
+// A scenario may have an effect named `newer`, and its conditions then mean that effect.
+Condition::On subject_of(const Board& board, const Part& part, const std::string& condition) {
+  using On = Condition::On;
+  if (condition != kNewer)
+    return names_effect(condition) ? On::effect : condition == kEnough ? On::enough : On::redelivered;
+  const std::vector<Effect>& effects = board.effects_of(part);
+  const auto is_named_so = [](const Effect& effect) { return effect.name == kNewer; };
+  return std::any_of(effects.begin(), effects.end(), is_named_so) ? On::effect : On::newer;
+}
+
 // Each condition becomes a step before the step that it guards, and so has that step's injection points.
 // `enough` comes last, so that a step that is skipped anyway declines no job.
 void add_conditions(Board& board, Part& part, const HandlerStep& step, const BoardStep& guarded,
@@ -256,12 +266,9 @@ void add_conditions(Board& board, Part& part, const HandlerStep& step, const Boa
   using On = Condition::On;
   const StepKind* const kind = find_step_kind("condition");
   const std::size_t first = part.steps.size();
-  for (const On on : {On::redelivered, On::effect, On::enough}) {
+  for (const On on : {On::newer, On::redelivered, On::effect, On::enough}) {
     for (const std::string* name : {&step.if_true, &step.unless}) {
-      if (name->empty() || on != (names_effect(*name) ? On::effect
-                                  : *name == kEnough  ? On::enough
-                                                      : On::redelivered))
-        continue;
+      if (name->empty() || on != subject_of(board, part, *name)) continue;
       part.steps.push_back({.kind = kind,
                             .role = kind->role,
                             .kind_index = kind->number,
@@ -271,6 +278,7 @@ void add_conditions(Board& board, Part& part, const HandlerStep& step, const Boa
                             .stated = guarded.stated,
                             .condition = {on, name == &step.if_true}});
       board.has_conditions = true;
+      if (on == On::newer) board.tests_newer = true;
     }
   }
   for (std::size_t at = first; at < part.steps.size(); ++at)
@@ -287,6 +295,7 @@ void lay_out_steps(Board& board, PartId id, const Handler& list) {
     row.is_inside = is_inside && joins_transaction(board, row);
     add_conditions(board, part, step, row, is_inside);
     part.steps.push_back(row);
+    if (step.kind->runs_at_end(row)) part.final_cleanup = static_cast<std::uint8_t>(part.steps.size());
     if (step.kind->role == StepRole::opens) is_inside = true;
     if (step.kind->role == StepRole::closes) is_inside = false;
   }

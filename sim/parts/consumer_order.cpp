@@ -31,6 +31,13 @@ bool has_entities(const Board& board, PartId origin) {
                      [&](const Part& part) { return part.entities > 0 && board.origin_of(part) == origin; });
 }
 
+bool has_entity_key(const Board& board, PartId origin) {
+  const auto has_it = [](const BoardStep& step) { return step.key == KeyOf::entity; };
+  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
+    return std::any_of(part.steps.begin(), part.steps.end(), has_it) && board.origin_of(part) == origin;
+  });
+}
+
 Sentence why_unsatisfiable(const Board& board, const Part& consumer, const std::string& place,
                            const std::string& name) {
   if (is_applied_by(board, consumer, consumer.steps.size(), name))
@@ -73,10 +80,15 @@ void lay_out_orders(Board& board, std::vector<BoardProblem>& problems) {
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
     Part& part = board.parts[at];
     lay_out_order_of_steps(board, part, part.first_replica == at ? problems : of_replicas);
-    if (part.entities == 0 || part.amount != 0) continue;
+    if (part.entities == 0 || part.amount != 0 || has_entity_key(board, board.origin_of(part))) continue;
     const std::vector<Effect>& effects = board.effects_of(part);
     if (std::any_of(effects.begin(), effects.end(), [](const Effect& effect) { return effect.sets; }))
       continue;
+    if (board.entity_groups[part.entity_group].is_shared() && board.total_rows > 0) {
+      problems.push_back({"board." + part.drafted + ".amount",
+                          "is missing, so these jobs change nothing in the entities that they share"});
+      continue;
+    }
     problems.push_back(
         {"board." + part.drafted + ".entities",
          "is stated, but no step writes an entity's value; add \"does\": \"set\" to an effect"});

@@ -6,6 +6,7 @@
 
 #include "sim/parts/broker.hpp"
 #include "sim/parts/effect_layout.hpp"
+#include "sim/parts/entity_notes.hpp"
 
 namespace ackboard {
 namespace {
@@ -56,6 +57,7 @@ bool publishes_twice_to_one(const Board& board, std::size_t part) {
 
 Sentence doubt_about_step(const Board& board, const Part& part, const BoardStep& step) {
   if (step.kind->doubt != nullptr) return step.kind->doubt(board, part, step);
+  if (Sentence doubt = doubt_about_entity_step(board, part, step); !doubt.empty()) return doubt;
   if (step.role != StepRole::applies || step.link == kNoLink) return {};
   const Part& store = board.parts[index(board.links[index(step.link)].server)];
   if (!store.kind->keeps_records) return {};
@@ -68,6 +70,8 @@ Sentence ignored_option(const ConsumerParams& params, const HandlerStep& step) {
   const StepRole role = step.kind->role;
   if (role == StepRole::calls && step.takes)
     return "ignores \"takes\" on a `call`; set \"handling_time\" on the called part";
+  if (role == StepRole::fetches && step.takes)
+    return R"(ignores "takes" on a `fetch`; set "handling_time" on the called part)";
   if ((step.on_409 || step.on_422) && step.key.value_or(KeyOf::none) == KeyOf::none)
     return "ignores \"on_409\" and \"on_422\" on a `call` without a \"key\"";
   if (role == StepRole::acknowledges && step.takes && params.auto_ack)
@@ -135,7 +139,9 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
 }
 
 Sentence calls_nobody(const Board& board, std::size_t part) {
-  return has_step(board, part, StepRole::calls) ? "" : "does nothing: the handler has no step \"call\"";
+  return has_step(board, part, StepRole::calls) || has_step(board, part, StepRole::fetches)
+             ? ""
+             : "does nothing: the handler has no step \"call\"";
 }
 
 Sentence commits_no_position(const Board& board, std::size_t part) {

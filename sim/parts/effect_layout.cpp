@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/entity_layout.hpp"
 #include "sim/parts/scheduler.hpp"
 
 namespace ackboard {
@@ -78,8 +79,6 @@ class NameResolver {
       complain(R"(is stated, but no step changes a total; add an `effect` without "does": "set")");
     // Of several totals, one that nothing reads may be a table of inserted rows, which lock nothing.
     for (Effect& effect : effects_) effect.is_row = effect.is_row || (effect.has_total && totals == 1);
-    part_.rows_at = board_.total_rows;
-    board_.total_rows += std::size_t{part_.entities} * board_.most_effects;
   }
 
  private:
@@ -130,7 +129,8 @@ class NameResolver {
 
   void resolve_condition(BoardStep& step, const HandlerStep& guarded) {
     const std::string& name = step.condition.wants ? guarded.if_true : guarded.unless;
-    if (names_effect(name)) return find(name, step.effect) ? ask_holder(step) : void();
+    if (step.condition.on == Condition::On::effect)
+      return find(name, step.effect) ? ask_holder(step) : void();
     if (std::any_of(effects_.begin(), effects_.end(),
                     [&name](const Effect& each) { return each.name == name; }))
       complain({"tests `{1}`, which is both a condition and an effect; rename the effect", {name}});
@@ -225,6 +225,7 @@ void resolve_effect_names(Board& board, std::vector<BoardProblem>& problems) {
     if (part.role == Role::publisher) NameResolver(board, part, problems).lay_out_totals();
   }
   if (!problems.empty()) return;
+  lay_out_cells(board);
   board.has_rows = board.total_rows > 0 || board.has_conditions || board.stores_offsets;
   for (Part& part : board.parts) {
     for (BoardStep& step : part.steps) mark_step(board, part, step);

@@ -1,7 +1,7 @@
 // Reads the outbox of a database and publishes what lies there: in order and one after the other, the next
 // when the broker has confirmed the last. How far it has come it tells the database whenever it asks for
 // more, so who starts after a crash publishes some of them again. Between a confirm and what follows it there
-// is a moment, in which it can die.
+// is a moment, in which it can die. Without confirms, it takes each message as sent at once.
 #include <algorithm>
 #include <string>
 
@@ -21,6 +21,7 @@ constexpr std::uint8_t kAfterRefusal = 1;  // marks the confirm_overdue that end
 struct RelayParams : Machine {
   Duration every = 1s;
   std::int64_t batch = 100;
+  bool confirms = true;
   std::int64_t reconnect_round_trips = 6;
 };
 
@@ -57,7 +58,7 @@ class Relay {
         if (is_of_now(event)) read(event.subject, event.number);
         return;
       case Signal::confirm_arrives:
-        if (is_of_now(event)) on_confirm(event);
+        if (params_.confirms && is_of_now(event)) on_confirm(event);
         return;
       case Signal::confirm_overdue:
         own_.timer = kNone;
@@ -158,13 +159,17 @@ class Relay {
     row.entry = simulation_.note(What::published, part_id_, row.job, kNoMessage, whose.copy, row.entry,
                                  link_detail(broker_));
     EntryId entry = row.entry;
-    own_.timer = simulation_.schedule(kConfirmTimeout, {.part = part_id_, .signal = Signal::confirm_overdue});
+    row.lacks_confirm = !params_.confirms;
+    if (params_.confirms)
+      own_.timer =
+          simulation_.schedule(kConfirmTimeout, {.part = part_id_, .signal = Signal::confirm_overdue});
     const Event event{.signal = Signal::publish_arrives,
                       .link = broker_,
                       .session = connection(broker_).client_session,
                       .subject = static_cast<std::uint32_t>(state_.outbox[own_.next].submission),
                       .number = whose.copy};
     simulation_.send(Crossing::publish, event, entry, [&whose] { return whose; });
+    if (!params_.confirms) go_to_next();
   }
 
   void on_confirm(const Event& event) {
@@ -177,6 +182,10 @@ class Relay {
           kPauseAfterRefusal, {.part = part_id_, .signal = Signal::confirm_overdue, .aux = kAfterRefusal});
       return;
     }
+    go_to_next();
+  }
+
+  void go_to_next() {
     submission(own_.next).state = SubmissionState::accepted;
     own_.next = own_from(own_.next + 1);
     own_.timer = simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::outbox_due});
@@ -211,6 +220,13 @@ std::span<const ParamSpec> relay_params() {
              .meaning = "Messages that the relay publishes before it marks them as sent. After a crash it "
                         "republishes the unmarked ones.",
              .source = "MassTransit: MessageDeliveryLimit is 100"}),
+        param<RelayParams, &RelayParams::confirms>(
+            {.name = "confirms",
+             .type = ParamType::boolean,
+             .standard = true,
+             .meaning = "Publisher confirms. If false, the relay marks a message as sent although its "
+                        "publish may be lost.",
+             .source = "rabbitmq-website, docs/confirms.md: publisher confirms"}),
         param<RelayParams, &RelayParams::reconnect_round_trips>(reconnect_spec(kToSelectConfirms)),
     };
     add_machine_params<RelayParams>(all, 1000, 1'000'000'000);
@@ -250,7 +266,7 @@ void lay_out_relay(Board& board, PartId id) {
   for (const LinkId each : board.parts[index(id)].links) {
     Link& link = board.links[index(each)];
     link.reconnect = link.round_trip * params.reconnect_round_trips;
-    link.confirms = link.talk == Talk::publishing;
+    link.confirms = params.confirms && link.talk == Talk::publishing;
   }
 }
 

@@ -6,6 +6,7 @@
 #include "sim/board.hpp"
 #include "sim/param.hpp"
 #include "sim/parts/broker.hpp"
+#include "sim/parts/entity_notes.hpp"
 #include "sim/parts/users_run.hpp"
 
 namespace ackboard {
@@ -56,6 +57,35 @@ ParamSpec total_spec(std::string_view name, std::string_view meaning, std::strin
           .meaning = meaning,
           .unset = unset,
           .is_traffic = true};
+}
+
+void set_entities(std::any& params, const Value& value) {
+  const auto* name = std::get_if<std::string_view>(&value);
+  set_param<UsersParams, &UsersParams::entities>(params, name == nullptr ? value : Value{});
+  std::any_cast<UsersParams&>(params).entities_of =
+      name == nullptr ? std::nullopt : std::optional(std::string(*name));
+}
+
+Value get_entities(const std::any& params) {
+  const std::optional<std::string>& name = std::any_cast<const UsersParams&>(params).entities_of;
+  return name ? Value{std::string_view(*name)} : get_param<UsersParams, &UsersParams::entities>(params);
+}
+
+ParamSpec entities_spec() {
+  return {.name = "entities",
+          .type = ParamType::count,
+          .least = std::int64_t{1},
+          .most = std::int64_t{20'000'000},
+          .meaning =
+              "Makes the jobs events about this many entities, in turn. A later job is a newer version, "
+              "which a `set` effect writes. The entity selects the partition or message group. "
+              "The name of another producer shares its entities, opening and minimum.",
+          .unset = "jobs are unrelated",
+          .may_name_producer = true,
+          .is_traffic = true,
+          .in_vain = doubt_about_sharing,
+          .set = set_entities,
+          .get = get_entities};
 }
 
 std::span<const ParamSpec> users_params() {
@@ -129,16 +159,7 @@ std::span<const ParamSpec> users_params() {
            .source = "most message bodies contain an ID",
            .choices = kContents,
            .in_vain = nobody_compares}),
-      param<UsersParams, &UsersParams::entities>(
-          {.name = "entities",
-           .type = ParamType::count,
-           .least = std::int64_t{1},
-           .most = std::int64_t{20'000'000},
-           .meaning =
-               "Makes the jobs events about this many entities, in turn. A later job is a newer version, "
-               "which a `set` effect writes. The entity selects the partition or message group.",
-           .unset = "jobs are unrelated",
-           .is_traffic = true}),
+      entities_spec(),
       param<UsersParams, &UsersParams::amount>(total_spec(
           "amount", "What each job adds to the totals of its entity, such as a balance. A debit is negative.",
           "entities have no totals", kLargestAmount)),
@@ -165,12 +186,12 @@ void check_users(const Board& board, PartId id, std::vector<PartKind::Complaint>
                            {std::to_string(*params.jobs), std::to_string(times)}}});
   }
   if (params.amount == 0) complaints.push_back({"amount", "is 0, so no total could be wrong"});
-  if (params.amount && !params.entities)
+  if (params.amount && !params.entities && !params.entities_of)
     complaints.push_back({"amount", R"(needs "entities", the number of accounts that the jobs share)"});
   if (!params.amount && (params.opening || params.minimum))
     complaints.push_back(
         {params.opening ? "opening" : "minimum", R"(needs "amount", which gives the entities totals)"});
-  if (params.minimum > params.opening.value_or(0))
+  if (!params.entities_of && params.minimum > params.opening.value_or(0))
     complaints.push_back({"minimum", R"(is above "opening", so each total starts below it)"});
   if (part.links.size() != 1) {
     complaints.push_back(
@@ -185,12 +206,7 @@ void lay_out_users(Board& board, PartId id) {
   part.jobs = static_cast<std::uint32_t>(
       params.jobs ? *params.jobs : static_cast<std::int64_t>(params.arrivals.times.size()));
   board.jobs += part.jobs;
-  part.entities = std::min(part.jobs, static_cast<std::uint32_t>(params.entities.value_or(0)));
-  if (params.entities) board.has_entities = true;
-  if (params.minimum) board.has_minimum = true;
   part.amount = params.amount.value_or(0);
-  part.opening = params.opening.value_or(0);
-  part.minimum = params.minimum;
   Link& link = board.links[index(part.links.front())];
   link.reconnect = link.round_trip * params.reconnect_round_trips;
   link.confirms = params.confirms;

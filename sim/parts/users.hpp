@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "sim/catalog.hpp"
 #include "sim/state_hasher.hpp"
@@ -19,6 +20,7 @@ struct UsersParams {
   std::optional<std::int64_t> jobs;  // not set: as many as `arrivals` lists
   Arrivals arrivals;
   std::optional<std::int64_t> entities, amount, opening, minimum;
+  std::optional<std::string> entities_of;  // the producer that `entities` names
   bool confirms = true;
   Duration confirm_timeout = kConfirmTimeout;
   std::int64_t publishes = 3;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/versions.hpp"
+
 namespace ackboard {
 
 ACKBOARD_INLINE Users::Users(Simulation& simulation, PartId part)
@@ -65,6 +67,7 @@ ACKBOARD_INLINE void Users::wait_for_next_arrival() {
 ACKBOARD_INLINE void Users::ask_for(std::uint32_t ordinal) {
   const JobId job = job_at(ordinal);
   const SubmissionId id = first_of(job);
+  if (simulation_.board().tracks_arrivals) note_arrival(simulation_, part_id_, job);
   if (connection_is_up()) {
     if (state_.first_waiting == ordinal) ++state_.first_waiting;
     publish(id, kNoEntry);

@@ -48,7 +48,8 @@ bool Races::uses_key(const FaultPoint& point) const {
   const BoardStep& step = part.steps[point.step];
   const bool closes = step.role == StepRole::closes;
   return step.key != KeyOf::none || step.uses_rows || (board_.has_conditions && has_effect(step.role)) ||
-         (closes && has_keyed_step(part)) || (races_jobs_ && (closes || step.sets));
+         (closes && has_keyed_step(part)) ||
+         (races_jobs_ && (closes || step.sets || step.role == StepRole::fetches));
 }
 
 // Attempts of different subscribers only meet at a key that both use.
@@ -57,11 +58,11 @@ bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
   const std::vector<JobRow>& jobs = simulation_.state().jobs;
   if (races_jobs_ && !board_.has_tag_keys && !board_.stores_offsets &&
       !(jobs[index(one.job)].is_alike && jobs[index(other.job)].is_alike) &&
-      ordering_key(board_, one.job) != ordering_key(board_, other.job))
+      !have_same_entity(board_, one.job, other.job))
     return false;
   const std::vector<BoardStep>& own = board_.parts[one.place].steps;
   const std::vector<BoardStep>& others = board_.parts[other.place].steps;
-  return one.queue == other.queue || board_.has_rows ||
+  return one.queue == other.queue || board_.has_rows || (races_jobs_ && board_.shares_entities) ||
          std::find_first_of(own.begin(), own.end(), others.begin(), others.end(),
                             [](const BoardStep& a, const BoardStep& b) {
                               return a.key != KeyOf::none && b.key != KeyOf::none &&
@@ -152,8 +153,10 @@ void Races::race_after(const Schedule& schedule, const Visit& visit) {
       const auto of_job = std::count_if(attempts.begin(), attempts.end(), [&](const FaultPoint& each) {
         return each.job == point.job && each.queue == point.queue;
       });
-      const auto rank =
-          static_cast<std::size_t>(std::find(jobs.begin(), jobs.end(), point.job) - jobs.begin());
+      const auto rank = static_cast<std::size_t>(
+          std::count_if(jobs.begin(), std::find(jobs.begin(), jobs.end(), point.job), [&](JobId job) {
+            return !board_.shares_entities || &board_.users_of(job) == &board_.users_of(point.job);
+          }));
       if (rank >= kMostRacedJobs || static_cast<std::size_t>(of_job) >= kMostRacedAttempts) continue;
       attempts.push_back(point);
     }

@@ -23,7 +23,9 @@ constexpr EventKind kClaimEvents[] = {
 
 enum ClaimOption : std::size_t { kTtl, kOnBusy, kRelease, kUntilTimeout };
 enum class OnBusy : std::uint8_t { ack, requeue, wait };
-enum class Release : std::uint8_t { never, on_failure, on_failure_if_owner };
+enum class Release : std::uint8_t { never, on_failure, on_failure_if_owner, always };
+
+bool always_releases(const BoardStep& claim) { return Release(claim.options[kRelease]) == Release::always; }
 
 struct ClaimRow {
   std::uint32_t writer = kNone;  // the delivery that set the key; kNone: the key is absent
@@ -59,8 +61,9 @@ ClaimRow current_claim(const Request& request) {
 void release_claim(const Request& request) {
   const ClaimRow row = current_claim(request);
   const bool is_own = row.writer == request.call().delivery;
-  const bool checks_owner = Release(request.step().options[kRelease]) == Release::on_failure_if_owner;
-  if (row.writer != kNone && (is_own || !checks_owner)) {
+  const bool checks_owner = Release(request.step().options[kRelease]) != Release::on_failure;
+  const bool stays = row.is_completed && always_releases(request.step());
+  if (row.writer != kNone && !stays && (is_own || !checks_owner)) {
     request.note(kClaimReleased, is_own ? 0 : 1, row.entry);
     write_claim(request, {}, kEndless);
   }
@@ -119,7 +122,8 @@ ParamSpec ttl_option(std::string_view meaning) {
 
 std::span<const ParamSpec> claim_options() {
   static constexpr std::string_view kOnBusyNames[] = {"ack", "requeue", "wait"};
-  static constexpr std::string_view kReleaseNames[] = {"never", "on_failure", "on_failure_if_owner"};
+  static constexpr std::string_view kReleaseNames[] = {"never", "on_failure", "on_failure_if_owner",
+                                                       "always"};
   static const ParamSpec specs[] = {
       ttl_option("When the claim expires. After that, another delivery can claim the key."),
       {.name = "on_busy",
@@ -134,7 +138,8 @@ std::span<const ParamSpec> claim_options() {
        .type = ParamType::choice,
        .standard = std::int64_t{0},
        .meaning = "Whether a handler that fails before `complete` deletes the key. on_failure: with a plain "
-                  "DEL. on_failure_if_owner: only if it still holds the claim. A crash releases nothing.",
+                  "DEL. on_failure_if_owner: only if it still holds the claim. always: also after success, "
+                  "and only its own claim, which makes the claim a mutex. A crash releases nothing.",
        .source = "a guard needs extra code to release its key",
        .choices = kReleaseNames},
       {.name = "until_timeout",
@@ -153,9 +158,11 @@ std::span<const ParamSpec> complete_options() {
 
 bool serves_claims(const Part& part) { return part.kind->name == "cache" || part.kind->is_transactional; }
 
-// Without `complete`, a claim is only a marker: its TTL says how long a job is remembered.
+// A claim that is neither completed nor always released is only a marker: its TTL says how long a job is
+// remembered.
 Duration claim_hold(const Handler& handler, const BoardStep& step) {
-  const bool is_lock = std::any_of(handler.steps.begin(), handler.steps.end(),
+  const bool is_lock = always_releases(step) ||
+                       std::any_of(handler.steps.begin(), handler.steps.end(),
                                    [](const HandlerStep& each) { return each.kind->name == "complete"; });
   return is_lock && step.options[kUntilTimeout] == 0 ? Duration{step.options[kTtl]} : kEndless;
 }
@@ -171,10 +178,15 @@ Sentence doubt_about_claim(const Board& board, const Part& worker, const BoardSt
            "back";
   if (claim.key == KeyOf::fresh || claim.key == KeyOf::per_call)
     return "claims a new key each time, so it detects no duplicate";
+  if (claim.key == KeyOf::entity && !always_releases(claim))
+    return R"(keeps its claim on the entity after the job, which turns the entity's next jobs away; for a lock, add "release": "always")";
+  if (claim.key == KeyOf::entity && OnBusy(claim.options[kOnBusy]) == OnBusy::ack)
+    return R"(drops a job whose entity is locked; set "on_busy" to `wait` or `requeue`)";
   if (claim.options[kUntilTimeout] != 0 && !params.timeout)
     return "has a claim that should end with the invocation, but no \"timeout\" is set, so it lasts for its "
            "whole TTL";
   const bool is_shared =
+      (claim.key == KeyOf::entity && board.shares_entities && board.queues.size() > 1) ||
       board.queues[index(board.links[index(worker.links.front())].queue)].consumers.size() > 1;
   if (claim.link == kNoLink && (is_shared || !params.handler.preset.empty()))
     return "keeps its claims in the worker itself, where no other process sees them; link it to a cache or a "
@@ -196,6 +208,7 @@ constexpr StepKind kClaimSteps[] = {
      .on_timer = on_claim_timer,
      .runs_on_failure =
          [](const BoardStep& step) { return Release(step.options[kRelease]) != Release::never; },
+     .runs_at_end = always_releases,
      .doubt = doubt_about_claim,
      .hold = claim_hold},
     {.name = "complete",

@@ -2,6 +2,7 @@
 
 #include "sim/parts/broker_run.hpp"
 #include "sim/stores/rows.hpp"
+#include "sim/versions.hpp"
 
 namespace ackboard {
 namespace {
@@ -16,8 +17,7 @@ class CalledRequest : Request {
   void begin(EntryId cause) {
     call().entry = cause;
     if (is_throttled(*this)) return;
-    if (step().role == StepRole::tests)
-      return fails(false) ? refuse(Answer::error) : simulation.schedule_work(part, time_of_work(0s), id);
+    if (step().role != StepRole::calls) return begin_lookup();
     if (!has_key_ && params_.requires_key) return refuse(Answer::missing_key);
     if (has_key_) {
       if (params_.keys_kept_for != kEndless) forget_old_keys(simulation, part, params_.keys_kept_for, true);
@@ -36,6 +36,7 @@ class CalledRequest : Request {
   }
 
   void finish() {
+    if (step().role == StepRole::fetches) return finish_fetch();
     if (step().role == StepRole::tests) {
       const Errand errand{part, call().attempt, call().delivery, client().steps.data(), &call().entry};
       return answer(meets_condition(simulation, errand, call().step) ? Answer::done : Answer::skip);
@@ -50,6 +51,22 @@ class CalledRequest : Request {
   }
 
  private:
+  // A condition or a fetch changes nothing, so it needs no key.
+  void begin_lookup() {
+    if (fails(false)) return refuse(Answer::error);
+    simulation.schedule_work(part, time_of_work(step().role == StepRole::fetches ? handling_time() : 0s), id);
+  }
+
+  // An attempt that has stopped waiting for this request never sees its version.
+  void finish_fetch() {
+    if (fails(true)) return refuse(Answer::error);
+    if (simulation.state().attempts[call().attempt].call == id) {
+      fetch_version(simulation, step(), call().delivery);
+      note(What::fetched, call().step);
+    }
+    answer(Answer::done);
+  }
+
   // The provider stores the event together with the charge, so no fault can lose it on its way to the sender.
   void notify(PartId broker) {
     State& state = simulation.state();
@@ -116,6 +133,12 @@ constexpr StepKind kCallSteps[] = {
      .meaning = "Calls an external service for an effect, such as a charge; a rollback does not undo it.",
      .number = 6,
      .role = StepRole::calls,
+     .runs_at = [](const Part& part) { return part.role == Role::called; }},
+    {.name = "fetch",
+     .meaning = "Asks an external service for the current state of the job's entity; later `set` writes and "
+                "`only_if` use that version instead of the job's.",
+     .number = 14,
+     .role = StepRole::fetches,
      .runs_at = [](const Part& part) { return part.role == Role::called; }},
 };
 

@@ -7,6 +7,7 @@
 #include "sim/parts/machine.hpp"
 #include "sim/stores/load.hpp"
 #include "sim/stores/rows.hpp"
+#include "sim/waivers.hpp"
 
 namespace ackboard {
 
@@ -51,6 +52,7 @@ ACKBOARD_INLINE StepResult Store::run(const Errand& errand, const BoardStep& ste
       return StepResult::go_on;
     case StepRole::acknowledges:
     case StepRole::calls:
+    case StepRole::fetches:
       break;  // these ask somebody else
   }
   return StepResult::go_on;
@@ -156,6 +158,7 @@ StepResult Store::commit(const Errand& errand) {
     apply_effect(simulation_, errand.steps[step], errand.part, errand.attempt, errand.delivery,
                  *errand.entry);
   }
+  if (simulation_.board().tests_newer) commit_waivers(simulation_, errand);
   if (!closed.has_key) return StepResult::go_on;
   closed.has_key = false;
   commit_key(errand, closed.key, closed.awaits_result, closed.was_there);
@@ -191,6 +194,7 @@ void Store::put_in_outbox(const Errand& errand) {
 void Store::roll_back(const Errand& errand) {
   TransactionRow& closed = transaction(errand);
   if (simulation_.board().has_rows) Rows(simulation_, errand, params_).release();
+  if (simulation_.board().tests_newer) roll_back_waivers(simulation_, errand);
   closed.is_open = closed.is_committing = false;
   closed.pending_effects = 0;
   note(What::rolled_back, errand);

@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <bit>
 
+#include "sim/entities.hpp"
 #include "sim/stores/store_kind.hpp"
+#include "sim/versions.hpp"
+#include "sim/waivers.hpp"
 
 namespace ackboard {
 namespace {
@@ -20,6 +23,55 @@ void for_each_bit(std::uint32_t bits, Visit visit) {
   for (; bits != 0; bits &= bits - 1) visit(static_cast<std::size_t>(std::countr_zero(bits)));
 }
 
+// A transaction sees its own writes. This visits those that change the effect which `reader` looks up.
+template <class Visit>
+void for_each_own_write(const State& state, const Errand& errand, const BoardStep& reader, Visit visit) {
+  for_each_bit(reader.is_inside ? state.transactions[errand.transaction].pending_effects : 0,
+               [&](std::size_t at) {
+                 const BoardStep& step = errand.steps[at];
+                 if (step.role == StepRole::applies && step.effect == reader.effect) visit(step);
+               });
+}
+
+// The applications of one effect that are not undone, as a transaction sees them.
+class Applications {
+ public:
+  Applications(const Simulation& simulation, JobId job, std::size_t effect) {
+    const State& state = simulation.state();
+    const std::size_t at = simulation.effect_place(job, effect);
+    count_ = state.effects[at].effects - (state.undos.empty() ? 0 : state.undos[at].cancelled);
+  }
+
+  [[nodiscard]] bool stands() const { return count_ > 0; }
+
+  // Returns false if the write is idempotent and changes nothing.
+  bool add(const BoardStep& write) {
+    if (write.sets && stands() != write.undoes) return false;
+    count_ = write.undoes ? std::max(count_, 1U) - 1 : count_ + 1;
+    return true;
+  }
+
+ private:
+  std::uint32_t count_;
+};
+
+bool finds_effect(const Simulation& simulation, const Errand& errand, const BoardStep& condition) {
+  Applications seen(simulation, simulation.job_of(errand.delivery), condition.effect);
+  for_each_own_write(simulation.state(), errand, condition,
+                     [&seen](const BoardStep& write) { seen.add(write); });
+  return seen.stands();
+}
+
+void read_total(Simulation& simulation, const Errand& errand, const BoardStep& read) {
+  const JobId job = simulation.job_of(errand.delivery);
+  std::int64_t change = simulation.state().totals[cell_of(simulation.board(), job, read.effect)].change;
+  Applications seen(simulation, job, read.effect);
+  for_each_own_write(simulation.state(), errand, read, [&](const BoardStep& write) {
+    if (seen.add(write)) change = change_after(simulation, write, errand.delivery, change);
+  });
+  read_by(simulation, errand.delivery, read.read_column) = change;
+}
+
 }  // namespace
 
 bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t place) {
@@ -33,10 +85,13 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
                                        static_cast<std::uint8_t>(detail));
   };
   bool is_true = delivery.number > 1;
-  if (step.condition.on == On::effect) is_true = simulation.stands(job, step.effect);
-  if (step.condition.on == On::enough) is_true = is_enough(simulation, job, errand.delivery, step.effect);
+  if (step.condition.on == On::effect) is_true = finds_effect(simulation, errand, step);
+  if (step.condition.on == On::enough) is_true = is_enough(simulation, step, errand.delivery);
+  if (step.condition.on == On::newer) is_true = is_newer(simulation, errand.delivery);
   note(is_true == step.condition.wants ? What::condition_met : What::step_skipped,
        condition_detail(place, step.condition.guards));
+  if (step.condition.on == On::newer && is_true != step.condition.wants)
+    waive_step(simulation, errand, place);
   if (step.condition.on == On::enough && step.condition.wants) {
     UndoRow& row = state.undos[simulation.effect_place(job, step.effect)];
     // A redelivery that finds too little after the job's own debit does not decline the job.
@@ -57,11 +112,12 @@ StepResult Rows::run(std::size_t place) {
   if (step.role == StepRole::stores_offset && message.place < state_.record[offset_place(errand_.delivery)])
     return StepResult::repeat;
   if (step.is_inside) own().pending_effects |= 1U << place;
+  if (step.is_inside && step.only_if_newer && step.locks) prepare_write(simulation_, step, errand_.delivery);
   if (!step.is_inside && writes_row(step)) outdate_others(step);
   if (step.role == StepRole::stores_offset) return note(What::offset_stored, StepResult::go_on);
   if (step.role == StepRole::tests && !meets_condition(simulation_, errand_, place)) return StepResult::skip;
   if (step.role != StepRole::reads) return StepResult::go_on;
-  read_total(simulation_, message.job, errand_.delivery, step.effect);
+  read_total(simulation_, errand_, step);
   return note(What::total_read, StepResult::go_on, step.effect);
 }
 
@@ -156,8 +212,8 @@ std::uint64_t Rows::row_of(const BoardStep& step, std::uint32_t delivery) const 
     return key_named(KeyOf::none, kOffsetSpace, offset_place(delivery));
   const Board& board = simulation_.board();
   const JobId job = message_of(delivery).job;
-  return board.effects_of(job)[step.effect].is_row
-             ? key_named(KeyOf::none, kTotalSpace, total_place(board, job, step.effect))
+  return board.effects_of(job)[step.effect].is_row && board.users_of(job).entities > 0
+             ? key_named(KeyOf::none, kTotalSpace, cell_of(board, job, step.effect))
              : key_named(KeyOf::none, kEffectSpace, simulation_.effect_place(job, step.effect));
 }
 

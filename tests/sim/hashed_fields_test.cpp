@@ -34,7 +34,9 @@ Board board_with_every_key() {
   choose(fault, "step", "effect");
   set(fault, "nth", std::int64_t{3});
   draft.faults.push_back(fault);
-  return must_make(draft);
+  Board board = must_make(draft);
+  board.read_columns = 1;
+  return board;
 }
 
 // A state with a row in every table, in which every conditional field counts. It is only hashed, never run.
@@ -124,12 +126,12 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
          place, attempts, publishes, stored, missing, has_confirms, is_persistent, is_mandatory, accepted,
          told_failed, is_alike);
   // `call` is the latest request of the attempt that publishes it.
-  FIELDS(state.submissions[0], "entry call", "job identity amount stored_by", last_published, job, previous,
-         next, entry, state, publishes, identity, amount, stored_by, call);
+  FIELDS(state.submissions[0], "entry call", "job identity amount stored_by lacks_confirm", last_published,
+         job, previous, next, entry, state, publishes, identity, amount, stored_by, lacks_confirm, call);
   FIELDS(state.effects[0], "entry", "first", first, entry, effects);
   FIELDS(state.undos[0], "", "last redone", last, cancelled, surplus, redone, stands, is_declined,
          changed_by);
-  FIELDS(state.totals[0], "", "", amounts, was_below_minimum);
+  FIELDS(state.totals[0], "", "", change, was_below_minimum);
   // `in_block` follows from the candidates.
   FIELDS(state.scans[0], "in_block", "old_enough", old_enough, is_candidate, in_block);
   sample.check("", "", "reads", sample.state.reads[0]);

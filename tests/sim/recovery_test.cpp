@@ -28,7 +28,7 @@ void check_counts(const std::string& scenario, const std::string& name, const Co
   for (const auto& [measure, count] : counts) {
     INFO(measure);
     if (measure == "balance") {
-      CHECK(total_value(variant->board.users_of(JobId{0}), simulation.state().totals.at(0).amounts) == count);
+      CHECK(variant->board.users_of(JobId{0}).opening + simulation.state().totals.at(0).change == count);
     } else {
       CHECK((measure == "met"
                  ? std::int64_t{report_of(simulation, variant->goals).met}

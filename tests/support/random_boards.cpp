@@ -475,7 +475,7 @@ void add_details(Dice& dice, HandlerStep& step) {
   const bool names_key =
       role != StepRole::saves && has_key(role) && dice.one_in(role == StepRole::calls ? 1 : 6);
   if (names_key) {
-    step.key = static_cast<KeyOf>(dice.below(key_names().size()));
+    step.key = static_cast<KeyOf>(dice.below(index(KeyOf::entity)));
     if (role != StepRole::calls && step.key == KeyOf::none) step.key = KeyOf::business_id;
   }
   if (role != StepRole::calls) return;

@@ -189,7 +189,7 @@ class DesignRoller {
   void add_claim(const std::string& consumer, std::vector<HandlerStep>& steps) {
     HandlerStep claim = step_with_options("claim");
     if (dice_.one_in(3)) claim.to = dice_.one_in(2) ? consumer : "database";
-    if (dice_.one_in(5)) claim.key = static_cast<KeyOf>(dice_.below(key_names().size()));
+    if (dice_.one_in(5)) claim.key = static_cast<KeyOf>(dice_.below(index(KeyOf::entity)));
     if (claim.key == KeyOf::none) claim.key.reset();
     const auto first = dice_.one_in(3) ? dice_.between(0, std::ssize(steps) - 1) : 0;
     steps.insert(steps.begin() + first, claim);

@@ -18,6 +18,7 @@ namespace {
 constexpr std::uint64_t kMostWorkOfAllJobs = 40'000'000;
 constexpr std::uint64_t kSingleFaultsOfFirstJobs = 400;
 constexpr std::uint32_t kMostJobsOfEndlessRun = 200;
+constexpr Duration kLongAfterBurst = 1h;
 
 // Keeps the goals on order, and the upper bounds on harm: fewer jobs cannot excuse more harm.
 void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
@@ -44,21 +45,61 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
   }
 }
 
-// A burst has enough for all its jobs but one, unless neither a handler nor the file's debits come near the
-// minimum.
-std::int64_t opening_of_burst(const Board& board, const Part& users, std::int64_t jobs) {
-  const std::int64_t minimum = users.minimum.value_or(0);
-  bool is_scarce =
-      (users.opening - minimum) / -users.amount < (users.jobs + users.entities - 1) / users.entities;
-  for (const Part& part : board.parts) {
-    for (const BoardStep& step : part.steps)
-      is_scarce = is_scarce || step.condition.on == Condition::On::enough;
-  }
-  return is_scarce ? minimum - users.amount * (jobs - 1)
-                   : std::max(users.opening, minimum - users.amount * jobs);
+bool is_in_burst(Scope scope, PartId producer) {
+  return scope.first == kNoPart || producer == scope.first || producer == scope.second;
+}
+
+bool tests_enough(const Board& board) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
+    return std::any_of(part.steps.begin(), part.steps.end(),
+                       [](const BoardStep& step) { return step.condition.on == Condition::On::enough; });
+  });
+}
+
+// Returns the producer's new number of jobs.
+std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node& users) {
+  const PartId id{part.first_replica};
+  const std::uint32_t jobs = is_in_burst(scope, id) ? scope.jobs : 1;
+  const Duration start = !is_in_burst(scope, id) ? scope.lead + kLongAfterBurst
+                         : id == scope.second    ? scope.lead
+                                                 : 0s;
+  Node times = empty_node(Node::Kind::array);
+  times.items.own().assign(jobs, string_node(exact_text(start)));
+  set_member(users, "jobs", value_from_text(std::to_string(jobs)));
+  set_member(users, "arrivals", start == 0s ? string_node("at once") : times);
+  if (part.entities == 0) return jobs;
+  const EntityGroup& group = board.entity_groups[part.entity_group];
+  const bool is_owner = group.producers.front() == id;
+  if (is_owner) set_member(users, "entities", value_from_text("1"));
+  if (const std::int64_t opening = opening_of_burst(board, group, scope); opening != part.opening)
+    set_member(users, "opening", is_owner ? value_from_text(std::to_string(opening)) : Node{});
+  return jobs;
 }
 
 }  // namespace
+
+// A burst has enough for all its debits but one, unless neither a handler nor the file's debits come near the
+// minimum. Producers that share a total also have enough for each debit alone.
+std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope) {
+  const Part& owner = board.parts[index(group.producers.front())];
+  std::int64_t in_file = 0, in_burst = 0, after_burst = 0, smallest = INT64_MAX, largest = 0;
+  for (const PartId id : group.producers) {
+    const Part& users = board.parts[index(id)];
+    const std::int64_t debit = -users.amount;
+    if (debit <= 0) continue;
+    in_file += debit * ((users.jobs + users.entities - 1) / users.entities);
+    after_burst += is_in_burst(scope, id) ? 0 : debit;
+    if (!is_in_burst(scope, id)) continue;
+    in_burst += debit * scope.jobs;
+    smallest = std::min(smallest, debit);
+    largest = std::max(largest, debit);
+  }
+  if (!owner.minimum || in_burst == 0) return owner.opening;
+  const std::int64_t minimum = *owner.minimum;
+  if (owner.opening - minimum >= in_file && !tests_enough(board))
+    return std::max(owner.opening, minimum + in_burst + after_burst);
+  return minimum + std::max(in_burst - smallest, group.is_shared() ? largest : 0);
+}
 
 std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
   if (scope.is_file()) return variant;
@@ -68,15 +109,8 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
   for (const Part& part : variant.board.parts) {
     if (part.role != Role::publisher) continue;
     Node& users = object_at(object_at(derived.document, "board"), part.drafted);
-    jobs += is_burst ? scope.jobs : std::min(part.jobs, scope.jobs);
     limit_jobs(users, scope.jobs);
-    if (!is_burst) continue;
-    set_member(users, "jobs", value_from_text(std::to_string(scope.jobs)));
-    set_member(users, "arrivals", string_node("at once"));
-    if (part.entities > 0) set_member(users, "entities", value_from_text("1"));
-    if (part.minimum && part.amount < 0)
-      set_member(users, "opening",
-                 value_from_text(std::to_string(opening_of_burst(variant.board, part, scope.jobs))));
+    jobs += is_burst ? make_burst(variant.board, part, scope, users) : std::min(part.jobs, scope.jobs);
   }
   if (Node* goals = derived.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   if (is_burst) set_member(derived.document, "until", {});
@@ -115,6 +149,12 @@ SearchSize size_of_search(const Variant& variant, SearchOptions options) {
 }
 
 std::string scope_words(Scope scope, const Board& board) {
+  const auto jobs_of = [&](PartId id) {
+    return counted(scope.jobs, "job") + " of `" + board.parts[index(id)].drafted + '`';
+  };
+  if (scope.second != kNoPart)
+    return jobs_of(scope.first) + " and, " + exact_text(scope.lead) + " later, " + jobs_of(scope.second);
+  if (scope.first != kNoPart) return jobs_of(scope.first) + " at once";
   if (scope.traffic == Scope::Traffic::at_once) return counted(board.jobs, "job") + " at once";
   if (scope.is_file()) return "the file's jobs";
   return board.jobs == 1 ? "the first job alone" : "the first " + number_text(board.jobs) + " jobs alone";

@@ -17,6 +17,9 @@ struct Scope {
   enum class Traffic : std::uint8_t { file, first_jobs, at_once };
   Traffic traffic = Traffic::file;
   std::uint32_t jobs = 0;  // of each producer
+  // If `first` is set, only these producers have their jobs at once. Each other one has one job, much later.
+  PartId first = kNoPart, second = kNoPart;
+  Duration lead{};  // by which the jobs of `first` arrive before those of `second`
 
   [[nodiscard]] bool is_file() const { return traffic == Traffic::file; }
   friend bool operator==(const Scope&, const Scope&) = default;
@@ -25,6 +28,9 @@ struct Scope {
 // The variant with that traffic, and only with the goals that do not depend on the number of jobs. Jobs at
 // once are about one entity. Nothing if that is no valid scenario.
 std::optional<Variant> variant_in(const Variant& variant, Scope scope);
+
+// The opening of the group's totals in a scope with jobs at once.
+std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope);
 
 // The file's scope if no producer has more jobs than that.
 Scope scope_of_first(const Board& board, std::uint32_t jobs);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "sim/entities.hpp"
 #include "sim/totals.hpp"
 #include "tests/sim/fidelity/fidelity.hpp"
 #include "tests/sim/fidelity/measured_rows.hpp"
@@ -79,7 +80,7 @@ std::int64_t final_balance(const Board& board) {
   Simulation simulation(board);
   simulation.run({});
   const JobId job{0};
-  return total_value(board.users_of(job), simulation.state().totals[total_place(board, job, 0)].amounts);
+  return board.users_of(job).opening + simulation.state().totals[cell_of(board, job, 0)].change;
 }
 
 // Compares every recording whose ID starts with "PG.<group>.". docs/fidelity.md describes the two known

@@ -12,6 +12,9 @@
 namespace ackboard {
 namespace {
 
+constexpr const char* kFinallyRelease =
+    "\n  when the handler ends: delete the key if it still has this owner";
+
 // Writes one step of a handler as the statement or request that it stands for.
 class StepCode {
  public:
@@ -45,6 +48,9 @@ class StepCode {
         return effect();
       case StepRole::calls:
         return call();
+      case StepRole::fetches:
+        return "GET <" + server_.drafted +
+               ">/<entity>\n  write the state in this response, not the one in the event";
       case StepRole::publishes:
         return server_.kind->is_transactional
                    ? "INSERT INTO outbox (key, payload) VALUES (:business_id, :message);"
@@ -100,6 +106,8 @@ class StepCode {
     const std::string word = step_.condition.wants ? "only if " : "unless ";
     if (step_.condition.on == Condition::On::redelivered) return word + "the message is redelivered:";
     if (step_.condition.on == Condition::On::enough) return word + effect_name() + " + amount >= minimum:";
+    if (step_.condition.on == Condition::On::newer)
+      return word + "the conditional write has updated its row:";
     return word + "<" + server_.drafted + "> has the " + effect_name() + " of <business_id>:";
   }
 
@@ -109,14 +117,15 @@ class StepCode {
       return step_.sets ? "DELETE FROM \"" + name +
                               "\" WHERE key = :business_id;\n  -- no row deleted: change nothing else"
                         : "-- your undo of: " + name;
-    if (step_.locks)
+    if (step_.locks && !step_.sets)
       return "UPDATE accounts SET \"" + name + "\" = " + (step_.adds_to_read ? ":read" : '"' + name + '"') +
              " + :amount WHERE id = :entity;";
     std::string text =
         step_.only_if_newer
             ? "INSERT INTO \"" + name +
                   "\" AS stored (id, value, version) VALUES (:id, :value, :version)\n  ON CONFLICT (id) DO "
-                  "UPDATE SET value = :value, version = :version\n  WHERE stored.version < :version;"
+                  "UPDATE SET value = :value, version = :version\n  WHERE stored.version " +
+                  (board_.tests_newer ? "<=" : "<") + " :version;"
             : "-- your write: " + name;
     if (step_.if_missing == IfMissing::requeue)
       text += "\n  -- the required row is missing: fail the delivery";
@@ -130,8 +139,8 @@ class StepCode {
                              ? "retry"
                              : kPolicies[static_cast<std::size_t>(after)]);
     };
-    std::string text = "POST <" + server_.drafted + ">, " + counted(step_.requests, "attempt") +
-                       ", timeout " + exact_text(step_.timeout);
+    std::string text = (step_.sets ? "PUT <" : "POST <") + server_.drafted + ">, " +
+                       counted(step_.requests, "attempt") + ", timeout " + exact_text(step_.timeout);
     if (step_.key == KeyOf::none) return text + "\n  on 5xx: " + policy(step_.on_error);
     return text + "\n  " + product_code(board_, server_, "key") + ": <" + key_ +
            (step_.undoes ? ">-undo-" : ">-") + effect_name() + "\n  on 409: " + policy(step_.on_409) +
@@ -166,9 +175,12 @@ class StepCode {
         "SET " + stored_key() + " <owner> NX" + expiry(),
         "PutItem " + stored_key() + ", expires = " + expiry() +
             ", if attribute_not_exists(id) OR expires < :now");
+    if (step_.key == KeyOf::entity && option("release").second == "always")
+      return text + "\n  locked by another: " + option("on_busy").second + kFinallyRelease;
     text += "\n  done already: skip the job; claimed by another: " + option("on_busy").second;
     const std::string release = option("release").second;
     if (release == "never") return text;
+    if (release == "always") return text + kFinallyRelease;
     return text + "\n  on failure: delete the key" +
            (release == "on_failure" ? "" : " if it still has this owner");
   }

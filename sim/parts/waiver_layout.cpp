@@ -1,0 +1,101 @@
+#include "sim/parts/waiver_layout.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/effect_layout.hpp"
+
+namespace ackboard {
+namespace {
+
+// The broker that receives a message because of the step, or kNoPart.
+PartId broker_fed_by(const Board& board, const BoardStep& step) {
+  const LinkId link = step.topic != kNoLink ? step.topic : step.link;
+  if (link == kNoLink || step.undoes) return kNoPart;
+  const PartId id = board.links[index(link)].server;
+  const Part& server = board.parts[index(id)];
+  if (step.role == StepRole::calls) return server.notifies;
+  if (step.role != StepRole::publishes) return kNoPart;
+  if (server.role == Role::broker) return id;
+  for (const LinkId each : server.links) {
+    const Link& relay = board.links[index(each)];
+    if (relay.talk == Talk::relaying)
+      return board.links[index(board.parts[index(relay.client)].links.front())].server;
+  }
+  return kNoPart;
+}
+
+// The steps that run for a job, if `newer` gives one consumer the result that skips a step.
+class SkippedWork {
+ public:
+  SkippedWork(const Board& board, const Part& consumer, const Condition& condition)
+      : board_(board), consumer_(consumer), condition_(condition) {}
+
+  // The effects of the skipped step and of all that follows it downstream, unless another step still applies
+  // them.
+  [[nodiscard]] std::vector<std::uint8_t> effects() const {
+    Reached skipped(board_), still(board_);
+    follow(consumer_.steps[condition_.guards], skipped);
+    follow(board_.origin_of(consumer_), still);
+    std::vector<std::uint8_t> found;
+    for (std::size_t effect = 0; effect < board_.most_effects; ++effect) {
+      if (skipped.effects[effect] && !still.effects[effect])
+        found.push_back(static_cast<std::uint8_t>(effect));
+    }
+    return found;
+  }
+
+ private:
+  struct Reached {
+    explicit Reached(const Board& board) : effects(board.most_effects), brokers(board.parts.size()) {}
+    std::vector<bool> effects, brokers;
+  };
+
+  void follow(const BoardStep& step, Reached& reached) const {
+    if (has_effect(step.role) && !step.undoes) reached.effects[step.effect] = true;
+    follow(broker_fed_by(board_, step), reached);
+  }
+
+  void follow(PartId broker, Reached& reached) const {
+    if (broker == kNoPart || reached.brokers[index(broker)]) return;
+    reached.brokers[index(broker)] = true;
+    for (const QueueId queue : board_.parts[index(broker)].queues) {
+      const Part& part = consumer_of(queue);
+      for (const BoardStep& step : part.handler()) {
+        if (!stated_step(part, step).is_recovery() && !is_skipped(step)) follow(step, reached);
+      }
+    }
+  }
+
+  // All consumers of a queue have the same effects, so one stands for the others.
+  [[nodiscard]] const Part& consumer_of(QueueId queue) const {
+    if (queue == board_.links[index(consumer_.links.front())].queue) return consumer_;
+    return board_.parts[index(board_.links[index(board_.queues[index(queue)].consumers.front())].client)];
+  }
+
+  [[nodiscard]] bool is_skipped(const BoardStep& step) const {
+    return std::any_of(consumer_.steps.begin(), consumer_.steps.end(), [&](const BoardStep& each) {
+      return each.condition.on == Condition::On::newer && each.condition.wants == condition_.wants &&
+             &consumer_.steps[each.condition.guards] == &step;
+    });
+  }
+
+  const Board& board_;
+  const Part& consumer_;
+  const Condition& condition_;
+};
+
+}  // namespace
+
+void lay_out_waivers(Board& board) {
+  board.waivers_at = board.record_rows;
+  board.record_rows += std::size_t{board.jobs} * board.most_effects;
+  for (Part& part : board.parts) {
+    for (BoardStep& step : part.steps) {
+      step.only_counts = false;
+      if (step.condition.on == Condition::On::newer)
+        step.waives = SkippedWork(board, part, step.condition).effects();
+    }
+  }
+}
+
+}  // namespace ackboard
