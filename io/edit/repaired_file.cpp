@@ -33,6 +33,46 @@ void record_difference(Node& patch, const Node* base, const Node& before, const 
   }
 }
 
+// The other variants' patches of one object, with null for those that inherit all of it. A variant that
+// removes or replaces the object is left out, because no change of it matters there.
+using Heirs = std::vector<const Node*>;
+
+Heirs heirs_of_member(const Heirs& heirs, const std::string& name) {
+  Heirs inner;
+  for (const Node* heir : heirs) {
+    const Node* own = heir != nullptr ? heir->find(name) : nullptr;
+    if (own == nullptr || own->kind == Node::Kind::object) inner.push_back(own);
+  }
+  return inner;
+}
+
+// Moves the members that `patch` has gained over `written` into `base`, if no other variant inherits them.
+void move_to_base(Node& patch, const Node& written, Node& base, const Heirs& heirs) {
+  for (const Member& member : std::vector(patch.members.begin(), patch.members.end())) {
+    const std::string& name = member.name;
+    const bool is_new = written.find(name) == nullptr;
+    const Heirs inner = heirs_of_member(heirs, name);
+    if (member.value.kind == Node::Kind::object && node_at(base, name).kind == Node::Kind::object) {
+      move_to_base(object_at(patch, name), node_at(written, name), object_at(base, name), inner);
+      if (is_new && node_at(patch, name).members.empty()) set_member(patch, name, {});
+    } else if (is_new && inner.empty()) {
+      set_member(base, name, member.value);
+      set_member(patch, name, {});
+    }
+  }
+}
+
+void change_in_place(const Node& before, Node& after, const std::string& variant) {
+  const Node& variants = node_at(before, "variants");
+  Heirs heirs;
+  for (const Member& other : variants.members) {
+    if (other.name != variant) heirs.push_back(&other.value);
+  }
+  Node patch = node_at(node_at(after, "variants"), variant);
+  move_to_base(patch, node_at(variants, variant), after, heirs);
+  object_at(object_at(after, "variants"), variant) = std::move(patch);
+}
+
 Scenario only_variant(const std::string& text, const std::string& name) {
   ReadResult read = read_scenario(text, {.variants = {name}});
   if (!read.scenario)
@@ -61,6 +101,7 @@ std::string repaired_file(const std::string& text, const Variant& repaired, std:
   Node& patch = scenario.states_variants ? *after.find("variants")->find(repaired.name) : after;
   record_difference(patch, scenario.states_variants ? &before : nullptr, filed.document, wanted);
   if (filed.expect_miss && passes_run) set_member(patch, "expect", {});
+  if (scenario.states_variants) change_in_place(before, after, repaired.name);
   keys.restore(after);
   std::string edited = edited_text(text, written, after);
   if (!is_same_value(only_variant(edited, repaired.name).variants.front().document, wanted))
