@@ -3,7 +3,7 @@
 set(setup *_params.cpp faults/*.cpp board.cpp entry.cpp handler.cpp protocols.cpp products.cpp
           broker.cpp broker_sources.cpp consumer_layout.cpp consumer_order.cpp effect_layout.cpp machine.cpp users.cpp
           end_rule_layout.cpp entity_layout.cpp entity_notes.cpp waiver_layout.cpp
-          assumptions.cpp fault_places.cpp margins.cpp timings.cpp)
+          assumptions.cpp fault_places.cpp margins.cpp timer_meetings.cpp timings.cpp)
 ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
 if(ACKBOARD_FOR_NODE)

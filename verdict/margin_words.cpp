@@ -71,6 +71,7 @@ std::string harm_of_goal(const Variant& variant, MissedGoals bit, EventCounts& e
   if (measure.told_by == ToldBy::lost_write) return later("lost write");
   if (measure.told_by == ToldBy::stale) return later("stale value");
   if (measure.told_by == ToldBy::wrong_total) return later("wrong total");
+  if (measure.told_by == ToldBy::wrong_outcome) return later("wrong outcome");
   if (measure.told_by == ToldBy::half_done && events[What::undone].first > 0) return later("job half done");
   const bool is_unfinished = measure.name == "applied" || measure.told_by == ToldBy::half_done;
   if ((is_unfinished || measure.told_by == ToldBy::dead_letter) && events[What::dead_lettered].first > 0)

@@ -16,6 +16,7 @@ struct ExplainedMargin : Margin {
   std::string culprit{};
   std::string harm{};                         // the violated goal
   std::shared_ptr<const Variant> in_scope{};  // set if the limit was found with fewer jobs than the file has
+  std::optional<Duration> arrival{};          // see Scope
 };
 
 ExplainedMargin explain_margin(const Variant& variant, std::uint64_t seed, const Margin& margin);

@@ -12,6 +12,7 @@
 #include "verdict/search/chosen_jobs.hpp"
 #include "verdict/search/coverage_doubts.hpp"
 #include "verdict/search/disruptions.hpp"
+#include "verdict/search/phases.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/rival_producers.hpp"
 #include "verdict/search_doubts.hpp"
@@ -34,7 +35,7 @@ SearchOptions options_for(const Variant& variant, SearchOptions options) {
 namespace {
 
 // The limits on the work of timed pairs, in simulated events.
-constexpr std::uint64_t kEventsOfOneJob = 8'000'000, kEventsOfTwoJobs = 2'000'000;
+constexpr std::uint64_t kEventsOfOneJob = 8'000'000, kEventsOfTwoJobs = 2'000'000, kEventsOfPhase = 2'000'000;
 constexpr std::uint64_t kFaultsOfOneService = 60;  // single faults of one job
 constexpr std::uint64_t kEventsOfStormAtOneJob = 300'000, kEventsOfStorm = 9'000'000;
 constexpr std::uint64_t kSchedulesOfFirstJobs = 60'000;
@@ -121,7 +122,8 @@ class StagedSearch {
     if (passes()) add_doubts(file_);
     if (passes()) search_rival_producers();
     if (passes()) search_burst();
-    if (passes() && options_.most_faults >= 1 && has_recovery(file_.board)) search_recoveries();
+    if (passes() && options_.most_faults >= 1 && has_recovery(file_)) search_recoveries();
+    if (passes() && options_.most_faults >= 1) search_phases();
     if (passes() && options_.most_faults >= 2) search_pairs_in_time();
     if (passes()) add_coverage();
     if (passes()) add_margins();
@@ -318,16 +320,38 @@ class StagedSearch {
     return one.variant != nullptr ? one : first_.variant != nullptr ? first_ : file();
   }
 
+  void add_recoveries(const Stage& stage, std::uint32_t faults) {
+    add_timed_pairs(
+        stage, [&](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
+          return search_recovery(board, goals, with_faults_up_to(faults, with), failing_steps_of(file_));
+        });
+  }
+
   void search_recoveries() {
-    add_timed_pairs(smallest(), search_recovery);
+    add_recoveries(smallest(), 2);
     const Stage rivals = passes() && file_.board.total_rows > 0
                              ? small({Scope::Traffic::at_once, jobs_of_one_entity(file_.board)})
                              : Stage{};
-    if (rivals.variant == nullptr) return;
-    add_timed_pairs(rivals,
-                    [](const Board& board, const std::vector<Goal>& goals, const SearchOptions& with) {
-                      return search_recovery(board, goals, with_faults_up_to(1, with));
-                    });
+    if (rivals.variant != nullptr) add_recoveries(rivals, 1);
+  }
+
+  // Unlike fewer jobs, another phase that fails without any fault is a counterexample.
+  void search_phases() {
+    const Stage one = small(scope_of_first(file_.board, 1));
+    if (one.variant == nullptr) return;
+    for (const Phase& phase : phases_of(one.variant->board, options_)) {
+      const Scope scope{.traffic = Scope::Traffic::first_jobs, .jobs = 1, .arrival = phase.arrival};
+      std::optional<Variant> variant = variant_in(file_, scope);
+      if (!variant || !passes()) continue;
+      const Stage stage{scope, std::make_shared<const Variant>(std::move(*variant))};
+      if (phase.is_early) early_phases_.push_back(stage);
+      if (phase.arrival == first_arrival(file_.board)) continue;
+      judge(stage, with_faults_up_to(2, options_));
+      // Without an assumed pause, forced faults last until the scan in every phase.
+      if (passes() && has_recovery(file_))
+        add_recoveries(stage, phase.is_early && file_.assume.pause ? 2 : 1);
+      if (passes() && phase.is_near && options_.most_faults >= 2) time_pairs(stage, kEventsOfPhase);
+    }
   }
 
   void search_pairs_in_time() {
@@ -384,6 +408,12 @@ class StagedSearch {
     const bool starts_small = size_.is_large && first_.variant != nullptr;
     const Stage start = starts_small ? first_ : file();
     std::vector<Margin> known = lower_margins(start, margin_plan(start.variant->board, options_));
+    if (passes() && has_periodic_work(file_.board)) {
+      for (const Stage& stage : early_phases_.empty() ? std::vector{smallest()} : early_phases_) {
+        if (passes())
+          known = lower_margins(stage, margin_plan_at_timers(stage.variant->board, options_, known));
+      }
+    }
     if (passes() && starts_small)
       known = lower_margins(file(), margin_plan_of_traffic(file_.board, options_, known));
     if (passes() && file_.board.jobs > 2)
@@ -408,7 +438,9 @@ class StagedSearch {
       explained.safe_up_to = std::min(explained.safe_up_to, margin.safe_up_to);
       if (at < known && margin.limit.faults == explained.limit.faults) continue;
       explained = explain_margin(variant, options_.seed, margin);
-      if (known > 0) explained.safe_up_to = with_reserve(margin, options_.assumed(variant.board));
+      if (known > 0 && plan.meetings.empty())
+        explained.safe_up_to = with_reserve(margin, options_.assumed(variant.board));
+      explained.arrival = stage.scope.arrival;
       if (!stage.scope.is_file()) explained.in_scope = stage.variant;
       // Margins try faults that the other stages do not. One that fails within the assumptions is a
       // counterexample.
@@ -429,6 +461,7 @@ class StagedSearch {
   SearchSize size_;
   ReachLog reached_{file_.board.parts.size()};  // unless the caller has one
   Stage first_;                                 // set once the first jobs have been searched
+  std::vector<Stage> early_phases_;
   Coverage coverage_;
   JudgedSearch judged_;
 };

@@ -141,7 +141,12 @@ void draw_found(Player& player, const FinishedSearch& found) {
   const Conclusion conclusion = conclusion_of(found);
   if (conclusion == Conclusion::error) return draw_inconclusive(player, "", {found.result.fault});
   if (conclusion == Conclusion::pass) return draw_pass(player, found);
-  if (found.scope.traffic == Scope::Traffic::first_jobs) {
+  if (found.scope.arrival) {
+    wrapped(
+        player.ui.theme.warning, player.ui.fonts.body,
+        say("This result depends on a periodic timer. To replay it, let one job arrive at {1} and try again.",
+            {exact_text(*found.scope.arrival)}));
+  } else if (found.scope.traffic == Scope::Traffic::first_jobs) {
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             say("This board has many jobs, so the search began with fewer. To replay this result, set the "
                 "number of jobs to {1} and try again.",

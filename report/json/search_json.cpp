@@ -78,6 +78,7 @@ Json break_json(const BrokenGoal& broken, const Variant& variant, const SearchOp
   if (!broken.scope.is_file())
     json[broken.scope.traffic == Scope::Traffic::at_once ? "jobs_at_once" : "first_jobs"] =
         variant.board.jobs;
+  if (broken.scope.arrival) json["first_arrival"] = duration_json(*broken.scope.arrival);
   if (!broken.is_counted) json["counted"] = false;
   return json;
 }
@@ -142,6 +143,7 @@ Json margins_json(const std::vector<ExplainedMargin>& found, const Board& board,
                        {"faults", std::move(faults)}});
     if (margin.in_scope != nullptr && !beyond.empty())
       margins.back()["first_jobs"] = margin.in_scope->board.jobs;
+    if (margin.arrival && !beyond.empty()) margins.back()["first_arrival"] = duration_json(*margin.arrival);
   }
   return margins;
 }

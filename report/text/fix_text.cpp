@@ -52,7 +52,10 @@ std::string changes_text(const std::vector<Remedy>& changes, const std::vector<P
   return text;
 }
 
-std::string still_violated_text(const Screening& screening, const Style& style) {
+std::string still_violated_text(const Repair& repair, const Style& style) {
+  if (!repair.failing_pair.empty())
+    return paragraph("  Unfixed: ", printable(repair.failing_pair), style.columns);
+  const Screening& screening = repair.screening;
   MeasureList in_run = screening.violated_in_run;
   std::erase_if(in_run, [&screening](const MeasureKind* each) { return includes(screening.violated, each); });
   std::vector<std::string> sentences;
@@ -69,13 +72,13 @@ std::string still_violated_text(const Screening& screening, const Style& style) 
 std::string repair_evidence(const ShownRepair& shown, const Style& style) {
   const Repair& repair = *shown.repair;
   const JudgedSearch& search = repair.screening.search;
-  std::string text =
-      "\n" + inked_diff(shown.diff, style) + "\n" + still_violated_text(repair.screening, style);
+  std::string text = "\n" + inked_diff(shown.diff, style) + "\n" + still_violated_text(repair, style);
   if (!repair.reliance.empty()) text += paragraph("  Caution: ", repair.reliance, style.columns);
-  if (shown.has_other_traffic)
+  if (!shown.file_traffic.empty())
     text += paragraph(
         "  Caution: ",
-        "The check used the traffic from --set. The diff keeps the file's traffic, so search the result.",
+        "The check used the traffic from --set. The diff keeps the file's traffic, so search the result. " +
+            printable(shown.file_traffic),
         style.columns);
   const std::string timings = tried_timings_text(search.result);
   text += paragraph("  Checked: ",
@@ -92,6 +95,7 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
     text += paragraph("  Covered: ", coverage_words(search, repair.design.searched.board), style.columns);
   }
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
+  if (!repair.wait.empty()) text += paragraph("  Wait:    ", printable(repair.wait), style.columns);
   const std::vector<std::string> margins = margin_sentences(search.margins);
   for (const std::string& margin : margins)
     text += paragraph(&margin == &margins.front() ? "  Margins: " : "           ", printable(margin),
@@ -208,6 +212,9 @@ std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, co
     text += repair_section("Repair " + std::to_string(at + 1), fix.repairs[at], style);
   text += choices_text(fix, style);
   if (fix.closest) text += repair_section("The closest design", *fix.closest, style);
+  if (report.outcome == RepairOutcome::not_found)
+    text +=
+        titled_list("Some changes were rejected, since they pass only because:", report.rejections, style);
   std::string note;
   if (report.outcome == RepairOutcome::passes && report.chosen_jobs > 0)
     note = "The search injected faults at " + number_text(report.chosen_jobs) + " of its " +
@@ -224,6 +231,10 @@ std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, co
     if (!fix.variant->board.faults.empty())
       note += " Goals that count on the file's own faults need --with-faults.";
   }
+  if (report.closest && !report.closest->failing_pair.empty())
+    note =
+        "With --faults 1, this design is a repair. To survive a second fault, a job usually needs a recorded "
+        "outcome and a scheduled reconciler, as in the template order-saga.";
   return note.empty() ? text : text + "\n" + paragraph("", note, style.columns);
 }
 

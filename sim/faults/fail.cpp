@@ -65,6 +65,7 @@ std::span<const ParamSpec> fail_params() {
 
 void check_failed_effect(const Board& board, const Fault& fault,
                          std::vector<FaultKind::Complaint>& complaints) {
+  if (board.workers == 0) return;  // other errors have kept the handlers from being laid out
   std::vector<std::string> names;
   for (const Part& worker : board.parts) {
     for (const BoardStep& step : worker.steps) {

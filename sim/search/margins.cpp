@@ -31,10 +31,13 @@ class MarginProber {
     bool was_stopped = false;
   };
 
-  Result probe(const Schedule& schedule, Time at, const Margin& margin) {
+  // Without durations in `fault`, it chooses them.
+  Result probe(const TimerMeeting& fault, const Margin& margin) {
     Result result{margin, margin};
     const std::uint64_t work = judge_.work();
-    if (!judge_.ask_to_stop()) lower(schedule, at, result.after);
+    at_ = fault.at;
+    if (!judge_.ask_to_stop())
+      fault.durations.empty() ? lower(fault.schedule, result.after) : lower_at_timers(fault, result.after);
     result.work = judge_.work() - work;
     result.was_stopped = judge_.was_stopped();
     return result;
@@ -43,9 +46,8 @@ class MarginProber {
  private:
   // Lowers the margin that this schedule belongs to, if its last fault violates a goal sooner. A fault can do
   // harm that a longer one does not, so it also ends on each side of each deadline.
-  void lower(const Schedule& schedule, Time at, Margin& margin) {
+  void lower(const Schedule& schedule, Margin& margin) {
     const Duration assumed = (assumed_.*margin.assumption).value_or(0s);
-    at_ = at;
     std::vector<Duration> durations;
     if (judge(schedule, margin.safe_up_to, tries_deadlines_ ? &durations : nullptr) != MissedGoals{0}) {
       durations.insert(durations.end(), std::begin(kRoundDurations), std::end(kRoundDurations));
@@ -56,6 +58,19 @@ class MarginProber {
     } else if (margin.safe_up_to >= assumed) {
       std::erase_if(durations, [assumed](Duration each) { return each <= assumed; });
     }
+    lower_with(schedule, durations, margin);
+  }
+
+  // A fault that ends well before the tick can still delay its job until then, so a known limit is tried too.
+  void lower_at_timers(const TimerMeeting& fault, Margin& margin) {
+    std::vector<Duration> durations = fault.durations;
+    if (std::erase_if(durations, [&margin](Duration each) { return each >= margin.safe_up_to; }) > 0)
+      durations.push_back(margin.safe_up_to);
+    lower_with(fault.schedule, durations, margin);
+  }
+
+  void lower_with(const Schedule& schedule, const std::vector<Duration>& durations, Margin& margin) {
+    const Duration assumed = (assumed_.*margin.assumption).value_or(0s);
     Duration safe{};
     for (const Duration duration : durations) {
       const std::optional<MissedGoals> missed = judge(schedule, duration);
@@ -122,10 +137,10 @@ class MarginFinder {
         probers_(std::max(options.threads, 1U)) {}
 
   std::optional<std::vector<Margin>> find() {
-    if (options_.stage) options_.stage("margins", plan_.probes.size() + plan_.redrives.size());
+    const std::size_t tasks = plan_.probes.size() + plan_.redrives.size() + plan_.meetings.size();
+    if (options_.stage) options_.stage("margins", tasks);
     for_each_in_order(
-        probers_.size(), plan_.probes.size() + plan_.redrives.size(),
-        [this](std::size_t thread, std::size_t task) { return probe(thread, task); },
+        probers_.size(), tasks, [this](std::size_t thread, std::size_t task) { return probe(thread, task); },
         [this](std::size_t thread, std::size_t task, const Probed& result) {
           return commit(thread, task, result);
         });
@@ -151,25 +166,30 @@ class MarginFinder {
     });
   }
 
-  // The tasks are the plan's probes, and then its redrives.
+  // The tasks are the plan's probes, then its redrives, and then its meetings.
+  [[nodiscard]] TimerMeeting fault_of(std::size_t task) const {
+    if (task < plan_.probes.size()) return {{plan_.probes[task].fault}, plan_.probes[task].at, {}};
+    task -= plan_.probes.size();
+    if (task >= plan_.redrives.size()) return plan_.meetings[task - plan_.redrives.size()];
+    const Schedule& redrive = plan_.redrives[task];
+    return {redrive, redrive.back().at - redrive.back().amount, {}};
+  }
+
   Probed probe(std::size_t thread, std::size_t task) {
     if (is_left_out(task)) return std::nullopt;
-    const bool is_redrive = task >= plan_.probes.size();
-    const Schedule schedule =
-        is_redrive ? plan_.redrives[task - plan_.probes.size()] : Schedule{plan_.probes[task].fault};
-    const Injection& last = schedule.back();
+    const TimerMeeting fault = fault_of(task);
+    const Injection& last = fault.schedule.back();
     Margin margin{assumption_of(last), component_of(board_, last), kLongestMargin};
     if (margin.assumption == nullptr || assumed_.*margin.assumption >= kLongestMargin) return std::nullopt;
     if (const std::scoped_lock lock(mutex_); find_margin(margin) != margins_.end())
       margin = *find_margin(margin);
     if (!probers_[thread])
       probers_[thread] = std::make_unique<MarginProber>(board_, goals_, options_, plan_.known.empty());
-    return probers_[thread]->probe(schedule, is_redrive ? last.at - last.amount : plan_.probes[task].at,
-                                   margin);
+    return probers_[thread]->probe(fault, margin);
   }
 
   bool commit(std::size_t thread, std::size_t task, const Probed& result) {
-    if (is_left_out(task)) return !plan_.redrives.empty();
+    if (is_left_out(task)) return !plan_.redrives.empty() || !plan_.meetings.empty();
     if (result) {
       const auto known = find_margin(result->before);
       if (known != margins_.end() && (known->safe_up_to != result->before.safe_up_to ||

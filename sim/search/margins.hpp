@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/search/probes.hpp"
+#include "sim/search/timer_meetings.hpp"
 
 namespace ackboard {
 
@@ -35,6 +35,7 @@ struct MarginPlan {
   std::uint64_t most_events = 0;
   std::vector<Schedule> redrives{};
   std::vector<Margin> known{};  // from another board; the result starts with these, and can only lower them
+  std::vector<TimerMeeting> meetings{};  // these are tried only with their own durations
 };
 
 // One margin for each assumption and component. Returns nothing if options.stop ends it.

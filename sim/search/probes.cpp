@@ -325,7 +325,8 @@ MissedGoals goals_on_harm(const std::vector<Goal>& goals, Ending ending) {
     const MeasureKind& measure = *goals[at].measure;
     const bool needs_end =
         measure.name == "applied" || measure.name == "settled" || measure.name.starts_with("effects");
-    if (needs_end ? !is_cut : counts_harm(measure)) bits |= MissedGoals{1} << at;
+    const bool only_forbids = measure.name.starts_with("effects") && goals[at].met_by(0);
+    if (only_forbids || (needs_end ? !is_cut : counts_harm(measure))) bits |= MissedGoals{1} << at;
   }
   return bits;
 }

@@ -23,6 +23,7 @@ struct Declaration {
 constexpr Declaration kDeclarations[] = {
     {Role::called, propose_for_called_part},   {Role::consumer, propose_for_full_batch},
     {Role::consumer, propose_for_totals},      {Role::consumer, propose_for_undos},
+    {Role::consumer, propose_missing_undos},   {Role::consumer, propose_conditions},
     {Role::consumer, propose_for_event_order}, {Role::consumer, propose_claim_replacement},
     {Role::consumer, propose_for_handler},     {Role::consumer, propose_for_claim},
     {Role::store, propose_for_store},          {Role::consumer, propose_for_store},
@@ -88,25 +89,29 @@ void Proposals::tune(std::span<const Tuning> tunings) {
 Remedy* Proposals::change_handler(std::string_view topic, Symptoms helps,
                                   std::function<void(Handler&)> change, const char* reason,
                                   const std::string& value) {
-  Handler changed = handler();
+  return change_list("handler", std::string(topic), helps, std::move(change), reason, value);
+}
+
+const Handler& Proposals::steps_in(std::string_view list) const {
+  return list == "handler" ? handler() : std::any_cast<const ConsumerParams&>(part_.params).on_giving_up;
+}
+
+Remedy* Proposals::change_list(std::string_view list, const std::string& topic, Symptoms helps,
+                               std::function<void(Handler&)> change, const char* reason,
+                               const std::string& value) {
+  Handler changed = steps_in(list);
   change(changed);
-  if (changed == handler()) return nullptr;
-  Remedy& remedy = add(topic, helps, reason, value);
+  if (changed == steps_in(list)) return nullptr;
+  Remedy& remedy = add(list == "handler" ? topic : topic + " on giving up", helps, reason, value);
   remedy.change_handler = std::move(change);
+  remedy.list = list;
   return &remedy;
 }
 
 void Proposals::change_each_list(const std::string& topic, Symptoms helps,
                                  const std::function<void(Handler&)>& change, const char* reason,
                                  const std::string& value) {
-  change_handler(topic, helps, change, reason, value);
-  const Handler& list = std::any_cast<const ConsumerParams&>(part_.params).on_giving_up;
-  Handler changed = list;
-  change(changed);
-  if (changed == list) return;
-  Remedy& remedy = add(topic + " on giving up", helps, reason, value);
-  remedy.change_handler = change;
-  remedy.list = "on_giving_up";
+  for (const std::string_view list : kStepLists) change_list(list, topic, helps, change, reason, value);
 }
 
 std::string param_text(const Part& part, std::string_view param) {

@@ -44,6 +44,11 @@ class Proposals {
   void set(std::string_view param, const std::string& value, Symptoms helps, const char* reason);
   Remedy* change_handler(std::string_view topic, Symptoms helps, std::function<void(Handler&)> change,
                          const char* reason, const std::string& value = {});
+  // `list` is one of kStepLists.
+  [[nodiscard]] const Handler& steps_in(std::string_view list) const;
+  Remedy* change_list(std::string_view list, const std::string& topic, Symptoms helps,
+                      std::function<void(Handler&)> change, const char* reason,
+                      const std::string& value = {});
   // Offers the change for the handler, and separately for `on_giving_up`.
   void change_each_list(const std::string& topic, Symptoms helps, const std::function<void(Handler&)>& change,
                         const char* reason, const std::string& value = {});

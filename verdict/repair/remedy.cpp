@@ -57,7 +57,8 @@ std::size_t param_edit_count(const Node& before, const Node& after) {
   for (const Member& member : before.members) count += after.find(member.name) == nullptr ? 1U : 0U;
   for (const Member& member : after.members) {
     const Node* old = before.find(member.name);
-    if (member.name != "handler" && (old == nullptr || document_text(*old) != document_text(member.value)))
+    if (member.name != "handler" && member.name != "on_giving_up" &&
+        (old == nullptr || document_text(*old) != document_text(member.value)))
       ++count;
   }
   return count;
@@ -78,6 +79,7 @@ bool Remedy::is_among(const std::vector<Remedy>& changes) const {
 }
 
 Symptoms symptoms_of(const MeasureKind* measure) {
+  if (measure == &applied_or_withdrawn(true)) return kUnapplied | kPartial;
   if (measure == nullptr || measure->name == "applied") return kUnapplied;
   if (measure->unit == Unit::money) return kTooCostly;
   switch (measure->told_by) {
@@ -95,11 +97,13 @@ Symptoms symptoms_of(const MeasureKind* measure) {
     case ToldBy::undone:
     case ToldBy::lost_write:
     case ToldBy::dead_letter:
-    case ToldBy::half_done:
     case ToldBy::told_failed:
     case ToldBy::told_wrong:
     case ToldBy::held:
       return kUnapplied;
+    case ToldBy::half_done:
+    case ToldBy::wrong_outcome:
+      return kUnapplied | kPartial;
     case ToldBy::last_applied:
     case ToldBy::slowest:
     case ToldBy::drained:
@@ -149,8 +153,10 @@ std::size_t edit_count(const Variant& before, const Variant& after) {
   for (const Member& part : after.document.find("board")->members) {
     const Node* old = before.document.find("board")->find(part.name);
     count += old == nullptr ? 1 : param_edit_count(*old, part.value);
-    if (const Handler* handler = handler_named(before.board, part.name))
-      count += step_edit_count(*handler, *handler_named(after.board, part.name));
+    for (const std::string_view list : kStepLists) {
+      if (const Handler* handler = handler_named(before.board, part.name, list))
+        count += step_edit_count(*handler, *handler_named(after.board, part.name, list));
+    }
   }
   return count;
 }

@@ -14,11 +14,13 @@ namespace ackboard {
 // What is wrong in a run, as a set of bits.
 using Symptoms = std::uint8_t;
 inline constexpr Symptoms kDuplicated = 1, kUnapplied = 2, kReordered = 4, kTooSlow = 8, kTooCostly = 16,
-                          kMiscounted = 32;
-inline constexpr Symptoms kEverySymptom = 63;
+                          kMiscounted = 32, kPartial = 64;
+inline constexpr Symptoms kEverySymptom = 127;
 
 // What a violated goal on this measure can mean. Null stands for a run that never finishes.
 Symptoms symptoms_of(const MeasureKind* measure);
+
+inline constexpr std::string_view kStepLists[] = {"handler", "on_giving_up"};
 
 struct ParamSetting {
   std::string name;
@@ -36,7 +38,7 @@ struct Remedy {
   std::function<void(Node& document)> change_structure{};  // whatever is outside the part itself
   bool is_foreign =
       false;              // it changes somebody else's system, so it can only explain why there is no repair
-  bool may_lose = false;  // it prevents a duplicate by risking a loss, which only the goals can allow
+  bool may_lose = false;  // it skips or undoes work, so only the complete search can tell whether it helps
   std::string list = "handler";  // the parameter that `change_handler` changes
 
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "verdict/repair/delivery_choices.hpp"
+#include "verdict/repair/traffic_check.hpp"
+#include "verdict/search/forced_faults.hpp"
 
 namespace ackboard {
 namespace {
@@ -16,6 +18,7 @@ RepairReport search_repairs(const Variant& variant, const ScreenOptions& options
   report.violated = original.violated;
   report.chosen_jobs = original.search.coverage.chosen_jobs;
   report.doubts = original.search.doubts;
+  report.rejections = search.rejections();
   report.designs_tried = search.designs_tried() - 1;
   report.unconfirmed = search.unconfirmed();
   report.has_untried = search.has_untried();
@@ -82,8 +85,11 @@ std::optional<Repair> best_design(const Variant& variant, const ScreenOptions& o
   limits.repairs = 1;
   RepairSearch search(variant, options, limits);
   std::vector<Repair> repairs = search.run();
-  if (search.original().passes)
-    return Repair{{}, {variant, variant_to_search(variant, options.keeps_faults)}, 0, search.original()};
+  if (search.original().passes) {
+    Repair unchanged{{}, {variant, variant_to_search(variant, options.keeps_faults)}, 0, search.original()};
+    unchanged.wait = search.wait_of(unchanged.design);
+    return unchanged;
+  }
   if (repairs.empty()) return std::nullopt;
   return std::move(repairs.front());
 }
@@ -110,6 +116,30 @@ void add_choices(RepairReport& report, const Variant& variant, ScreenOptions str
     const RepairLimits limits{.is_thorough = is_thorough, .work = 2'000'000, .start = repair.changes};
     if (std::optional<Repair> better = best_design(*relaxed(is_at_most_once), strict, limits))
       repair = std::move(*better);
+  }
+}
+
+// A compensation runs only once, so a second fault can defeat even a correct one. The missing undo or
+// condition is still worth showing.
+void add_repair_of_single_faults(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
+  if (options.search.most_faults < 2 || failing_steps_of(variant) == FailingSteps::none) return;
+  ScreenOptions singles{options.search, options.keeps_faults};
+  singles.search.most_faults = 1;
+  std::optional<Repair> repair = best_design(variant, singles, {});
+  if (!repair || repair->changes.empty()) return;
+  Screener screen(variant, options);
+  if (!screen.examine(repair->design, Timings::none).passes) return;
+  Screening whole = screen.confirm(repair->design);
+  if (whole.passes) {
+    repair->screening = std::move(whole);
+    report.outcome = RepairOutcome::repaired;
+    report.repairs.push_back(std::move(*repair));
+  } else if (!whole.search.result.breaks.empty()) {
+    repair->screening.violated = whole.violated;
+    repair->failing_pair = "This design passes single faults, but " +
+                           violation_words(searched_variant(whole.search, repair->design.searched),
+                                           options.search, whole.search.result);
+    report.closest = std::move(repair);
   }
 }
 
@@ -151,7 +181,9 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
       report.obstacles = uncertain.obstacles;
       report.uncertain_effects = uncertain.effects;
     } else {
-      add_obstacles_or_closest(report, variant, options, lenient);
+      add_repair_of_single_faults(report, variant, options);
+      if (report.repairs.empty() && !report.closest)
+        add_obstacles_or_closest(report, variant, options, lenient);
     }
     if (!report.uncertain_effects.empty()) add_choices(report, variant, options, lenient, is_thorough);
   }

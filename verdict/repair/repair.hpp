@@ -32,10 +32,12 @@ struct RepairReport {
   MeasureList violated{};         // by the variant, in the first run or search that failed
   std::vector<Repair> repairs{};  // smallest first; judge_search() has passed each
   std::vector<std::string> doubts{};
+  std::vector<std::string> rejections{};         // see Screener::rejections()
   std::vector<std::string> obstacles{};          // sentences about other people's systems
   std::vector<std::string> uncertain_effects{};  // that the choices are about
   std::vector<DeliveryChoice> choices{};
-  // If there is no repair: changes that remove the duplicates and losses, but leave screening.violated.
+  // If there is no repair: changes that remove the duplicates and losses, or those of all single faults, but
+  // leave screening.violated.
   std::optional<Repair> closest{};
   // Goals that the repairs still violate under the variant's own faults, which a search leaves out.
   MeasureList violated_by_own_faults{};

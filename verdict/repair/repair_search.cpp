@@ -99,7 +99,11 @@ void RepairSearch::try_attempt(const Extension& attempt) {
     return;
   }
   Screening screening = examine(*design);
-  if (screening.failure) extend(*design, attempt.changes, *screening.failure, false);
+  if (screening.failure) {
+    const bool is_idle = screen_.is_same_failure(attempt.parent_failure, *screening.failure);
+    if (!is_idle || !attempt.follows_idle_change)
+      extend(*design, attempt.changes, *screening.failure, is_idle);
+  }
   if (screening.passes) add_promising({attempt.changes, std::move(*design), size, std::move(screening)});
 }
 
@@ -117,9 +121,12 @@ void RepairSearch::add_promising(Repair repair) {
   }
   if (is_covered(repair.changes, repair.size)) return;
   repair.reliance = screen_.reliance_of(repair.design, repair.changes);
-  const std::uint64_t factor = limits_.is_thorough                            ? 2 * kThoroughFactor
-                               : repair.reliance.empty() || !limits_.confirms ? 1
-                                                                              : 3;
+  // The first design may only wait longer, or work around a faulty undo that a smaller change corrects.
+  const bool is_doubtful =
+      !repair.reliance.empty() || (screen_.original().board.has_undos && repair.changes.size() > 1);
+  const std::uint64_t factor = limits_.is_thorough                 ? 2 * kThoroughFactor
+                               : !is_doubtful || !limits_.confirms ? 1
+                                                                   : 3;
   if (promising_.empty() && confirmed_.empty())
     explore_until_ = screen_.work() + kWorkForAlternatives * factor;
   std::erase_if(promising_,
@@ -196,6 +203,7 @@ std::vector<Repair> RepairSearch::run() {
     if (promising_.empty() || screen_.is_stopped() || screen_.work() > confirm_until_) break;
     confirm_smallest();
   }
+  for (Repair& repair : confirmed_) repair.wait = wait_of(repair.design);
   std::stable_sort(confirmed_.begin(), confirmed_.end(), is_better_repair);
   if (confirmed_.size() == limits_.repairs) promising_.clear();
   return std::move(confirmed_);

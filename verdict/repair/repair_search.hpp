@@ -35,7 +35,9 @@ struct Repair {
   TriedDesign design;
   std::size_t size = 0;  // see edit_count()
   Screening screening;
-  std::string reliance{};  // see Screener::reliance_of()
+  std::string reliance{};      // see Screener::reliance_of()
+  std::string wait{};          // see Screener::wait_of()
+  std::string failing_pair{};  // a sentence, if the design passes only the search of single faults
 };
 
 class RepairSearch {
@@ -52,6 +54,8 @@ class RepairSearch {
   [[nodiscard]] std::size_t designs_tried() const { return seen_.size(); }
   // Designs that passed the screen, but for whose confirmation no budget was left.
   [[nodiscard]] std::size_t unconfirmed() const { return promising_.size(); }
+  [[nodiscard]] const std::vector<std::string>& rejections() const { return screen_.rejections(); }
+  std::string wait_of(const TriedDesign& design) { return screen_.wait_of(design); }
   // Whether the limits ended the search while it had changes left to try.
   [[nodiscard]] bool has_untried() const { return !queue_.empty() || !promising_.empty(); }
 

@@ -11,6 +11,7 @@
 #include "io/scenario/open_values.hpp"
 #include "io/text/quoted_text.hpp"
 #include "sim/report.hpp"
+#include "verdict/repair/traffic_check.hpp"
 #include "verdict/run_doubts.hpp"
 
 namespace ackboard {
@@ -85,13 +86,14 @@ const Repair* repair_to_write(const RepairReport& report, std::string_view accep
 }
 
 ShownRepair shown_repair(const ScenarioFile& file, const VariantFix& fix, const Repair& repair,
-                         const Context& context) {
+                         const ScreenOptions& options, const Context& context) {
   const std::uint64_t seed = file.scenario->seed;
   const std::string name = printable(file.file), text = text_with_repair(file.text, seed, repair);
+  const std::optional<Variant> filed = with_traffic_of_file(file.text, repair.design.variant);
   return {&repair, "--- " + name + "\n+++ " + name + "\n" + diff_hunks(file.text, text),
           cost_changes(*fix.variant, repair.design.variant, seed, context),
           repair_code(fix.variant->board, repair.design.variant.board),
-          with_traffic_of_file(file.text, repair.design.variant).has_value()};
+          filed ? traffic_sentence(variant_to_search(*filed, options.keeps_faults), options.search) : ""};
 }
 
 ScreenOptions screen_options(std::uint64_t seed, const SearchPolicy& settings, const Context& context,
@@ -149,10 +151,10 @@ ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings,
   }
   for (VariantFix& each : fix.variants) {
     for (const Repair& repair : each.report.repairs)
-      each.repairs.push_back(shown_repair(file, each, repair, context));
+      each.repairs.push_back(shown_repair(file, each, repair, options, context));
     for (const DeliveryChoice& choice : each.report.choices)
-      each.choices.push_back(shown_repair(file, each, choice.repair, context));
-    if (each.report.closest) each.closest = shown_repair(file, each, *each.report.closest, context);
+      each.choices.push_back(shown_repair(file, each, choice.repair, options, context));
+    if (each.report.closest) each.closest = shown_repair(file, each, *each.report.closest, options, context);
     fix.status = worse(fix.status, status_of_outcome(each.report.outcome, context));
   }
   if (context.is_interrupted()) fix.status = worse(fix.status, ExitStatus::interrupted);

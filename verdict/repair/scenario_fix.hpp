@@ -24,7 +24,8 @@ struct ShownRepair {
   std::string diff;  // unified, against the file
   std::vector<CostChange> costs;
   std::vector<PartCode> code;
-  bool has_other_traffic;  // the search used traffic from --set, which the diff leaves out
+  // If the search used traffic from --set, which the diff leaves out, this says how the file's traffic does.
+  std::string file_traffic;
 };
 
 struct VariantFix {

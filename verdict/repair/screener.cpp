@@ -8,13 +8,13 @@
 #include "io/document/node_edit.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "sim/parts/broker.hpp"
 #include "sim/report.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/enough_jobs.hpp"
+#include "verdict/repair/carry_over.hpp"
 #include "verdict/repair/raised_limits.hpp"
-#include "verdict/search/chosen_jobs.hpp"
-#include "verdict/search/disruptions.hpp"
+#include "verdict/repair/traffic_check.hpp"
+#include "verdict/search/forced_faults.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -24,15 +24,6 @@ constexpr std::uint64_t kEventsOfOneSearch = 8'000'000;
 constexpr std::uint64_t kEventsOfOneRun = 2'000'000;
 constexpr std::uint64_t kEventsOfReading = 10'000;
 constexpr std::uint64_t kEventsPerProgress = 65'536;  // of run_and_judge()
-
-// A search passes only if the duplicates that no goal covers do not occur either.
-std::vector<Goal> goals_of_pass(const Variant& variant) {
-  std::vector<Goal> goals = variant.goals;
-  for (Goal& goal : goals_on_uncovered_duplicates(variant)) {
-    if (goals.size() < kMostSearchedGoals) goals.push_back(std::move(goal));
-  }
-  return goals;
-}
 
 // Whether the real product would reject a stated value, as AWS does a timeout above the visibility timeout.
 bool is_rejected_by_product(const Variant& variant, const std::string& part_name, std::string_view param) {
@@ -60,63 +51,17 @@ bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
   return rank(one) && !rank(other);
 }
 
-SearchResult search_at_busiest_job(const Board& board, const std::vector<Goal>& goals,
-                                   const SearchOptions& options) {
-  SearchResult result = search_at_jobs(board, goals, options, {busiest_job(board, options)});
-  const auto can_overflow = [](const Part& part) {
-    const auto* broker = std::any_cast<BrokerParams>(&part.params);
-    return broker != nullptr && broker->length_limit;
-  };
-  if (options.most_faults < 2 || std::none_of(board.parts.begin(), board.parts.end(), can_overflow))
-    return result;
-  const SearchResult pairs = search_back_to_back(board, goals, options);
-  for (const Break& found : pairs.breaks) result.add(found);
-  result.exhausted = result.exhausted && pairs.exhausted;
-  return result;
-}
-
 bool is_on_outcomes(const MeasureKind& measure) { return counts_harm(measure) || measure.name == "applied"; }
 
-const std::vector<BoardStep>& steps_at_queue(const Board& board, std::uint8_t queue) {
-  static const std::vector<BoardStep> kNoSteps;
-  if (queue >= board.queues.size() || board.queues[queue].consumers.empty()) return kNoSteps;
-  return board.parts[index(board.links[index(board.queues[queue].consumers.front())].client)].steps;
-}
-
-// Finds the point's place and step on a changed board. Returns false if one of them is gone.
-bool carry_over(FaultPoint& point, const Board& from, const Board& to) {
-  const bool is_at_link =
-      point.question == Question::moment ? kind_of(from, point).is_of_link : is_of_link(point.question);
-  const auto link = is_at_link ? to.find_link(from.links[point.place].name) : std::nullopt;
-  const auto part = is_at_link ? std::nullopt : to.find_part(from.parts[point.place].name);
-  if (!link && !part) return false;
-  point.place = static_cast<std::uint16_t>(link ? index(*link) : index(*part));
-  const bool is_at_step = point.request > 0 || point.question == Question::step_boundary ||
-                          point.question == Question::pausing || point.question == Question::working ||
-                          point.question == Question::answering;
-  const std::vector<BoardStep>&before = steps_at_queue(from, point.queue),
-        &after = steps_at_queue(to, point.queue);
-  if (!is_at_step || point.step >= before.size()) return true;
-  const StepKind* kind = before[point.step].kind;
-  auto earlier = std::count_if(before.begin(), before.begin() + point.step,
-                               [kind](const BoardStep& step) { return step.kind == kind; });
-  for (std::size_t at = 0; at < after.size(); ++at) {
-    if (after[at].kind != kind || earlier-- > 0) continue;
-    point.step = static_cast<std::uint8_t>(at);
-    return true;
-  }
-  return false;
-}
-
-std::optional<std::vector<Injection>> carried_over(std::vector<Injection> faults, const Board& from,
-                                                   const Board& to) {
-  for (Injection& fault : faults) {
-    if (!carry_over(fault.point, from, to)) return std::nullopt;
-  }
-  return faults;
-}
-
 }  // namespace
+
+std::vector<Goal> goals_of_pass(const Variant& variant) {
+  std::vector<Goal> goals = variant.goals;
+  for (Goal& goal : goals_on_uncovered_duplicates(variant)) {
+    if (goals.size() < kMostSearchedGoals) goals.push_back(std::move(goal));
+  }
+  return goals;
+}
 
 bool includes(const MeasureList& measures, const MeasureKind* measure) {
   return std::find(measures.begin(), measures.end(), measure) != measures.end();
@@ -155,7 +100,7 @@ const Variant* Screener::in_scope(const TriedDesign& design, Scope scope) {
   work_ += kEventsOfReading;
   std::optional<Variant> variant = variant_in(design.searched, scope);
   // The first jobs may fail without any fault, as when a batch never fills. That says nothing about the file.
-  if (variant && scope.traffic == Scope::Traffic::first_jobs &&
+  if (variant && scope.traffic == Scope::Traffic::first_jobs && !scope.arrival &&
       judge_schedule(variant->board, variant->goals, limited_options(*variant), {}) != 0)
     variant.reset();
   design.scopes.emplace_back(scope, variant ? std::make_shared<const Variant>(std::move(*variant)) : nullptr);
@@ -243,7 +188,8 @@ bool Screener::fails(const Variant& variant, const Counterexample& known) {
   std::vector<Goal> goals = goals_of_pass(variant);
   std::erase_if(goals, [&known](const Goal& goal) { return goal.measure != known.measure; });
   work_ += 2 * run_length_of(variant);
-  const MissedGoals missed = judge_schedule(variant.board, goals, options, *faults);
+  const MissedGoals missed = known.is_forced ? ForcedJudge(variant.board, goals, options).harm_of(*faults)
+                                             : judge_schedule(variant.board, goals, options, *faults);
   return (missed & (known.measure == nullptr ? kUnsettled : 1)) != 0;
 }
 
@@ -262,6 +208,16 @@ bool Screener::improves_on(const TriedDesign& design, const Violation& failure) 
   const Goal& goal = *std::find_if(original_.goals.begin(), original_.goals.end(), is_violated);
   const bool was_too_high = goal.most && *failure.value >= *goal.most;
   return was_too_high ? run.failure->value < failure.value : run.failure->value > failure.value;
+}
+
+bool Screener::is_same_failure(const Violation& one, const Violation& other) const {
+  if (one.counterexample == Violation::kOwnFaults || other.counterexample == Violation::kOwnFaults)
+    return false;
+  const Counterexample &first = known_[one.counterexample], &second = known_[other.counterexample];
+  const auto faults = carried_over(first.faults, *first.board, *second.board);
+  return first.is_forced && first.measure == second.measure && faults &&
+         std::equal(faults->begin(), faults->end(), second.faults.begin(), second.faults.end(),
+                    [](const Injection& a, const Injection& b) { return a.point == b.point; });
 }
 
 std::optional<Violation> Screener::replay_all(const TriedDesign& design) {
@@ -290,6 +246,7 @@ Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals
     add_missing(ever_violated_, {measure});
     if (board == nullptr) board = std::make_shared<const Board>(variant.board);
     known_.push_back({board, found.faults, measure, assumed_pause(variant), scope, found.fault_count() > 1});
+    known_.back().is_forced = is_forced(variant.board, limited_options(variant), found.faults);
     known_.back().is_long = !fails(variant, known_.back());
   }
   screening.passes = !screening.failure && result.fault.empty() && (result.exhausted || result.reached_limit);
@@ -316,7 +273,7 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
 // A change often only moves a counterexample of several faults to another job or moment.
 Screening Screener::search_known_places(const TriedDesign& design) {
   for (const Counterexample& known : std::vector(known_)) {  // a copy, because a search adds to the list
-    if (!known.is_set || known.scope.traffic == Scope::Traffic::at_once) continue;
+    if (!known.is_set || known.is_forced || known.scope.traffic == Scope::Traffic::at_once) continue;
     const Variant* variant = in_scope(design, known.scope);
     const auto faults = carried_over(known.faults, *known.board, design.searched.board);
     if (variant == nullptr || !faults) continue;
@@ -333,10 +290,12 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   if (design.searched.goals.size() > kMostSearchedGoals) return {};
   if (const std::optional<Violation> failure = replay_all(design)) return {failure};
   if (Screening moved = search_known_places(design); moved.failure) return moved;
+  ReachLog reached(design.searched.board.parts.size());
   const auto search_in = [&](Scope scope, std::uint32_t faults) {
     const Variant& variant = *in_scope(design, scope);
     SearchOptions options = limited_options(variant);
     options.most_faults = faults;
+    options.reached = &reached;
     if (faults == 1) options.timings = timings;
     Screening screening = search_variant(variant, options, scope);
     if (!scope.is_file()) screening.first_jobs = variant.board.jobs;
@@ -355,6 +314,9 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
     if (!more.passes) return more;
     add_missing(screening.violated, more.violated);
   }
+  Screening recovery = search_recoveries(design, reached);
+  if (!recovery.passes) return recovery;
+  add_missing(screening.violated, recovery.violated);
   if (!options_.samples_sets || options_.search.most_faults < 2) return screening;
   const SafeAndBroken counts = screening.search.result.timings;
   screening = search_in(scope, options_.search.most_faults);
@@ -366,9 +328,10 @@ Screening Screener::examine(const TriedDesign& design, Timings timings) {
   // One run of a large board can cost more than a search of its first jobs.
   const bool runs_first = !size_.is_large || run_length_ == 0;
   Screening run = runs_first ? run_with_own_faults(design) : Screening{};
+  if (run.passes && postpones_failure(design)) return {};
   if (options_.search.most_faults == 0 || (!size_.is_large && !run.passes)) return run;
   Screening screening = search_scopes(design, timings);
-  if (screening.passes && !runs_first) run = run_with_own_faults(design);
+  if (screening.passes && !runs_first && !postpones_failure(design)) run = run_with_own_faults(design);
   screening.violated_in_run = run.violated_in_run;
   if (size_.is_large) add_missing(screening.violated, run.violated);
   return screening.passes && !run.passes ? std::move(run) : std::move(screening);
@@ -449,6 +412,7 @@ std::string Screener::reliance_of(const TriedDesign& design, const std::vector<R
            exact_text(*longer->retry_within) + ", " + in_quotes(measure.label) + " is violated again.";
   };
   for (Counterexample known : known_) {
+    if (known.is_forced) continue;
     for (Injection& fault : known.faults) {
       if (const Assumption assumption = assumption_of(fault)) fault.amount = *(*longer.*assumption);
     }

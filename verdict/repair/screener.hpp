@@ -20,6 +20,9 @@ using MeasureList = std::vector<const MeasureKind*>;
 bool includes(const MeasureList& measures, const MeasureKind* measure);
 void add_missing(MeasureList& measures, const MeasureList& more);
 
+// A search passes only if the duplicates that no goal covers do not occur either.
+std::vector<Goal> goals_of_pass(const Variant& variant);
+
 struct ScreenOptions {
   SearchOptions search{};     // with most_faults 0, only the run with the variant's own faults is checked
   bool keeps_faults = false;  // the search injects the variant's own faults too
@@ -76,6 +79,8 @@ class Screener {
 
   // Whether the design does better under the faults of this failure. It takes one run.
   bool improves_on(const TriedDesign& design, const Violation& failure);
+  // Whether both are the same forced faults, which only had to last for another time.
+  [[nodiscard]] bool is_same_failure(const Violation& one, const Violation& other) const;
   // Replays the known counterexamples. Returns the first that the design fails.
   std::optional<Violation> replay_all(const TriedDesign& design);
   // Runs the design with its own faults, replays the known counterexamples and searches single faults.
@@ -86,6 +91,10 @@ class Screener {
   // If a duplicate or a loss returns once faults outlast the timers and limits that the changes raise, this
   // is a sentence that says so. Otherwise it is empty.
   std::string reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes);
+  // See wait_sentence().
+  std::string wait_of(const TriedDesign& design);
+  // Why examine() has rejected designs that violated no goal, each as the end of a sentence.
+  [[nodiscard]] const std::vector<std::string>& rejections() const { return rejections_; }
 
  private:
   struct Counterexample {
@@ -94,8 +103,9 @@ class Screener {
     const MeasureKind* measure;
     Duration pause;  // that the search assumed
     Scope scope;
-    bool is_set;           // it has several faults, so a search of single faults does not find it
-    bool is_long = false;  // the violation comes after the screen's limit on events
+    bool is_set;             // it has several faults, so a search of single faults does not find it
+    bool is_long = false;    // the violation comes after the screen's limit on events
+    bool is_forced = false;  // see forced_faults.hpp
   };
 
   Screening run_with_own_faults(const TriedDesign& design);
@@ -111,7 +121,19 @@ class Screener {
   Screening search_completely(const Variant& searched, Scope of_searched);
   Screening learn(const Variant& variant, const std::vector<Goal>& goals, JudgedSearch search, Scope scope);
 
+  // These are in screener_honesty.cpp.
+  const TriedDesign& original_design();
+  Scope smallest_scope(const TriedDesign& design);
+  SearchResult force_recoveries(const Variant& variant, ReachLog& reached, bool ends_at_violation);
+  Screening search_recoveries(const TriedDesign& design, ReachLog& reached);
+  bool hides_recovery(const Variant& variant, ReachLog& reached);
+  bool skips_work(const TriedDesign& design);
+  bool postpones_failure(const TriedDesign& design);
+
   const Variant& original_;
+  std::optional<TriedDesign> original_design_;
+  std::optional<Reach> original_reach_;  // under forced faults
+  std::vector<std::string> rejections_;
   ScreenOptions options_;
   std::vector<std::uint32_t> original_hits_;  // of the variant's own faults
   std::uint64_t run_length_ = 0;              // of the original, in events

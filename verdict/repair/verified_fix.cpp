@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "verdict/repair/repair.hpp"
+#include "verdict/repair/traffic_check.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/search_words.hpp"
 
@@ -42,13 +44,21 @@ std::vector<FixSetting> settings_of(const Repair& repair) {
   return settings;
 }
 
-std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOptions& options) {
+std::string traffic_sentence_with(const std::vector<Remedy>& changes, Variant file,
+                                  const SearchOptions& options) {
+  file.document = changed_document(file, changes);
+  const std::optional<Variant> changed = reread(std::move(file));
+  return changed ? " " + traffic_sentence(*changed, options) : "";
+}
+
+std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& file,
+                                         const SearchOptions& options) {
   const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
   if (!found) return std::nullopt;
   const Screening& screening = found->repair.screening;
-  // A change that only moves a pair of faults to another moment passes the screen, which also forces no
-  // recovery.
-  if (options.most_faults >= (has_recovery(variant.board) ? 1 : 2) && screening.violated.empty()) {
+  // A change that only moves a pair of faults to another moment passes the screen, which also tries no other
+  // phase of a timer.
+  if (options.most_faults >= (has_recovery(variant) ? 1 : 2) && screening.violated.empty()) {
     SearchOptions whole = options;
     whole.most_faults = std::min(options.most_faults, 2U);
     whole.tries_all_jobs = whole.needs_every_goal = false;
@@ -67,6 +77,8 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const SearchOpt
   fix.evidence += screening.violated.empty() ? passes
                                              : "it fixes " + goal_labels(found->fixed) + ", but not " +
                                                    goal_labels(screening.violated) + ".";
+  if (!is_whole || (options.most_faults == 1 && result.reached_limit) || variant.board.jobs < file.board.jobs)
+    fix.evidence += traffic_sentence_with(found->repair.changes, file, options);
   if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
   return fix;
 }
@@ -86,11 +98,12 @@ std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t see
   options.seed = seed;
   options.most_faults = 0;
   options.stop = context.interrupt;
-  return suggested_fix(variant, options);
+  return suggested_fix(variant, variant, options);
 }
 
-std::optional<VerifiedFix> fix_for_search(const Variant& variant, const SearchOptions& options) {
-  return suggested_fix(variant, options);
+std::optional<VerifiedFix> fix_for_search(const Variant& variant, const Variant& file,
+                                          const SearchOptions& options) {
+  return suggested_fix(variant, file, options);
 }
 
 std::vector<std::string> fix_sentences(const VerifiedFix& fix) {

@@ -29,8 +29,10 @@ struct VerifiedFix {
 std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
 // The same for every schedule of up to options.most_faults faults. The work is bounded by a number of events,
-// so the result is the same on every machine unless options.stop ends it.
-std::optional<VerifiedFix> fix_for_search(const Variant& variant, const SearchOptions& options);
+// so the result is the same on every machine unless options.stop ends it. `file` is `variant` with the file's
+// traffic; the evidence says whether that still fails.
+std::optional<VerifiedFix> fix_for_search(const Variant& variant, const Variant& file,
+                                          const SearchOptions& options);
 
 // "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
 std::string goal_labels(const std::vector<const MeasureKind*>& measures);

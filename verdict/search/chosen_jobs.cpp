@@ -135,6 +135,19 @@ std::vector<Schedule> races_for_expired_claims(const Board& board, const Assumpt
   return races;
 }
 
+// An attempt that pauses before a commit or before its last effect holds all its locks and claims, for which
+// later jobs may wait.
+bool is_pause_with_locks(const Board& board, const FaultPoint& point) {
+  if (point.question != Question::pausing) return false;
+  const std::span<const BoardStep> steps = board.parts[point.place].handler();
+  if (point.step >= steps.size()) return false;
+  const BoardStep& step = steps[point.step];
+  const auto applies = [](const BoardStep& each) { return has_effect(each.role); };
+  return step.role == StepRole::closes ||
+         (applies(step) && !step.is_inside &&
+          std::none_of(steps.begin() + point.step + 1, steps.end(), applies));
+}
+
 }  // namespace
 
 std::vector<Probe> probes_during(const Board& board, const SearchOptions& options, JobId job) {
@@ -259,18 +272,26 @@ MarginPlan margin_plan(const Board& board, const SearchOptions& options) {
   return plan;
 }
 
+MarginPlan margin_plan_at_timers(const Board& board, const SearchOptions& options,
+                                 std::vector<Margin> known) {
+  const Assumptions longest{kLongestMargin, kLongestMargin, kLongestMargin, kLongestMargin};
+  return {.probes = {}, .known = std::move(known), .meetings = meetings_with_timers(board, options, longest)};
+}
+
 MarginPlan margin_plan_of_traffic(const Board& board, const SearchOptions& options,
                                   std::vector<Margin> known) {
-  constexpr std::size_t kRequiredJobs = 3, kJobs = 12;
+  constexpr std::size_t kJobs = 12;
+  const std::size_t required_jobs = first_jobs(board, 1).size() + 2;  // with the last and the busiest
   MarginPlan plan{{}, 0, kEventsOfTrafficMargins, {}, std::move(known)};
   const std::vector<JobId> jobs = choose_jobs(board, options, kJobs);
   for (std::size_t at = 0; at < jobs.size() && !options.is_stopped(); ++at) {
     for (const Probe& probe : with_first_moments(probes_during(board, options, jobs[at]))) {
       const Question question = probe.fault.point.question;
-      if (question == Question::moment || question == Question::working || question == Question::asking_again)
+      if (question == Question::moment || question == Question::working ||
+          question == Question::asking_again || is_pause_with_locks(board, probe.fault.point))
         plan.probes.push_back(probe);
     }
-    if (at < kRequiredJobs) plan.required = plan.probes.size();
+    if (at < required_jobs) plan.required = plan.probes.size();
   }
   return plan;
 }

@@ -38,6 +38,8 @@ SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal
 
 // Every fault at the first and the last job, and then at other jobs for a fixed amount of work.
 MarginPlan margin_plan(const Board& board, const SearchOptions& options);
+// The faults that end at a scan or a scheduled redrive.
+MarginPlan margin_plan_at_timers(const Board& board, const SearchOptions& options, std::vector<Margin> known);
 // Checks the margins of a smaller board against long traffic, with one fault of each kind and component per
 // job.
 MarginPlan margin_plan_of_traffic(const Board& board, const SearchOptions& options,

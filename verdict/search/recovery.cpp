@@ -4,9 +4,11 @@
 #include <map>
 #include <set>
 
+#include "sim/parts/consumer.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/search/fault_menu.hpp"
 #include "sim/search/probes.hpp"
+#include "sim/search/timer_meetings.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
@@ -15,12 +17,18 @@ namespace {
 constexpr std::size_t kMostFaultsInRecovery = 400, kMostEventsAfterScan = 80;
 constexpr std::uint64_t kEventsOfRecoveryPairs = 10'000'000;
 
+bool has_last_attempt(const Board& board, const Part& worker) {
+  return board.parts[index(board.links[index(worker.links.front())].server)].tries != INT64_MAX ||
+         std::any_cast<const ConsumerParams&>(worker.params).gives_up_after;
+}
+
 class RecoverySearch {
  public:
-  RecoverySearch(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options)
+  RecoverySearch(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                 FailingSteps failing)
       : board_(board),
-        goals_(goals),
         options_(options),
+        failing_(failing),
         menu_(board, options, {}),
         judge_(board, goals, options),
         simulation_(board),
@@ -30,18 +38,24 @@ class RecoverySearch {
     const std::vector<Probe> probes = faults_from({}, kStart);
     for (const Probe& probe : probes) {
       if (probe.fault.point.question == Question::asking_again) repeats_[probe.fault.point.job] = probe;
+      if (can_fail_for_long(probe.fault.point))
+        usual_steps_.emplace(probe.fault.point.queue, probe.fault.point.step);
     }
-    const bool has_pairs = options_.most_faults >= 2;
+    const bool has_pairs = options_.most_faults >= 2 && failing_ != FailingSteps::none;
     if (options_.stage) options_.stage("compensations and scans", probes.size() * (has_pairs ? 2 : 1));
     for (const bool are_pairs : {false, true}) {
       for (const Probe& probe : probes) {
-        if (are_pairs && (!has_pairs || !result_.breaks.empty())) break;
+        if ((are_pairs && !has_pairs) ||
+            ((are_pairs || options_.ends_at_violation) && !result_.breaks.empty()))
+          break;
         most_work_ = work_ + judge_.work() + kEventsOfRecoveryPairs / probes.size() * 4;
+        try_decline(probe, are_pairs);
         try_lasting_failure({}, probe, are_pairs);
         for (const PartId scheduler : board_.schedulers) try_pauses(probe, scheduler, are_pairs);
         if (are_pairs) try_lasting_failures_after(probe);
         if (options_.progress) options_.progress(1);
       }
+      if (!are_pairs && result_.breaks.empty()) try_meetings();
     }
     result_.exhausted = !judge_.was_stopped();
     result_.fault = judge_.fault();
@@ -88,28 +102,81 @@ class RecoverySearch {
     }
   }
 
-  void try_lasting_failure(Schedule schedule, const Probe& probe, bool adds_faults) {
-    const FaultPoint& point = probe.fault.point;
-    if (point.question != Question::answering || judge_.ask_to_stop()) return;
-    const Part& worker = board_.parts[point.place];
-    if ((!worker.compensates() && board_.schedulers.empty()) || point.step >= worker.handler_steps ||
-        worker.steps[point.step].role == StepRole::acknowledges)
-      return;
-    schedule.push_back({point, probe.at - kStart, kNever - 1ns});
-    start(schedule, 30);
-    while (simulation_.injections_hit() == 0 || simulation_.now() < probe.at || !has_led_to_recovery(point)) {
-      ++work_;
-      if (!simulation_.step()) return;
-    }
-    const Time now = simulation_.now();
-    schedule.back().at = later(now, 1s - (now - kStart) % 1s);
-    adds_faults ? add_each_fault(schedule, now, true) : judge(schedule, true);
-    if (!adds_faults && schedule.size() == 1 && board_.total_rows > 0 && board_.jobs > 1)
-      race_next_job(schedule.front(), now);
+  [[nodiscard]] bool can_fail_for_long(const FaultPoint& point) const {
+    if (point.question != Question::answering || point.step >= board_.parts[point.place].handler_steps)
+      return false;
+    const StepRole role = board_.parts[point.place].steps[point.step].role;
+    return failing_ == FailingSteps::all ? role != StepRole::acknowledges
+                                         : failing_ == FailingSteps::calls && role == StepRole::calls;
   }
 
-  // The worker gives up, the broker has given the message up, or a scan is about to select the job.
-  bool has_led_to_recovery(const FaultPoint& point) {
+  // If a scan comes before the last attempt, the step also goes on failing past it.
+  void try_lasting_failure(Schedule schedule, const Probe& probe, bool adds_faults) {
+    const FaultPoint& point = probe.fault.point;
+    if (!can_fail_for_long(point) || judge_.ask_to_stop()) return;
+    schedule.push_back({point, probe.at - kStart});
+    for (const bool ends_at_scan : {!options_.assume.pause, false}) {
+      schedule.back().at = kForGood;
+      if (!run_to_recovery(schedule, probe, ends_at_scan)) return;
+      const Time now = simulation_.now();
+      const bool has_more_attempts =
+          !is_given_up(point) && has_last_attempt(board_, board_.parts[point.place]);
+      schedule.back().at = later(now, 1s - (now - kStart) % 1s);
+      schedule.size() == 1 ? try_recovery(schedule.front(), now, adds_faults) : judge(schedule);
+      if (!has_more_attempts) return;
+    }
+  }
+
+  void try_decline(const Probe& probe, bool adds_faults) {
+    const FaultPoint& point = probe.fault.point;
+    if (point.question != Question::answering || point.after ||
+        !declines_charges(board_, board_.parts[point.place]) || effect_of_call(board_, point).empty())
+      return;
+    const Injection decline{point, 0s, kForGood};
+    try_recovery(decline, run_to_recovery({decline}, probe, true) ? simulation_.now() : probe.at,
+                 adds_faults);
+  }
+
+  // `from` is the time at which the fault has led to a recovery.
+  void try_recovery(const Injection& fault, Time from, bool adds_faults) {
+    if (!adds_faults) judge({fault});
+    if (result_.breaks.empty()) fail_steps_of_recovery(fault, from, adds_faults);
+    if (adds_faults) add_each_fault({fault}, from);
+    if (!adds_faults && board_.total_rows > 0 && board_.jobs > 1) race_next_job(fault, from);
+  }
+
+  // These are pairs, but a search of single faults needs those that lead to a further compensation.
+  void fail_steps_of_recovery(const Injection& first, Time from, bool are_pairs) {
+    std::set<QueueStep> seen = usual_steps_;
+    for (const Probe& second : faults_from({first}, from)) {
+      const FaultPoint& point = second.fault.point;
+      if (can_fail_for_long(point) && board_.parts[point.place].compensates() != are_pairs &&
+          seen.emplace(point.queue, point.step).second)
+        try_lasting_failure({first}, second, false);
+    }
+  }
+
+  // Runs until the probe's message is given up, or a scan is next. Returns false if neither happens.
+  bool run_to_recovery(const Schedule& schedule, const Probe& probe, bool ends_at_scan) {
+    const Part& part = board_.parts[probe.fault.point.place];
+    const bool must_end = (ends_at_scan && !board_.schedulers.empty()) ||
+                          (part.role == Role::consumer && has_last_attempt(board_, part));
+    start(schedule, must_end ? 30 : 2);
+    EventQueue<Event>& queue = simulation_.state().queue;
+    while (simulation_.step()) {
+      ++work_;
+      if (simulation_.injections_hit() == 0 || simulation_.now() < probe.at) continue;
+      if (is_given_up(probe.fault.point) ||
+          (ends_at_scan && !queue.empty() && queue.next().signal == Signal::scan_due))
+        return true;
+    }
+    if (must_end && options_.reached != nullptr && simulation_.finish().ending == Ending::event_limit)
+      options_.reached->note_work_limit();
+    return false;
+  }
+
+  // The worker is running its compensation, or the broker no longer delivers the message.
+  bool is_given_up(const FaultPoint& point) {
     State& state = simulation_.state();
     const auto is_its = [&point](const MessageRow& row) {
       return row.job == point.job && row.copy == point.copy && index(row.queue) == point.queue;
@@ -122,8 +189,7 @@ class RecoverySearch {
       return is_its(row) && row.state > MessageState::unsettled;
     };
     return std::any_of(state.attempts.begin(), state.attempts.end(), gives_up) ||
-           std::any_of(state.messages.begin(), state.messages.end(), is_gone) ||
-           (!options_.assume.pause && !state.queue.empty() && state.queue.next().signal == Signal::scan_due);
+           std::any_of(state.messages.begin(), state.messages.end(), is_gone);
   }
 
   // The next job of the entity waits until the recovery is about to write, and the recovery then waits for
@@ -136,8 +202,7 @@ class RecoverySearch {
     const auto rival = std::find_if(rivals.begin(), rivals.end(), is_before_step);
     if (rival == rivals.end()) return;
     for (const Probe& own : faults_from({failure}, std::max(from, rival->at + 1ns))) {
-      if (is_before_step(own))
-        judge({failure, {rival->fault.point, own.at - rival->at}, own.fault}, true, true);
+      if (is_before_step(own)) count({failure, {rival->fault.point, own.at - rival->at}, own.fault}, true);
     }
   }
 
@@ -169,11 +234,22 @@ class RecoverySearch {
             probe.at);
     }
     if (adds_faults && pauses.size() > 2) pauses.erase(pauses.begin() + 1, pauses.end() - 1);
+    if (!pauses.empty() && result_.breaks.empty())
+      fail_steps_of_recovery({point, pauses.back()}, scan, adds_faults);
     for (const Duration pause : pauses)
-      adds_faults ? add_each_fault({{point, pause}}, scan, false) : judge({{point, pause}}, false);
+      adds_faults ? add_each_fault({{point, pause}}, scan) : judge({{point, pause}});
   }
 
-  void add_each_fault(const Schedule& first, Time from, bool forces_failure) {
+  void try_meetings() {
+    for (const TimerMeeting& meeting :
+         meetings_with_timers(board_, options_, limits_until_scan(board_, options_))) {
+      for (const Duration duration : meeting.durations)
+        count(with_duration(meeting.schedule, duration), true, meeting.at);
+      if (!result_.breaks.empty()) return;
+    }
+  }
+
+  void add_each_fault(const Schedule& first, Time from) {
     const std::vector<Probe> seconds = faults_from(first, from);
     // A client retry is injected at the job's arrival, and timed to come during the recovery and after it.
     if (const auto repeat = repeats_.find(first.front().point.job); repeat != repeats_.end()) {
@@ -183,10 +259,13 @@ class RecoverySearch {
         if (second.fault.point.question == Question::pausing)
           delays.insert(std::min(second.at - repeat->second.at, latest));
       }
-      for (const Duration delay : delays)
-        judge({{repeat->second.fault.point, delay}, first.front()}, forces_failure);
+      for (const Duration delay : delays) {
+        if (!is_over()) judge({{repeat->second.fault.point, delay}, first.front()});
+      }
     }
-    for (const Probe& second : seconds) judge({first.front(), second.fault}, forces_failure);
+    for (const Probe& second : seconds) {
+      if (!is_over()) judge({first.front(), second.fault});
+    }
   }
 
   bool is_over() {
@@ -195,40 +274,25 @@ class RecoverySearch {
     return is_over;
   }
 
-  void judge(const Schedule& schedule, bool forces_failure, bool is_race = false) {
-    const bool is_single = schedule.size() == 1 || is_race;
-    if ((!is_single && is_over()) || judge_.ask_to_stop()) return;
-    MissedGoals missed = judge_.judge(schedule).value_or(0);
-    missed &= goals_on_harm(goals_, judge_.last_ending());
-    if (missed != 0) missed &= ~excused(missed, forces_failure);
-    SafeAndBroken& count = is_single ? result_.timings : result_.timed_pairs;
-    ++(missed == 0 ? count.safe : count.broken);
+  void judge(const Schedule& schedule) { count(schedule, schedule.size() == 1); }
+
+  // `is_single` says that the schedule is one fault with the pauses or the redrive that complete its timing.
+  void count(const Schedule& schedule, bool is_single, Time last_hits_at = kStart) {
+    if (judge_.ask_to_stop()) return;
+    const MissedGoals missed = judge_.harm_of(schedule, last_hits_at);
+    SafeAndBroken& sum = is_single ? result_.timings : result_.timed_pairs;
+    ++(missed == 0 ? sum.safe : sum.broken);
     result_.add({missed, schedule, {}, is_single});
   }
 
-  // The search has made the job fail or wait, so it may end in a dead-letter queue or undone, but never half
-  // done.
-  MissedGoals excused(MissedGoals missed, bool forces_failure) {
-    const Tally& tally = judge_.simulation().finish();
-    const auto on = [this](ToldBy told_by) {
-      MissedGoals bits = 0;
-      for (std::size_t at = 0; at < goals_.size(); ++at)
-        bits |= MissedGoals{goals_[at].measure->told_by == told_by} << at;
-      return bits;
-    };
-    const bool has_ended_cleanly =
-        tally.half_done == 0 && (forces_failure || tally.undone > 0) && tally.ending == Ending::drained;
-    MissedGoals bits = on(ToldBy::dead_letter) | on(ToldBy::undone);
-    if (has_ended_cleanly || (missed & on(ToldBy::half_done)) != 0)
-      bits |= on(ToldBy::unapplied) | on(ToldBy::lost_write) | on(ToldBy::stale);
-    return bits;
-  }
+  using QueueStep = std::pair<std::uint8_t, std::uint8_t>;
 
   const Board& board_;
-  const std::vector<Goal>& goals_;
   const SearchOptions& options_;
+  FailingSteps failing_;
   FaultMenu menu_;
-  RunJudge judge_;
+  ForcedJudge judge_;
+  std::set<QueueStep> usual_steps_;  // that a run without faults reaches
   Simulation simulation_;
   std::vector<JobId> jobs_;
   std::map<JobId, Probe> repeats_;
@@ -240,14 +304,13 @@ class RecoverySearch {
 
 }  // namespace
 
-bool has_recovery(const Board& board) {
-  return !board.schedulers.empty() || std::any_of(board.parts.begin(), board.parts.end(),
-                                                  [](const Part& part) { return part.compensates(); });
+bool has_recovery(const Variant& variant) {
+  return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board);
 }
 
-SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals,
-                             const SearchOptions& options) {
-  return RecoverySearch(board, goals, options).run();
+SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                             FailingSteps failing) {
+  return RecoverySearch(board, goals, options, failing).run();
 }
 
 }  // namespace ackboard

@@ -2,16 +2,21 @@
 // scan, so the other stages would pass a compensation or a sweeper without having run it.
 #pragma once
 
-#include "sim/search/search.hpp"
+#include "verdict/search/forced_faults.hpp"
 
 namespace ackboard {
 
-bool has_recovery(const Board& board);
+// Whether search_recovery() has anything to try.
+bool has_recovery(const Variant& variant);
 
-// Tries these at the first job of each producer, and with two faults also each fault that meets them:
+// Tries these at the first job of each producer:
 // - a step that fails at every delivery until its message is given up, or until a scan;
-// - a step that pauses until a scan has selected its job, and until each event that follows from that.
-SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals,
-                             const SearchOptions& options);
+// - a charge that is declined for good, if the board has several outcomes;
+// - a step that pauses until a scan has selected its job, and until each event that follows from that;
+// - the other faults that end at a periodic timer (timer_meetings.hpp).
+// With two faults, it adds each fault to the first three, and lets each step of the recovery fail in the same
+// way.
+SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
+                             FailingSteps failing);
 
 }  // namespace ackboard

@@ -24,8 +24,10 @@ void find_fixes(ScenarioSearch& search, const Context& context) {
     for (const BrokenGoal& broken : each.broken)
       options.most_faults =
           std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.fault_count()));
-    each.fix = fix_for_search(each.scope.traffic == Scope::Traffic::first_jobs ? *each.stated : *each.variant,
-                              options);
+    each.fix = fix_for_search(each.scope.traffic == Scope::Traffic::first_jobs && !each.scope.arrival
+                                  ? *each.stated
+                                  : *each.variant,
+                              *each.stated, options);
   }
 }
 

@@ -10,6 +10,7 @@
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/search/run_judge.hpp"
+#include "verdict/search/phases.hpp"
 
 namespace ackboard {
 namespace {
@@ -27,6 +28,7 @@ void keep_goals_on_outcomes(const Variant& variant, Node& goals) {
     if (goal.is_implied || goal.is_any() || measure.told_by == ToldBy::out_of_order) continue;
     if (counts_harm(measure) && depends_only_on_outcomes(goal) && goal.met_by(0)) continue;
     const std::string name(measure.name);
+    if (name.starts_with("effects") && goal.met_by(0) && !goal.met_by(1)) continue;
     // Removing these would bring back a stricter default.
     const bool allows_harm =
         counts_harm(measure) || (name == "settled" && goal.met_by(0)) ||
@@ -76,6 +78,20 @@ std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node
   return jobs;
 }
 
+void move_first_jobs(const Board& board, Duration arrival, Node& document) {
+  const Duration shift = arrival - first_arrival(board);
+  for (const Part& part : board.parts) {
+    if (part.role != Role::publisher) continue;
+    Node times = empty_node(Node::Kind::array);
+    times.items.push_back(string_node(exact_text(first_arrival(part) + shift)));
+    set_member(object_at(object_at(document, "board"), part.drafted), "arrivals", std::move(times));
+  }
+  // A job that misses a tick needs one more period.
+  if (board.until != kEndless)
+    set_member(document, "until",
+               string_node(exact_text(std::max<Duration>(board.until + shift + longest_period(board), 0s))));
+}
+
 }  // namespace
 
 // A burst has enough for all its debits but one, unless neither a handler nor the file's debits come near the
@@ -114,6 +130,7 @@ std::optional<Variant> variant_in(const Variant& variant, Scope scope) {
   }
   if (Node* goals = derived.document.find("goals")) keep_goals_on_outcomes(variant, *goals);
   if (is_burst) set_member(derived.document, "until", {});
+  if (scope.arrival) move_first_jobs(variant.board, *scope.arrival, derived.document);
   erase_items(derived.document, "faults", [jobs](const Node& fault) {
     return std::max(node_at(fault, "job").integer, node_at(fault, "every").integer) > jobs;
   });
@@ -157,6 +174,10 @@ std::string scope_words(Scope scope, const Board& board) {
   if (scope.first != kNoPart) return jobs_of(scope.first) + " at once";
   if (scope.traffic == Scope::Traffic::at_once) return counted(board.jobs, "job") + " at once";
   if (scope.is_file()) return "the file's jobs";
+  if (scope.arrival)
+    return (board.jobs == 1 ? "one job that arrives at "
+                            : "one job of each producer, the first of which arrives at ") +
+           exact_text(*scope.arrival);
   return board.jobs == 1 ? "the first job alone" : "the first " + number_text(board.jobs) + " jobs alone";
 }
 

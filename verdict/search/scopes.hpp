@@ -20,6 +20,8 @@ struct Scope {
   // If `first` is set, only these producers have their jobs at once. Each other one has one job, much later.
   PartId first = kNoPart, second = kNoPart;
   Duration lead{};  // by which the jobs of `first` arrive before those of `second`
+  // A phase (phases.hpp), for one job of each producer. The other arrivals and `until` move with the first.
+  std::optional<Duration> arrival{};
 
   [[nodiscard]] bool is_file() const { return traffic == Traffic::file; }
   friend bool operator==(const Scope&, const Scope&) = default;

@@ -6,7 +6,8 @@
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "verdict/run/run_words.hpp"
-#include "verdict/search/recovery.hpp"
+#include "verdict/search/forced_faults.hpp"
+#include "verdict/search/phases.hpp"
 
 namespace ackboard {
 namespace {
@@ -59,16 +60,34 @@ std::string added_jobs_of_search(const VariantSearch& search) {
          ", so the search was repeated with " + counted(search.coverage.jobs_at_once, "job") + " at once.";
 }
 
+std::string forced_faults_of_search(const Variant& variant) {
+  const FailingSteps failing = failing_steps_of(variant);
+  if (failing == FailingSteps::none) return {};
+  const Board& board = variant.board;
+  if (failing == FailingSteps::calls &&
+      std::none_of(board.parts.begin(), board.parts.end(),
+                   [](const Part& part) { return part.role == Role::called; }))
+    return {};
+  std::vector<std::string> faults{failing == FailingSteps::all ? "each step also failed at every attempt"
+                                                               : "each call also failed at every attempt"};
+  if (std::any_of(board.parts.begin(), board.parts.end(),
+                  [&board](const Part& part) { return declines_charges(board, part); }))
+    faults.emplace_back("each charge was declined for good");
+  if (!board.schedulers.empty() && !variant.assume.pause)
+    faults.emplace_back("faults that the file does not limit lasted until each scan");
+  return "To reach each recovery, " + listed(faults) + ". Such a job may end undone or dead-lettered, but " +
+         (board.outcomes.empty() ? "not half done." : "only in an allowed outcome.");
+}
+
 void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& search,
                         const SearchOptions& options) {
   if (search.coverage.chosen_jobs > 0 || (search.coverage.first_jobs > 0 && options.most_faults > 1))
     add_once(limits,
              "Goals and limits that depend on the traffic were checked at some jobs only. --all-jobs "
              "tries every fault and pair at every job.");
-  if (has_recovery(search.variant->board))
-    add_once(limits,
-             "To reach each compensation and scan, a step also failed at every attempt or paused until the "
-             "scan. Such a job may end undone or dead-lettered, but not half done.");
+  add_once(limits, forced_faults_of_search(*search.variant));
+  if (longest_period(search.variant->board) > 0s && can_move_arrivals(search.variant->board))
+    add_once(limits, "The first job also arrived just in time for each periodic timer, and just too late.");
   if (search.result.has_more_timed_pairs)
     add_once(limits, "Timed pairs reached their limit on work. --all-timings tries the rest.");
   const std::vector<Goal>& goals = search.stated->goals;
@@ -118,6 +137,10 @@ std::vector<std::string> limits_of_search(const ScenarioSearch& search) {
   for (const VariantSearch& each : search.variants) {
     add_once(limits, added_jobs_of_search(each));
     if (conclusion_of(each) == Conclusion::pass) add_limits_of_pass(limits, each, search.options);
+    for (const BrokenGoal& broken : each.broken) {
+      if (is_forced(broken.variant->board, options_for(*broken.variant, search.options), broken.found.faults))
+        add_once(limits, forced_faults_of_search(*broken.variant));
+    }
   }
   add_once(limits, seed_of_search(search));
   add_once(limits, skipped_variants(search.without_goals, "it has no goals", "they have no goals"));

@@ -109,6 +109,7 @@ Json fix_result(const ScenarioFile& file, const SearchPolicy& policy) {
     std::vector<std::string> reasons;
     for (const Remedy& change : repair.changes) add_once(reasons, change.reason);
     add_once(reasons, repair.reliance);
+    add_once(reasons, repair.wait);
     for (const MeasureList& left : {repair.screening.violated, repair.screening.violated_in_run}) {
       if (!left.empty()) add_once(reasons, "The design still violates " + goal_labels(left) + ".");
     }

@@ -18,6 +18,8 @@ void propose_for_consumer(Proposals& proposals);
 void propose_for_full_batch(Proposals& proposals);
 void propose_for_handler(Proposals& proposals);
 void propose_for_event_order(Proposals& proposals);
+void propose_conditions(Proposals& proposals);
+void propose_missing_undos(Proposals& proposals);
 void propose_new_parts(Proposals& proposals);
 void propose_for_relay(Proposals& proposals);
 void propose_for_store(Proposals& proposals);

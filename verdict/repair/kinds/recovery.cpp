@@ -26,6 +26,10 @@ void undo_only_what_stands(HandlerStep& step) {
   if (step.if_true.empty() && !step.sets) step.if_true = step.undoes;
 }
 
+void test_own_effect(HandlerStep& step) {
+  if (names_effect(step.if_true)) step.if_true = step.undoes;
+}
+
 }  // namespace
 
 void propose_for_undos(Proposals& proposals) {
@@ -39,6 +43,9 @@ void propose_for_undos(Proposals& proposals) {
   proposals.change_each_list(
       "undo if", kDuplicated, for_each_undo(undo_only_what_stands),
       later("look an effect up before undoing it, so that nothing is refunded that was never done."));
+  proposals.change_each_list("undo if own", kDuplicated | kUnapplied, for_each_undo(test_own_effect),
+                             later("let each undo look up the effect that it cancels, because another effect "
+                                   "does not show whether that one stands."));
   for (const Effect& effect : proposals.board().effects_of(proposals.part())) {
     const auto guard = [name = effect.name](HandlerStep& step) {
       if (step.unless.empty() && step.undoes != name && step.if_true != name) step.unless = name;
@@ -61,6 +68,10 @@ void propose_for_scheduler(Proposals& proposals) {
       {"every", kLower, kTooSlow, later("scan every {1}, so that a job recovers sooner.")},
   };
   proposals.tune(kTunings);
+  if (!param_text(proposals.part(), "unless").empty()) return;
+  for (const Effect& effect : proposals.board().effects_of(proposals.part()))
+    proposals.set("unless", effect.name, kDuplicated | kUnapplied,
+                  later("leave out the jobs that have `{1}`, because they are finished."));
 }
 
 }  // namespace ackboard

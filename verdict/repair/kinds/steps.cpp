@@ -41,6 +41,12 @@ void deduplicate_in_transaction(Handler& handler, const std::string& database) {
   move_to_end(handler, "ack");
 }
 
+bool is_recovery_list(const Proposals& proposals, std::string_view list) {
+  const Board& board = proposals.board();
+  return list != "handler" ||
+         board.queues[index(board.links[index(proposals.part().links.front())].queue)].is_for_recovery;
+}
+
 std::string database_to_name(const Proposals& proposals) {
   const Part& part = proposals.part();
   const auto is_database = [&](LinkId link) {

@@ -20,6 +20,9 @@ void move_to_end(Handler& handler, std::string_view name);
 // `database` is the `to` of the transaction; it is empty unless the consumer has several databases.
 void deduplicate_in_transaction(Handler& handler, const std::string& database);
 
+// Whether that list of steps runs only for a job that has not gone well.
+bool is_recovery_list(const Proposals& proposals, std::string_view list);
+
 // The `database` argument of deduplicate_in_transaction() for this consumer.
 std::string database_to_name(const Proposals& proposals);
 

@@ -24,6 +24,10 @@ void propose_for_store(Proposals& proposals) {
       {"vcpu", kLower, kTooCostly, later("lower the vCPUs to {1}, which costs less.")},
   };
   proposals.tune(kTunings);
+  if (proposals.board().has_conditions)
+    proposals.set(
+        "isolation", "serializable", kUnapplied,
+        later("use serializable isolation, so that a condition is still true when its transaction commits."));
 }
 
 }  // namespace ackboard

@@ -1,0 +1,110 @@
+// The search meets periodic timers in any phase, and gives the variants of a file the same faults.
+#include <string>
+#include <vector>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::timer_search_test {
+namespace {
+
+std::string scan_race(const std::string& patch = "{}") {
+  return patched(finding("timers/scan-race-needs-a-lucky-phase"), patch);
+}
+std::string saga(const std::string& patch = "{}") {
+  return patched(finding("timers/saga-without-compensation-passes"), patch);
+}
+
+// Returns the output of a search that must fail, and whose counterexample must fail in a run.
+std::string failure(const std::string& scenario, const std::string& variant,
+                    std::vector<std::string> words = {"--faults", "1"}) {
+  const TemporaryFolder folder;
+  words.insert(words.begin(), {"search", "-", "--variant", variant, "--out", folder.file("broken.json")});
+  const Answer answer = ackboard_says(words, scenario);
+  INFO(answer.out << answer.error);
+  REQUIRE(answer.status == 1);
+  CHECK(ackboard_says({"run", folder.file("broken.json")}).status == 1);
+  return answer.out;
+}
+
+int status_of_search(const std::string& scenario, const std::string& variant) {
+  return ackboard_says({"search", "-", "--variant", variant, "--faults", "1"}, scenario).status;
+}
+
+Duration margin_of(const Variant& variant, const std::string& name) {
+  const JudgedSearch search = judge_search(variant, usual_search(1));
+  REQUIRE(conclusion_of(search) == Conclusion::pass);
+  for (const ExplainedMargin& margin : search.margins) {
+    if (margin_name(margin) == name) return margin.safe_up_to;
+  }
+  return kEndless;
+}
+
+}  // namespace
+
+TEST_CASE("a race with a scan is found whenever the job arrives") {
+  for (const char* variant : {"first", "later"}) {
+    CHECK(says(failure(scan_race(), variant), "has `confirmed`, but lacks `charge`"));
+    CHECK(status_of_search(scan_race(R"({"board": {"db": {"isolation": "serializable"}}})"), variant) == 0);
+  }
+}
+
+TEST_CASE("an outage and a redrive each end at a scan") {
+  const std::string scenario = scan_race(R"({"board": {"queue": {"redrive_every": null}}})");
+  CHECK(says(failure(scenario, "first", {"--faults", "1", "--kinds", "crash"}), "Counterexample: crash"));
+  CHECK(
+      says(failure(scenario, "first", {"--faults", "1", "--kinds", "redrive"}), "redrive the dead letters"));
+}
+
+TEST_CASE("an assumed outage and its margin count from the soonest scan") {
+  const auto assuming = [](const std::string& outage) {
+    return scan_race(
+        R"({"board": {"queue": {"redrive_every": null}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
+        outage + "\"}}}");
+  };
+  // The file's job is 40 min old at its scan, and one that arrives just before a scan only 30 min.
+  CHECK(says(failure(assuming("31 min"), "first", {"--faults", "1", "--kinds", "crash"}),
+             "one job that arrives at"));
+  for (const char* variant : {"first", "later"})
+    CHECK(margin_of(searched(assuming("1 s"), variant), "margin for outage of worker") == 29min);
+}
+
+TEST_CASE("a stall that holds a row lock has a margin under long traffic", "[long]") {
+  CHECK(margin_of(searched(finding("timers/stall-margin-is-missing")), "margin for pause of debit") <=
+        4 * 24h);
+}
+
+TEST_CASE("a variant does not pass by having no compensation") {
+  for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
+    CHECK(says(failure(saga(patch), "none"), "has `stock`, but lacks `charge`"));
+  CHECK(status_of_search(saga(R"({"goals": {"undone": null}, "variants": {"some": null}})"), "none") == 0);
+}
+
+TEST_CASE("a board with several outcomes has each charge declined for good") {
+  // A redrive completes the job after any failure that ends.
+  const std::string redriven =
+      saga(R"({"variants": {"some": null}, "board": {"queue": {"redrive_every": "1 h"}}})");
+  CHECK(status_of_search(patched(redriven, R"({"outcomes": {"sold": ["stock", "charge"]}})"), "none") == 0);
+  CHECK(says(
+      failure(patched(redriven, R"({"outcomes": {"sold": ["stock", "charge"], "released": []}})"), "none"),
+      "let bank decline every `charge` of job 1"));
+}
+
+TEST_CASE("a declined charge leaves the lookups at its provider alone") {
+  const auto run_with = [](const std::string& effect) {
+    return ackboard_says({"run", "-"}, saga(R"({"variants": null, "board": {"worker": {"on_giving_up": [
+      {"step": "call", "to": "warehouse", "undoes": "stock", "unless": "charge"}]}},
+      "faults": [{"kind": "fail", "part": "bank", "from": "0 s")" +
+                                            effect + "}]}"));
+  };
+  CHECK(run_with("").status == 1);
+  CHECK(run_with(R"(, "effect": "charge")").status == 0);
+  const Answer typo = run_with(R"(, "effect": "chrage")");
+  CHECK(typo.status == 2);
+  CHECK(says(typo.error, "\"charge\""));
+}
+
+}  // namespace ackboard::testing::timer_search_test

@@ -1,0 +1,106 @@
+#include "verdict/search/forced_faults.hpp"
+
+#include <algorithm>
+
+#include "sim/search/margins.hpp"
+
+namespace ackboard {
+namespace {
+
+bool has_several_outcomes(const Board& board) { return board.outcomes.size() > 1; }
+
+bool is_longer_than(const Injection& fault, const Assumptions& assumed) {
+  const Assumption assumption = assumption_of(fault);
+  return assumption != nullptr && fault.amount > assumed.*assumption;
+}
+
+}  // namespace
+
+FailingSteps failing_steps_of(const Variant& variant) {
+  if (variant.file_has_recovery || expects_recovery(variant)) return FailingSteps::all;
+  return has_several_outcomes(variant.board) ? FailingSteps::calls : FailingSteps::none;
+}
+
+bool declines_charges(const Board& board, const Part& part) {
+  return has_several_outcomes(board) && part.role == Role::called && part.kind->name == "payment_provider";
+}
+
+Assumptions limits_until_scan(const Board& board, const SearchOptions& options) {
+  Assumptions limits = options.assumed(board);
+  if (!board.schedulers.empty() && !options.assume.pause) {
+    for (const Assumption each : {&Assumptions::outage, &Assumptions::pause, &Assumptions::redrive_within})
+      limits.*each = (options.assume.*each).value_or(kLongestMargin);
+  }
+  return limits;
+}
+
+bool is_forced(const Board& board, const SearchOptions& options, const Schedule& schedule) {
+  const Assumptions assumed = options.assumed(board);
+  // A redrive within the assumptions has to complete a job whose step has failed until then.
+  const bool is_redriven =
+      !schedule.empty() && is_moment_of(schedule.back().point, Signal::dead_letters_back);
+  return std::any_of(schedule.begin(), schedule.end(), [&](const Injection& fault) {
+    return fault.is_lasting() ? !is_redriven : !board.schedulers.empty() && is_longer_than(fault, assumed);
+  });
+}
+
+MissedGoals ForcedJudge::harm_of(const Schedule& schedule, Time last_hits_at) {
+  MissedGoals missed = judge(schedule, {.last_hits_at = last_hits_at}).value_or(0);
+  missed &= goals_on_harm(goals_, last_ending());
+  if (missed != 0) missed &= ~excused(missed, schedule);
+  // The fault is that long only to meet a scan. What it does to the board by itself is a matter for the
+  // margins.
+  const Injection& last = schedule.back();
+  if (missed != 0 && last.point.question != Question::pausing && is_longer_than(last, assumed_))
+    missed &= ~harm_without_scans(schedule);
+  return missed;
+}
+
+// The search has made the job fail or wait, so it may end in a dead-letter queue or undone, but never half
+// done.
+MissedGoals ForcedJudge::excused(MissedGoals missed, const Schedule& schedule) {
+  const Tally& tally = simulation().finish();
+  const auto on = [this](ToldBy told_by) {
+    MissedGoals bits = 0;
+    for (std::size_t at = 0; at < goals_.size(); ++at)
+      bits |= MissedGoals{goals_[at].measure->told_by == told_by} << at;
+    return bits;
+  };
+  const auto failure = std::find_if(schedule.begin(), schedule.end(),
+                                    [](const Injection& fault) { return fault.is_lasting(); });
+  const bool has_ended_cleanly = tally.half_done == 0 && (failure != schedule.end() || tally.undone > 0) &&
+                                 tally.ending == Ending::drained;
+  MissedGoals bits = on(ToldBy::dead_letter) | on(ToldBy::undone);
+  if (has_ended_cleanly || (missed & on(ToldBy::half_done)) != 0)
+    bits |= on(ToldBy::unapplied) | on(ToldBy::lost_write) | on(ToldBy::stale);
+  if (tally.wrong_outcomes == 1 && failure != schedule.end() && has_kept_job_from_starting(*failure))
+    bits |= on(ToldBy::wrong_outcome);
+  return bits;
+}
+
+// A list of several outcomes has to cover a call that fails, but not a job whose first write always fails.
+bool ForcedJudge::has_kept_job_from_starting(const Injection& fault) {
+  const FaultPoint& point = fault.point;
+  const Part& part = board_.parts[point.place];
+  if (has_several_outcomes(board_) &&
+      (part.role == Role::called || part.steps[point.step].role == StepRole::calls))
+    return false;
+  for (std::size_t effect = 0; effect < board_.effects_of(point.job).size(); ++effect) {
+    if (simulation().effect_row(point.job, static_cast<std::uint8_t>(effect)).effects > 0) return false;
+  }
+  return true;
+}
+
+// A job that is left unfinished without scans may violate any goal but those on duplicates with them.
+MissedGoals ForcedJudge::harm_without_scans(Schedule schedule) {
+  for (const PartId scheduler : board_.schedulers)
+    schedule.insert(schedule.begin(), fault_at_moment(Signal::crash, index(scheduler), kStart, kEndless));
+  MissedGoals missed = judge(schedule).value_or(0);
+  if (simulation().finish().applied == board_.jobs) return missed;
+  missed |= kUnsettled;
+  for (std::size_t at = 0; at < goals_.size(); ++at)
+    missed |= MissedGoals{goals_[at].measure->told_by != ToldBy::duplicate} << at;
+  return missed;
+}
+
+}  // namespace ackboard

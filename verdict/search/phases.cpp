@@ -1,0 +1,159 @@
+#include "verdict/search/phases.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "sim/search/run_judge.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr Duration kLongestCycle = 31 * 24h;
+
+// The parameter that has a timer's period, and the one that says how long a job waits before a tick can meet
+// it.
+struct TimerParams {
+  Role role;
+  std::string_view period, wait;
+};
+constexpr TimerParams kPeriodicParams[] = {
+    {Role::scheduler, "every", "older_than"},
+    {Role::broker, "sweep", "lease"},
+    {Role::broker, "redrive_every", ""},
+    {Role::consumer, "commit_every", ""},
+    {Role::relay, "every", ""},
+};
+
+// Zero if the part has no such timer.
+Duration period_of(const Part& part, const TimerParams& params) {
+  const Duration period = part.role == params.role ? find_duration(part, params.period) : 0s;
+  return period > kLongestCycle ? 0s : period;
+}
+
+struct PeriodicTimer {
+  Duration period;
+  Duration due;     // from the first arrival until a tick can meet the job
+  bool spans_wait;  // the timer ends a wait, so an early tick shortens the fault that reaches it
+};
+
+// For each part, when a run without faults first gives it something to do. For a scheduler, that is when a
+// job meets its conditions and is old enough.
+std::vector<Time> first_activity(const Board& board, std::uint64_t seed) {
+  Simulation simulation(board);
+  simulation.reset({.seed = seed, .event_limit = usual_run_length(board)});
+  State& state = simulation.state();
+  const Time first = kStart + first_arrival(board);
+  std::vector<Time> times(board.parts.size(), kNever);
+  while (!state.queue.empty()) {
+    const std::size_t part = index(state.queue.next().part);
+    if (!simulation.step()) break;
+    if (state.now >= first && board.parts[part].role != Role::scheduler)
+      times[part] = std::min(times[part], state.now);
+    for (const PartId id : board.schedulers) {
+      for (const ScanRow& row : std::span(state.scans).subspan(board.parts[index(id)].rows_at, board.jobs)) {
+        if (row.is_candidate)
+          times[index(id)] = std::min(times[index(id)], std::max(state.now, row.old_enough));
+      }
+    }
+  }
+  return times;
+}
+
+std::vector<PeriodicTimer> periodic_timers(const Board& board, std::uint64_t seed) {
+  const std::vector<Time> active = first_activity(board, seed);
+  const Time first = kStart + first_arrival(board);
+  std::vector<PeriodicTimer> timers;
+  for (const TimerParams& params : kPeriodicParams) {
+    for (std::size_t at = 0; at < board.parts.size(); ++at) {
+      const Part& part = board.parts[at];
+      const Duration period = part.first_replica == at ? period_of(part, params) : 0s;
+      const Duration wait = params.wait.empty() ? 0s : find_duration(part, params.wait);
+      if (period == 0s || wait > kLongestCycle) continue;
+      const Duration begun = active[at] == kNever ? 1s : active[at] - first;
+      const bool has_waited = part.role == Role::scheduler && active[at] != kNever;
+      // Only a fault leaves a dead letter, so the run does not show when a redrive is due.
+      const Duration due = params.period == "redrive_every" ? 0s : has_waited ? begun : begun + wait;
+      timers.push_back({period, due, !params.wait.empty()});
+    }
+  }
+  return timers;
+}
+
+// A broker notices a silent consumer after 1.5 to 3 heartbeat intervals: soonest if it has been idle, and
+// after 2 if it fell silent just before a heartbeat. The phase matters only to a silence of about that
+// length.
+void add_heartbeat_phases(const Board& board, Duration pause, std::vector<Phase>& phases) {
+  for (const Link& link : board.links) {
+    const Duration beat = link.heartbeat;
+    if (link.talk != Talk::consuming || link.loses_one_alone || beat > kLongestCycle) continue;
+    if (!board.has_blocking_client && (pause < beat / 2 * 3 || pause > beat * 3)) continue;
+    phases.push_back({beat - beat / 100});
+    phases.push_back({beat / 2 * 3 - beat / 100});
+  }
+}
+
+// The time after which `period` and as many other timers as possible tick together.
+Duration common_cycle(Duration period, const std::vector<PeriodicTimer>& timers) {
+  for (const PeriodicTimer& timer : timers) {
+    const std::int64_t factor = timer.period.count() / std::gcd(period.count(), timer.period.count());
+    if (factor <= kLongestCycle / period) period *= factor;
+  }
+  return period;
+}
+
+}  // namespace
+
+bool can_move_arrivals(const Board& board) {
+  return std::none_of(board.faults.begin(), board.faults.end(), [](const Fault& fault) {
+    return fault.at != kNever || fault.select.from || fault.select.to;
+  });
+}
+
+Duration longest_period(const Board& board) {
+  Duration longest{};
+  for (const Part& part : board.parts) {
+    for (const TimerParams& params : kPeriodicParams) longest = std::max(longest, period_of(part, params));
+  }
+  return longest;
+}
+
+Duration first_arrival(const Part& producer) {
+  const auto arrivals = std::get<Arrivals>(find_param_value(producer, "arrivals"));
+  return arrivals.times.empty() ? 0s : arrivals.times[0];
+}
+
+Duration first_arrival(const Board& board) {
+  Duration first = kEndless;
+  for (const Part& part : board.parts) {
+    if (part.role == Role::publisher) first = std::min(first, first_arrival(part));
+  }
+  return first;
+}
+
+std::vector<Phase> phases_of(const Board& board, const SearchOptions& options) {
+  if (!can_move_arrivals(board)) return {};
+  const Assumptions assumed = options.assumed(board);
+  const Duration pause = assumed.pause.value_or(0s);
+  const Duration longest = std::min(std::max(pause, assumed.outage.value_or(0s)), kLongestCycle);
+  const std::vector<PeriodicTimer> timers = periodic_timers(board, options.seed);
+  std::vector<Phase> phases;
+  for (const PeriodicTimer& timer : timers) {
+    const Duration cycle = common_cycle(timer.period, timers);
+    const auto before_tick = [cycle](Duration lead) { return (cycle - lead % cycle) % cycle; };
+    const Duration lead = timer.due / 1ms * 1ms;
+    const bool is_near = timer.spans_wait && timer.due < 2 * longest && timer.due + timer.period > pause;
+    if (timer.due > 0s) phases.push_back({before_tick(lead + 1ms), timer.spans_wait, is_near});
+    phases.push_back({timer.spans_wait ? before_tick((timer.due - 1ns) / 1s * 1s) : 0s});
+  }
+  add_heartbeat_phases(board, pause, phases);
+  // The order must not depend on that of the parts.
+  std::sort(phases.begin(), phases.end(), [](const Phase& one, const Phase& other) {
+    return std::tuple(!one.is_early, one.arrival, !one.is_near) <
+           std::tuple(!other.is_early, other.arrival, !other.is_near);
+  });
+  const auto is_same = [](const Phase& one, const Phase& other) { return one.arrival == other.arrival; };
+  phases.erase(std::unique(phases.begin(), phases.end(), is_same), phases.end());
+  return phases;
+}
+
+}  // namespace ackboard
