@@ -260,7 +260,8 @@ constexpr MeasureKind kMeasures[] = {
      .told_by = ToldBy::slowest},
     {.name = "undone",
      .label = "Undone",
-     .meaning = "Compensated jobs: an effect was undone, and none still stands.",
+     .meaning = "Compensated jobs: an effect was undone, and either none still stands or the rest is an "
+                "allowed outcome.",
      .unit = Unit::count,
      .counted = "jobs",
      .of = [](const Tally& tally, const Board&) { return amount(tally.undone); },
