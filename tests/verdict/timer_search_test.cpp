@@ -35,7 +35,9 @@ int status_of_search(const std::string& scenario, const std::string& variant) {
 }
 
 Duration margin_of(const Variant& variant, const std::string& name) {
-  const JudgedSearch search = judge_search(variant, usual_search(1));
+  SearchOptions options = usual_search(1);
+  options.always_counts_work = true;
+  const JudgedSearch search = judge_search(variant, options);
   REQUIRE(conclusion_of(search) == Conclusion::pass);
   for (const ExplainedMargin& margin : search.margins) {
     if (margin_name(margin) == name) return margin.safe_up_to;
@@ -62,7 +64,7 @@ TEST_CASE("an outage and a redrive each end at a scan") {
 TEST_CASE("an assumed outage and its margin count from the soonest scan") {
   const auto assuming = [](const std::string& outage) {
     return scan_race(
-        R"({"board": {"queue": {"redrive_every": null}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
+        R"({"board": {"queue": {"redrive_every": null, "max_attempts": 100}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
         outage + "\"}}}");
   };
   // The file's job is 40 min old at its scan, and one that arrives just before a scan only 30 min.
@@ -79,7 +81,7 @@ TEST_CASE("a stall that holds a row lock has a margin under long traffic", "[lon
 
 TEST_CASE("a variant does not pass by having no compensation") {
   for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
-    CHECK(says(failure(saga(patch), "none"), "has `stock`, but lacks `charge`"));
+    CHECK(says(failure(saga(patch), "none"), "its `charge` is missing"));
   CHECK(status_of_search(saga(R"({"goals": {"undone": null}, "variants": {"some": null}})"), "none") == 0);
 }
 
@@ -88,9 +90,11 @@ TEST_CASE("a board with several outcomes has each charge declined for good") {
   const std::string redriven =
       saga(R"({"variants": {"some": null}, "board": {"queue": {"redrive_every": "1 h"}}})");
   CHECK(status_of_search(patched(redriven, R"({"outcomes": {"sold": ["stock", "charge"]}})"), "none") == 0);
-  CHECK(says(
-      failure(patched(redriven, R"({"outcomes": {"sold": ["stock", "charge"], "released": []}})"), "none"),
-      "let bank decline every `charge` of job 1"));
+  CHECK(
+      says(failure(patched(redriven,
+                           R"({"outcomes": {"sold": ["stock", "charge"], "released": []}, "until": "20 h"})"),
+                   "none"),
+           "let bank decline every `charge` of job 1"));
 }
 
 TEST_CASE("a declined charge leaves the lookups at its provider alone") {

@@ -26,6 +26,8 @@ Scope Screener::smallest_scope(const TriedDesign& design) {
 SearchResult Screener::force_recoveries(const Variant& variant, ReachLog& reached, bool ends_at_violation) {
   SearchOptions options = options_for(variant, options_.search);
   options.most_faults = 1;
+  options.event_limit =
+      3 * limited_options(variant).event_limit;  // a declined charge may be retried for ever
   options.ends_at_violation = ends_at_violation;
   options.reached = &reached;
   return search_recovery(variant.board, goals_of_pass(variant), options, failing_steps_of(variant));
