@@ -19,7 +19,7 @@ std::optional<Scope> scope_with_enough_jobs(const Variant& variant, std::uint64_
 std::optional<Scope> scope_of_two_jobs(const Variant& variant);
 
 // How many jobs race for an entity. With a minimum, two get their amount and a third is one too many.
-// Producers that share entities get their three jobs one producer at a time; see rival_producers.hpp.
+// Producers that share entities get their three jobs one producer at a time; see rival_scopes.hpp.
 inline constexpr std::uint32_t kJobsForOneTotal = 3;
 inline std::uint32_t jobs_of_one_entity(const Board& board) {
   return board.has_minimum && !board.shares_entities ? kJobsForOneTotal : 2;

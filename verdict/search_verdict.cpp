@@ -14,7 +14,7 @@
 #include "verdict/search/disruptions.hpp"
 #include "verdict/search/phases.hpp"
 #include "verdict/search/recovery.hpp"
-#include "verdict/search/rival_producers.hpp"
+#include "verdict/search/rival_scopes.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
@@ -120,7 +120,7 @@ class StagedSearch {
     options_.learned = nullptr;
     if (passes() && coverage_.first_jobs > 0) search_pairs_on_traffic();
     if (passes()) add_doubts(file_);
-    if (passes()) search_rival_producers();
+    if (passes()) search_rivals();
     if (passes()) search_burst();
     if (passes() && options_.most_faults >= 1 && has_recovery(file_)) search_recoveries();
     if (passes() && options_.most_faults >= 1) search_phases();
@@ -288,12 +288,14 @@ class StagedSearch {
       judged_.doubts.push_back(std::move(each));
   }
 
-  void search_rival_producers() {
-    for (const auto& [scope, needs_faults] : scopes_of_rival_producers(file_, options_.seed)) {
+  void search_rivals() {
+    for (const auto& [scope, most_faults] : rival_scopes(file_, options_.seed)) {
       std::optional<Variant> variant = passes() ? variant_in(file_, scope) : std::nullopt;
       if (!variant) continue;
-      judge({scope, std::make_shared<const Variant>(std::move(*variant))},
-            with_faults_up_to(needs_faults ? 1 : 0, options_));
+      const Stage stage{scope, std::make_shared<const Variant>(std::move(*variant))};
+      const SearchOptions options = with_faults_up_to(most_faults, options_);
+      judge(stage, options);
+      if (passes() && options.most_faults >= 2) time_pairs(stage, kEventsOfTwoJobs);
     }
   }
 

@@ -51,6 +51,15 @@ bool is_in_burst(Scope scope, PartId producer) {
   return scope.first == kNoPart || producer == scope.first || producer == scope.second;
 }
 
+// One producer can be both the first and the second.
+std::vector<Duration> arrivals_in(Scope scope, PartId producer) {
+  if (!is_in_burst(scope, producer)) return {scope.lead + kLongAfterBurst};
+  std::vector<Duration> arrivals;
+  if (scope.first == kNoPart || producer == scope.first) arrivals.assign(scope.jobs, 0s);
+  if (producer == scope.second) arrivals.insert(arrivals.end(), scope.jobs, scope.lead);
+  return arrivals;
+}
+
 bool tests_enough(const Board& board) {
   return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
     return std::any_of(part.steps.begin(), part.steps.end(),
@@ -61,14 +70,12 @@ bool tests_enough(const Board& board) {
 // Returns the producer's new number of jobs.
 std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node& users) {
   const PartId id{part.first_replica};
-  const std::uint32_t jobs = is_in_burst(scope, id) ? scope.jobs : 1;
-  const Duration start = !is_in_burst(scope, id) ? scope.lead + kLongAfterBurst
-                         : id == scope.second    ? scope.lead
-                                                 : 0s;
+  const std::vector<Duration> arrivals = arrivals_in(scope, id);
+  const auto jobs = static_cast<std::uint32_t>(arrivals.size());
   Node times = empty_node(Node::Kind::array);
-  times.items.own().assign(jobs, string_node(exact_text(start)));
+  for (const Duration arrival : arrivals) times.items.push_back(string_node(exact_text(arrival)));
   set_member(users, "jobs", value_from_text(std::to_string(jobs)));
-  set_member(users, "arrivals", start == 0s ? string_node("at once") : times);
+  set_member(users, "arrivals", arrivals.back() == 0s ? string_node("at once") : times);
   if (part.entities == 0) return jobs;
   const EntityGroup& group = board.entity_groups[part.entity_group];
   const bool is_owner = group.producers.front() == id;
@@ -106,7 +113,7 @@ std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scop
     in_file += debit * ((users.jobs + users.entities - 1) / users.entities);
     after_burst += is_in_burst(scope, id) ? 0 : debit;
     if (!is_in_burst(scope, id)) continue;
-    in_burst += debit * scope.jobs;
+    in_burst += debit * std::ssize(arrivals_in(scope, id));
     smallest = std::min(smallest, debit);
     largest = std::max(largest, debit);
   }
@@ -169,6 +176,8 @@ std::string scope_words(Scope scope, const Board& board) {
   const auto jobs_of = [&](PartId id) {
     return counted(scope.jobs, "job") + " of `" + board.parts[index(id)].drafted + '`';
   };
+  if (scope.second != kNoPart && scope.second == scope.first)
+    return "2 jobs of one entity, " + exact_text(scope.lead) + " apart";
   if (scope.second != kNoPart)
     return jobs_of(scope.first) + " and, " + exact_text(scope.lead) + " later, " + jobs_of(scope.second);
   if (scope.first != kNoPart) return jobs_of(scope.first) + " at once";

@@ -79,6 +79,21 @@ std::string forced_faults_of_search(const Variant& variant) {
          (board.outcomes.empty() ? "not half done." : "only in an allowed outcome.");
 }
 
+// Measured on RabbitMQ (docs/fidelity.md): each replica that dies can cost a message one delivery attempt.
+std::string limit_on_replica_crashes(const Board& board, const SearchOptions& options) {
+  for (const BrokerQueue& queue : board.queues) {
+    const Part& broker = board.parts[index(queue.broker)];
+    const std::int64_t replicas = std::ssize(queue.consumers);
+    if (broker.queue_kind->lives_by_connections() && replicas > 1 &&
+        replicas * options.most_faults >= broker.tries)
+      return "A crash of all replicas cost one delivery attempt. On a real RabbitMQ it can cost one for each "
+             "of the " +
+             counted(queue.consumers.size(), "replica") + ", and " + broker.drafted + " allows " +
+             std::to_string(broker.tries) + ".";
+  }
+  return {};
+}
+
 void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& search,
                         const SearchOptions& options) {
   if (search.coverage.chosen_jobs > 0 || (search.coverage.first_jobs > 0 && options.most_faults > 1))
@@ -88,6 +103,11 @@ void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& s
   add_once(limits, forced_faults_of_search(*search.variant));
   if (longest_period(search.variant->board) > 0s && can_move_arrivals(search.variant->board))
     add_once(limits, "The first job also arrived just in time for each periodic timer, and just too late.");
+  const Board& board = search.stated->board;
+  add_once(limits, limit_on_replica_crashes(board, options));
+  if ((board.shares_entities || board.tracks_arrivals) && board.faults.empty())
+    add_once(limits,
+             "Two jobs of one entity were also timed to meet at each shared step and after each fetch.");
   if (search.result.has_more_timed_pairs)
     add_once(limits, "Timed pairs reached their limit on work. --all-timings tries the rest.");
   const std::vector<Goal>& goals = search.stated->goals;
