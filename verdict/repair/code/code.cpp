@@ -141,6 +141,7 @@ class StepCode {
     };
     std::string text = (step_.sets ? "PUT <" : "POST <") + server_.drafted + ">, " +
                        counted(step_.requests, "attempt") + ", timeout " + exact_text(step_.timeout);
+    if (step_.only_if_newer) text += "\n  with the version; a response that it is outdated counts as success";
     if (step_.key == KeyOf::none) return text + "\n  on 5xx: " + policy(step_.on_error);
     return text + "\n  " + product_code(board_, server_, "key") + ": <" + key_ +
            (step_.undoes ? ">-undo-" : ">-") + effect_name() + "\n  on 409: " + policy(step_.on_409) +

@@ -15,6 +15,7 @@ void propose_for_calls(Proposals& proposals);
 void propose_for_claim(Proposals& proposals);
 void propose_claim_replacement(Proposals& proposals);
 void propose_for_consumer(Proposals& proposals);
+void propose_for_entities(Proposals& proposals);
 void propose_for_full_batch(Proposals& proposals);
 void propose_for_handler(Proposals& proposals);
 void propose_for_event_order(Proposals& proposals);

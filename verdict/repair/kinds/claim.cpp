@@ -1,6 +1,4 @@
 // Candidate changes to a claim, such as a Redis SET NX guard.
-#include <algorithm>
-
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "verdict/repair/kinds/all.hpp"
@@ -9,29 +7,13 @@
 namespace ackboard {
 namespace {
 
-// `choice` names the value if the option is a choice; otherwise the value is `duration`.
-void set_option(Handler& handler, std::string_view step_name, std::string_view option, Duration duration,
-                std::string_view choice = {}) {
-  for (HandlerStep& step : handler.steps) {
-    const std::span<const ParamSpec> specs = step.kind->options();
-    for (std::size_t at = 0; at < specs.size() && step.kind->name == step_name; ++at) {
-      if (specs[at].name != option) continue;
-      const auto& choices = specs[at].choices;
-      const std::int64_t number = choice.empty()
-                                      ? duration.count()
-                                      : std::find(choices.begin(), choices.end(), choice) - choices.begin();
-      if (step.options[at].value_or(option_number(specs[at].standard)) != number) step.options[at] = number;
-    }
-  }
-}
-
 void remove_claim(Handler& handler) {
   extract_step(handler, "claim");
   extract_step(handler, "complete");
 }
 
 void use_claim_as_lock(Handler& handler, Duration ttl) {
-  if (!has_step(handler, StepRole::custom)) return;
+  if (!has_job_claim(handler)) return;
   set_option(handler, "claim", "ttl", ttl);
   set_option(handler, "claim", "on_busy", {}, "requeue");
   set_option(handler, "claim", "release", {}, "on_failure_if_owner");
@@ -42,8 +24,7 @@ void use_claim_as_lock(Handler& handler, Duration ttl) {
 }  // namespace
 
 void propose_claim_replacement(Proposals& proposals) {
-  if (!has_step(proposals.handler(), StepRole::custom) || !has_step(proposals.handler(), StepRole::applies))
-    return;
+  if (!has_job_claim(proposals.handler()) || !has_step(proposals.handler(), StepRole::applies)) return;
   proposals.change_handler(
       "transaction", kDuplicated | kUnapplied,
       [database = database_to_name(proposals)](Handler& handler) {

@@ -12,6 +12,7 @@ void acknowledge_last(Handler& handler) { move_to_end(handler, "ack"); }
 
 void deduplicate_by_business_id(Handler& handler) {
   for (HandlerStep& step : handler.steps) {
+    if (is_entity_lock(step) && has_step(handler, StepRole::records)) continue;
     if (step.kind->role != StepRole::calls && step.key != KeyOf::business_id) step.key.reset();
   }
 }
@@ -22,7 +23,7 @@ void separate_subscribers(Handler& handler) {
 
 // Leaves the order of the other steps as it is.
 void use_one_transaction(Handler& handler) {
-  if (!has_step(handler, StepRole::records) || has_step(handler, StepRole::custom)) return;
+  if (!has_step(handler, StepRole::records) || has_job_claim(handler)) return;
   const HandlerStep begin = extract_step(handler, "begin");
   const auto first_write = std::find_if(handler.steps.begin(), handler.steps.end(), [](const auto& step) {
     return step.kind->joins_transaction && step.kind->role != StepRole::looks_up;
@@ -57,7 +58,9 @@ bool publishes_directly_after_commit(const Proposals& proposals) {
 }
 
 void write_only_if_newer(Handler& handler) {
-  for (HandlerStep& step : handler.steps) step.only_if_newer = step.sets && step.undoes.empty();
+  for (HandlerStep& step : handler.steps) {
+    if (step.kind->role == StepRole::applies) step.only_if_newer = step.sets && step.undoes.empty();
+  }
 }
 
 void retry_if_missing(Handler& handler) {
@@ -104,11 +107,11 @@ void propose_for_handler(Proposals& proposals) {
     proposals.change_handler(
         "transaction", kDuplicated | kUnapplied,
         [database = database_to_name(proposals)](Handler& changed) {
-          if (!has_step(changed, StepRole::custom)) deduplicate_in_transaction(changed, database);
+          if (!has_job_claim(changed)) deduplicate_in_transaction(changed, database);
         },
         later("insert the job's business ID into a deduplication table in the same transaction as the "
               "effect, and send the <ack> after the commit, so that a redelivery finds both or neither."));
-  } else if (has_step(handler, StepRole::calls) && !has_step(handler, StepRole::custom)) {
+  } else if (has_step(handler, StepRole::calls) && !has_job_claim(handler)) {
     proposals.change_handler("transaction", kDuplicated, check_then_record,
                              later("skip a job whose business ID is in a deduplication table, and record it "
                                    "after the call, so that a late "

@@ -34,7 +34,7 @@ void propose_database(Proposals& proposals) {
   const std::string worker = proposals.part().drafted, name = unused_part_name(proposals.board(), "database");
   Remedy& change = proposals.add(
       "transaction", kDuplicated | kUnapplied,
-      has_step(proposals.handler(), StepRole::custom)
+      has_job_claim(proposals.handler())
           ? later("replace the claim with a deduplication table in a new database, and commit it with the "
                   "work, so that a redelivery finds both or neither.")
           : later("keep a deduplication table in a new database, and commit it with the work, so "
@@ -44,7 +44,9 @@ void propose_database(Proposals& proposals) {
     add_new_link(document, worker, name, "sql");
   };
   change.change_handler = [](Handler& handler) {
-    for (const std::string_view step : {"claim", "complete"}) extract_step(handler, step);
+    if (has_job_claim(handler)) {
+      for (const std::string_view step : {"claim", "complete"}) extract_step(handler, step);
+    }
     deduplicate_in_transaction(handler, {});
   };
 }
@@ -94,6 +96,8 @@ void propose_new_parts(Proposals& proposals) {
 
 void propose_for_relay(Proposals& proposals) {
   static constexpr Tuning kTunings[] = {
+      {"confirms", "true", kUnapplied,
+       later("wait for <confirms>, so that a message that did not arrive is published again.")},
       {"every", kLower, kTooSlow, later("poll the outbox every {1}, so that its messages leave sooner.")},
   };
   proposals.tune(kTunings);

@@ -9,6 +9,30 @@ bool has_step(const Handler& handler, StepRole role) {
                      [role](const HandlerStep& step) { return step.kind->role == role; });
 }
 
+bool is_entity_lock(const HandlerStep& step) {
+  return step.kind->name == "claim" && step.key == KeyOf::entity;
+}
+
+bool has_job_claim(const Handler& handler) {
+  return has_step(handler, StepRole::custom) &&
+         std::none_of(handler.steps.begin(), handler.steps.end(), is_entity_lock);
+}
+
+void set_option(Handler& handler, std::string_view step_name, std::string_view option, Duration duration,
+                std::string_view choice) {
+  for (HandlerStep& step : handler.steps) {
+    const std::span<const ParamSpec> specs = step.kind->options();
+    for (std::size_t at = 0; at < specs.size() && step.kind->name == step_name; ++at) {
+      if (specs[at].name != option) continue;
+      const auto& choices = specs[at].choices;
+      const std::int64_t number = choice.empty()
+                                      ? duration.count()
+                                      : std::find(choices.begin(), choices.end(), choice) - choices.begin();
+      if (step.options[at].value_or(option_number(specs[at].standard)) != number) step.options[at] = number;
+    }
+  }
+}
+
 HandlerStep extract_step(Handler& handler, std::string_view name) {
   const StepKind* kind = find_step_kind(name);
   const auto is_it = [kind](const HandlerStep& step) { return step.kind == kind; };
@@ -37,6 +61,7 @@ void deduplicate_in_transaction(Handler& handler, const std::string& database) {
   const bool checks_first = !handler.steps.empty() && handler.steps.front().kind->role == StepRole::looks_up;
   if (!checks_first) extract_step(handler, "check");
   handler.steps.insert(handler.steps.begin() + (checks_first ? 1 : 0), {begin, record});
+  std::stable_partition(handler.steps.begin(), handler.steps.end(), is_entity_lock);
   handler.steps.push_back(commit);
   move_to_end(handler, "ack");
 }

@@ -26,4 +26,14 @@ bool is_recovery_list(const Proposals& proposals, std::string_view list);
 // The `database` argument of deduplicate_in_transaction() for this consumer.
 std::string database_to_name(const Proposals& proposals);
 
+// Whether the step is a claim on the job's entity, which keeps other jobs out but remembers none.
+bool is_entity_lock(const HandlerStep& step);
+// Whether the handler detects duplicates with a claim.
+bool has_job_claim(const Handler& handler);
+
+// Sets an option of each step of that kind. `choice` names the value if the option is a choice; otherwise the
+// value is `duration`.
+void set_option(Handler& handler, std::string_view step_name, std::string_view option, Duration duration,
+                std::string_view choice = {});
+
 }  // namespace ackboard
