@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/producer.hpp"
 
 namespace ackboard {
 
@@ -94,6 +95,7 @@ class JobReader {
         break;
       case What::published:
         track_.publishes.push_back({.published = id});
+        if (is_relay_without_confirms(chronicle_.board(), entry.part)) leave_outbox(track_.publishes.back());
         break;
       case What::publish_lost:
         publish_behind(entry).lost = id;

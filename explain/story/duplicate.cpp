@@ -58,7 +58,6 @@ std::string why_not_in_record(KeyOf key) {
     case KeyOf::per_call:
       return say("its deduplication key was new for each attempt");
     case KeyOf::entity:
-      return say("the key of its entity was no longer recorded");
     case KeyOf::none:
     case KeyOf::business_id:
       break;
@@ -165,7 +164,8 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   const auto record = std::find_if(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
     return step.kind->role == StepRole::records;
   });
-  if (record != part.steps.end() && record->key != KeyOf::business_id) return why_not_in_record(record->key);
+  if (record != part.steps.end() && record->key != KeyOf::business_id && record->key != KeyOf::entity)
+    return why_not_in_record(record->key);
   const bool looked = repeat.has(What::key_not_found) && repeat[What::key_not_found] < again;
   if (looked && has_step(part, StepRole::records)) {
     return why_nothing_found(first, repeat[What::key_not_found],

@@ -11,6 +11,7 @@
 #include "explain/story/trouble.hpp"
 #include "explain/story/webhook.hpp"
 #include "sim/parts/consumer.hpp"
+#include "sim/parts/producer.hpp"
 #include "sim/parts/users.hpp"
 #include "sim/step_kind.hpp"
 
@@ -74,9 +75,13 @@ class LostWrite {
 
   Story tell() {
     say_head();
-    if (track_.messages.empty()) return tell_unstored();
+    if (track_.messages.empty()) return tell_unstored(track_.publishes.back());
     const MessageTrack& last = last_gone();
     const bool is_further = last.queue != queue_of(chronicle_, track_, effect_);
+    for (const PublishTrack& publish : track_.publishes) {
+      if (is_further && is_unconfirmed_relay(publish) && std::max(publish.lost, publish.refused) != kNoEntry)
+        return tell_unstored(publish);
+    }
     if (is_further && chronicle_[last.gone].what == What::settled) return tell_unpublished(last);
     switch (chronicle_[last.gone].what) {
       case What::dropped:
@@ -223,31 +228,45 @@ class LostWrite {
 
   Story tell_unrouted(const PublishTrack& publish) {
     draft_.clause().say("{1} had no queue for it {2}", {broker(publish.ignored), at_time(publish.ignored)});
-    draft_.clause().say("the publish was confirmed anyway, because `mandatory` is off");
+    is_unconfirmed_relay(publish)
+        ? say_unnoticed(publish)
+        : void(draft_.clause().say("the publish was confirmed anyway, because `mandatory` is off"));
     return finish(publish.ignored);
   }
 
   // Only without confirms is such a job accepted, or where the broker took it for another one.
-  Story tell_unstored() {
-    const PublishTrack& publish = track_.publishes.back();
+  Story tell_unstored(const PublishTrack& publish) {
     draft_.mention(publish.published);
     if (publish.refused != kNoEntry) {
       draft_.clause().say("{1} was full {2} and refused it",
                           {broker(publish.refused), at_time(publish.refused)});
-      draft_.clause().say("the producer did not notice, because <confirms> are off");
+      say_unnoticed(publish);
       return finish(publish.refused);
     }
     if (chronicle_[publish.ignored].what == What::unrouted) return tell_unrouted(publish);
     if (publish.ignored != kNoEntry) return tell_ignored(publish);
     draft_.clause();
     say_lost_publish(publish);
-    draft_.clause().say("the producer did not notice, because <confirms> are off");
+    say_unnoticed(publish);
     return finish(publish.lost);
+  }
+
+  [[nodiscard]] bool is_unconfirmed_relay(const PublishTrack& publish) const {
+    return is_relay_without_confirms(chronicle_.board(), chronicle_[publish.published].part);
+  }
+
+  void say_unnoticed(const PublishTrack& publish) {
+    if (!is_unconfirmed_relay(publish))
+      return void(draft_.clause().say("the producer did not notice, because <confirms> are off"));
+    draft_.clause().say("{1} marked it as sent anyway, because <confirms> are off",
+                        {chronicle_.part_of(publish.published).name});
   }
 
   void say_lost_publish(const PublishTrack& publish) {
     const Entry& lost = chronicle_[publish.lost];
-    const std::string users = users_words(chronicle_.board(), chronicle_[publish.published].part);
+    const std::string users = is_unconfirmed_relay(publish)
+                                  ? chronicle_.part_of(publish.published).name
+                                  : users_words(chronicle_.board(), chronicle_[publish.published].part);
     if (chronicle_.board().parts[index(lost.part)].role == Role::broker) {
       draft_.say("its publish {1} went over a connection that was already lost",
                  {at_time(publish.published)});
@@ -284,7 +303,8 @@ class LostWrite {
     const Part& broker = chronicle_.part_of(message.gone);
     if (std::any_cast<BrokerParams>(&broker.params)->outlives_crash == OutlivesCrash::nothing)
       return later("it keeps messages only in its memory");
-    return awaits_confirms(chronicle_.part_of(track_.publishes.front().published))
+    return awaits_confirms(chronicle_.part_of(track_.publishes.front().published)) &&
+                   !is_unconfirmed_relay(track_.publishes[message.publish])
                ? later("the message was not persistent")
                : later("no message survives a crash without <confirms>");
   }
@@ -442,6 +462,17 @@ class LostWrite {
     return others;
   }
 
+  [[nodiscard]] bool is_deduplicated_by_entity(const DeliveryTrack& skipped) const {
+    const std::vector<BoardStep>& steps = chronicle_.part_of(skipped[What::attempt_started]).steps;
+    const std::span<const EntryId> entries = chronicle_.entries_of(track_.job);
+    const auto has_entity_key = [](const BoardStep& step) {
+      return step.key == KeyOf::entity && (step.role == StepRole::records || step.role == StepRole::looks_up);
+    };
+    return std::any_of(steps.begin(), steps.end(), has_entity_key) &&
+           std::none_of(entries.begin(), entries.end(),
+                        [this](EntryId id) { return chronicle_[id].what == What::key_recorded; });
+  }
+
   // The repeat was stopped by a key whose effect never came.
   Story tell_recorded_first(const MessageTrack& message, const DeliveryTrack& repeat) {
     if (const DeliveryTrack* const others = recorded_by_others(repeat)) {
@@ -449,6 +480,13 @@ class LostWrite {
           "{1} skipped it as a duplicate {2}, because {3} had recorded the same key in their shared table",
           {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed]),
            chronicle_.part_of((*others)[What::attempt_started]).name});
+      return finish(message.gone);
+    }
+    if (is_deduplicated_by_entity(repeat)) {
+      draft_.clause().say(
+          "{1} skipped it as a duplicate {2}, because its deduplication key is the entity, which an earlier "
+          "job had recorded",
+          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed])});
       return finish(message.gone);
     }
     const DeliveryTrack* stopped_later = nullptr;

@@ -126,6 +126,8 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
     case What::effect_done:
       return say("made the {1} in its open transaction", {effect_noun(chronicle_, id)});
     case What::applied:
+      if (chronicle_[entry.cause].what == What::waived)
+        return say("left `{1}` as it was", {chronicle_.board().effects_of(entry.job)[entry.detail].name});
       return applied_words(id);
     case What::applied_again:
       return say("{1} again: a duplicate", {applied_words(id)});

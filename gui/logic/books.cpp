@@ -4,6 +4,8 @@
 #include <map>
 #include <unordered_map>
 
+#include "sim/entities.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -76,8 +78,13 @@ class Bookkeeper {
       case What::transaction_committed:
       case What::rolled_back:
         return is_inside && close(entry, open->second, books, job);
+      case What::waived:
+        is_waiver_ = true;
+        return false;
       case What::applied:
       case What::applied_again:
+      case What::applied_late:
+        if (std::exchange(is_waiver_, false)) return false;
         ++books.effects;
         if (entry.what == What::applied_again) ++books.duplicates;
         if (board_.parts[index(entry.part)].role == Role::called) {
@@ -105,15 +112,27 @@ class Bookkeeper {
     }
   }
 
+  // One job can find the expired claim of another only if they claim their entity.
+  [[nodiscard]] JobId claim_key(JobId job) const {
+    const auto claims_entity = [](const Part& part) {
+      return std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+        return step.role == StepRole::custom && step.key == KeyOf::entity;
+      });
+    };
+    const bool is_by_entity = board_.users_of(job).entities > 0 &&
+                              std::any_of(board_.parts.begin(), board_.parts.end(), claims_entity);
+    return is_by_entity ? JobId{board_.jobs + entity_of(board_, job)} : job;
+  }
+
   // A completed claim counts as a record.
   bool take_claim(const Entry& entry, PartBooks& books) {
     const std::string_view name = name_of(entry.what);
     const bool completes = name == "claim_completed", writes = completes || name == "claimed";
     if (!writes && name != "claim_released" && name != "claim_expired") return false;
-    if (const auto old = claims_.extract({entry.part, entry.job}))
+    if (const auto old = claims_.extract({entry.part, claim_key(entry.job)}))
       --(old.mapped() ? books.records : books.claims);
     if (!writes) return true;
-    claims_[{entry.part, entry.job}] = completes;
+    claims_[{entry.part, claim_key(entry.job)}] = completes;
     ++(completes ? books.records : books.claims);
     return true;
   }
@@ -143,6 +162,7 @@ class Bookkeeper {
   }
 
   const Board& board_;
+  bool is_waiver_ = false;  // the next `applied` writes nothing
   std::vector<PartBooks> now_;
   std::vector<Job> jobs_;
   std::unordered_map<std::uint64_t, Transaction> open_;  // only looked up, never walked

@@ -26,6 +26,7 @@ std::string key_words(const std::string& key) {
   if (key == "business_id") return say("payment ID");
   if (key == "message_id") return say("message ID");
   if (key == "delivery_tag") return say("delivery tag");
+  if (key == "entity") return say("entity ID");
   return key == "per_call" ? say("key per call") : say("random key");
 }
 
@@ -76,6 +77,8 @@ StepLine cache_line(const Node& step, const StepKind& kind) {
   const std::string title = ttl.empty() ? "" : say("{1}, TTL {2}", {kind.name, ttl});
   if (kind.name == "complete") return line_with("SET", say("mark the ID as done"), title);
   if (kind.name != "claim") return line_with("", say(kind.meaning));
+  if (step_key(step) == "entity")
+    return line_with("SET NX", say("lock the entity against its other jobs"), title);
   return line_with("SET NX",
                    busy == "requeue" ? say("lock the ID; if it is locked, requeue")
                    : busy == "wait"  ? say("lock the ID; if it is locked, wait")

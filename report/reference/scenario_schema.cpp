@@ -277,6 +277,16 @@ void add_usual_keys(Json& definitions, const std::string& name, KeyScope scope) 
   }
 }
 
+// A condition can also be the name of any effect, so editors get the built-in ones as examples.
+Json step_kind_schema(const StepKind& kind) {
+  Json schema = kind_schema("step", kind.name, kind.meaning, step_params(kind));
+  for (const char* condition : {"if", "unless"}) {
+    if (schema["properties"].contains(condition))
+      schema["properties"][condition]["examples"] = Json::array({kRedelivered, kEnough, kNewer});
+  }
+  return schema;
+}
+
 Json link_schema() {
   Json schema = kind_schema("kind", "link", "Joins two parts.", link_params());
   schema["properties"].erase("kind");
@@ -291,8 +301,7 @@ Json definitions_of_schema() {
   define_kinds(definitions, "fault", fault_kinds());
   definitions["link"] = link_schema();
   for (const StepKind* kind : written_step_kinds()) {
-    definitions["step_" + std::string(kind->name)] =
-        kind_schema("step", kind->name, kind->meaning, step_params(*kind));
+    definitions["step_" + std::string(kind->name)] = step_kind_schema(*kind);
   }
   definitions["step"] = step_schema();
   definitions["handler"] = handler_schema();

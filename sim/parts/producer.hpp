@@ -15,6 +15,11 @@ inline bool closes_at_confirm_timeout(const Board& board, LinkId id) {
          board.parts[index(link.server)].queue_kind->has_positions;
 }
 
+inline bool is_relay_without_confirms(const Board& board, PartId id) {
+  const Part& part = board.parts[index(id)];
+  return part.role == Role::relay && !board.links[index(part.links.front())].confirms;
+}
+
 inline void close_at_confirm_timeout(Simulation& simulation, LinkId link, EntryId publish) {
   simulation.lose_connection(link, simulation.state().links[index(link)].client_session, publish);
 }

@@ -87,6 +87,23 @@ TEST_CASE("a store's card counts claims, completed claims and overwritten versio
   CHECK(books_at(driver, "db", 1h).overwritten == 1);
 }
 
+TEST_CASE("the player runs boards with shared entities, their locks and fetches", "[player][designs]") {
+  Driver driver;
+  const auto open = [&driver](const std::string& file, const std::string& variant) {
+    driver.player.open_file(std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + file + ".json");
+    REQUIRE(driver.player.session.take_in_hand(variant));
+    driver.frames(3);
+  };
+  open("designs/wallet", "top-up");
+  CHECK(books_at(driver, "postgres", 1h).overwritten == 1);
+  open("designs/wallet", "expiring-lock");
+  CHECK(books_at(driver, "postgres", 10s).claims == 1);
+  CHECK(books_at(driver, "postgres", 1h).claims == 0);
+  open("fetch-the-current-state", "fetch");
+  CHECK(books_at(driver, "postgres", 1h).overwritten == 1);
+  CHECK(books_at(driver, "api", 1h).effects == 0);
+}
+
 TEST_CASE("the sender of a provider's events stands next to the provider", "[player][designs]") {
   Driver driver;
   open_incident(driver, "webhook-before-the-order", "answers-200");

@@ -245,6 +245,8 @@ TEST_CASE("a board of SQS without a lease is an error, for nothing else brings i
 TEST_CASE("only the wallet with a locked read declines the third debit") {
   CHECK(run_design("wallet", "read-then-write").count("wrong_totals") == 1);
   CHECK(run_design("wallet", "check-then-add").count("below_minimum") == 1);
+  CHECK(run_design("wallet", "expiring-lock").count("wrong_totals") == 1);
+  CHECK(run_design("wallet", "top-up").count("wrong_totals") == 1);
   const Run locked = run_design("wallet", "for-update");
   CHECK(locked.count("applied") == 2);
   CHECK(locked.count("declined") == 1);

@@ -68,6 +68,22 @@ TEST_CASE("a finished run can drop all its requests, and its deliveries unless i
   CHECK(2 * without_deliveries > finished);
 }
 
+TEST_CASE("an idle consumer that polls has its whole prefetch free") {
+  must_hold(
+      [](const Sample& sample) -> std::string {
+        Simulation simulation(sample.board);
+        const Tally& tally = simulation.run(sample.options(Keep::tally));
+        if (tally.ending != Ending::drained || tally.deliveries_running > 0) return {};
+        for (std::size_t at = 0; at < sample.board.links.size(); ++at) {
+          const LinkRow& row = simulation.state().links[at];
+          if (sample.board.links[at].is_read && row.client_up && row.server_up && row.outstanding != 0)
+            return sample.board.links[at].name + " counts " + std::to_string(row.outstanding) + " deliveries";
+        }
+        return {};
+      },
+      Of::chains);
+}
+
 TEST_CASE("what is kept of a run changes nothing in it") {
   must_hold(keeping_a_trace_changes_nothing, Of::chains);
 }
@@ -91,8 +107,8 @@ TEST_CASE("the random designs use every event of webhooks, claims, time limits, 
   }
   for (const EventKind& kind : event_kinds()) {
     INFO(kind.name);
-    // The events of recovery have random boards of their own, in tests/explain/random_recovery_test.cpp.
-    const bool is_of_recovery = kind.what >= What::condition_met && kind.what <= What::scans_futile;
+    // The events of recovery and of entities have random boards of their own, in tests/explain.
+    const bool is_of_recovery = kind.what >= What::condition_met && kind.what <= What::applied_late;
     if (kind.what >= What::send_failed && !is_of_recovery) CHECK(seen.contains(kind.name));
   }
 }

@@ -5,33 +5,31 @@
 
 #include "explain/story/parts.hpp"
 #include "explain/story/totals.hpp"
+#include "sim/entities.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 
 bool has_detours(const Board& board) {
-  return board.judges_outcomes || board.has_rows || board.has_undos || !board.schedulers.empty() ||
+  return board.tracks_arrivals || board.judges_outcomes || board.has_rows || board.has_undos ||
+         !board.schedulers.empty() ||
          std::any_of(board.parts.begin(), board.parts.end(),
                      [](const Part& part) { return part.compensates(); });
 }
 
 TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board, const Tally& tally) {
-  const auto entity_of = [&board](JobId job) {
-    const Part& users = board.users_of(job);
-    return JobId{static_cast<std::uint32_t>(index(users.first_job) +
-                                            (index(job) - index(users.first_job)) % users.entities)};
-  };
   TotalReplay totals(board);
-  std::set<JobId> below, wrong;
+  std::set<std::uint32_t> below, wrong;
   std::int64_t duplicates = 0, applied = 0, undone = 0, declined = 0, half_done = 0, wrong_ends = 0;
   for (const Entry& entry : trace) {
     totals.read(entry);
     duplicates += std::int64_t{entry.what == What::applied_again || entry.what == What::undone_again};
     if (entry.what == What::overdrawn &&
         totals.value(entry.job, entry.detail) < board.users_of(entry.job).minimum)
-      below.insert(entity_of(entry.job));
+      below.insert(entity_of(board, entry.job));
   }
   const Chronicle chronicle(board, trace);
-  std::map<JobId, std::int64_t> applied_of;
+  std::map<std::pair<std::uint32_t, std::size_t>, std::int64_t> surplus;  // by entity and cell
   for (std::uint32_t job = 0; job < board.jobs; ++job) {
     const Standing standing = chronicle.standing_of(JobId{job});
     const bool is_applied = standing.completed() != kNoEntry;
@@ -41,15 +39,18 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
     wrong_ends +=
         std::int64_t{standing.end().is_wrong && is_accepted(chronicle, chronicle.track(JobId{job}))};
     half_done += std::int64_t{standing.end().is_partial};
-    if (board.users_of(JobId{job}).amount != 0) applied_of[entity_of(JobId{job})] += std::int64_t{is_applied};
-  }
-  for (const auto& [entity, jobs] : applied_of) {
-    const Part& users = board.users_of(entity);
+    const Part& users = board.users_of(JobId{job});
     for (std::size_t effect = 0; effect < board.effects_of(users).size(); ++effect) {
-      if (board.effects_of(users)[effect].has_total &&
-          totals.value(entity, effect) != users.opening + jobs * users.amount)
-        wrong.insert(entity);
+      if (!has_total(board, JobId{job}, effect)) continue;
+      const auto total = surplus
+                             .try_emplace({entity_of(board, JobId{job}), cell_of(board, JobId{job}, effect)},
+                                          totals.value(JobId{job}, effect) - users.opening)
+                             .first;
+      if (is_applied || (standing.end().outcome && standing.stands(effect))) total->second -= users.amount;
     }
+  }
+  for (const auto& [total, amount] : surplus) {
+    if (amount != 0) wrong.insert(total.first);
   }
   TraceMeasures all{
       {"duplicates", duplicates}, {"applied", applied}, {"undone", undone}, {"declined", declined}};

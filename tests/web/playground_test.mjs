@@ -139,6 +139,16 @@ test('completion offers the keys and values of the part\'s kind', () => playgrou
   assert.equal(await downloaded(page), '{"board": {"q": {"kind": "broker", "product": "sqs-fifo"');
 }));
 
+test('completion offers the producers that have entities, and the conditions', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  await replaceText(page, '{"board": {"buyers": {"kind": "producer", "entities": 1}, "topups": {"kind": "producer", "entities": ');
+  await page.keyboard.type('"b');
+  await page.getByRole('option', {name: 'buyers'}).waitFor();
+  await replaceText(page, '{"board": {"w": {"kind": "worker", "handler": [{"step": "call", "if": ');
+  await page.keyboard.type('"ne');
+  await page.getByRole('option', {name: 'newer'}).waitFor();
+}));
+
 test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(fragment(design()), {}, async page => {
   await outcome(page);
   for (let tabs = 0; await page.locator('#fix:focus').count() === 0; ++tabs) {

@@ -29,6 +29,13 @@ function schemasAt(root, value, path) {
   return schemas;
 }
 
+/** The names of the scenario's own parts that fit there. @param {any} scenario @param {(string | number)[]} path */
+function namesAt(scenario, path) {
+  const parts = Object.keys(scenario?.board ?? {}), key = String(path.at(-1));
+  if (key === 'entities') return parts.filter(name => name !== path.at(-2) && typeof scenario.board[name]?.entities === 'number');
+  return ['from', 'to', 'part'].includes(key) ? parts : [];
+}
+
 /**
  * `choices` maps each key or value to its description.
  * @param {Schema} root @param {string} text @param {number} offset
@@ -48,9 +55,9 @@ export function choicesAt(root, text, offset) {
       for (const [key, {description}] of Object.entries(schema.properties ?? {})) add(key, description);
     } else {
       add(schema.const, schema.description);
-      for (const value of [schema.default, ...schema.type === 'boolean' ? [true, false] : schema.enum ?? []]) add(value);
+      for (const value of [schema.default, ...schema.type === 'boolean' ? [true, false] : schema.enum ?? schema.examples ?? []]) add(value);
     }
   }
-  if (!isKey && ['from', 'to', 'part'].includes(String(path.at(-1)))) Object.keys(scenario?.board ?? {}).forEach(name => add(name));
+  if (!isKey) namesAt(scenario, path).forEach(name => add(name));
   return {isKey, choices};
 }

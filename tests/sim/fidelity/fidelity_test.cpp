@@ -33,7 +33,7 @@ struct System {
 };
 
 constexpr System kRabbitMq{"RabbitMQ and PostgreSQL",
-                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 186};
+                           "Real servers: RabbitMQ 3.10.8 (one node), PostgreSQL 15", true, 189};
 constexpr System kTotals{"Totals in PostgreSQL", "Real server: 15.18", true, 26};
 constexpr System kJetStream{"NATS JetStream", "Real server: 2.9.10", true, 76};
 constexpr System kRedis{"Redis Streams", "Real server: 7.0.15", true, 35};
@@ -113,6 +113,13 @@ Each recording is a small client that loses, crashes or repeats something at a k
 Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
 A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
 `p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
+)";
+
+constexpr const char* kNotesOnReplicas = R"(
+`RK.together` has no single right count. One signal killed three replicas, twice, and the example shows how many of 50 runs had each number of deliveries.
+RabbitMQ can pass the message to a dead replica before it notices that connection's end, and that counts as an attempt.
+The simulator gives the lowest count. The highest is that of a rolling stop, one attempt for each replica, so leave room for it in `max_attempts`.
+[A script](../tests/recorders/record_replica_crashes.py) records [real-replica-crashes.json](../tests/data/real-replica-crashes.json) again.
 )";
 
 constexpr const char* kNotesOnTotals = R"(
@@ -213,7 +220,7 @@ std::string derived_section(const std::vector<Finding>& findings) {
 std::string page() {
   const std::vector<Finding> findings = fidelity::findings();
   return summary(measured_ids(findings)) + kLimits +
-         rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) +
+         rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) + kNotesOnReplicas +
          rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
                      {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
          rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
@@ -231,6 +238,7 @@ TEST_CASE("each record of a real broker is compared or left out for a reason", "
   for (const std::string& id : measured::ids_of(real_lease_offset::kFile)) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_redis::kFile)) stored.insert(id);
   for (const std::string& id : measured::ids_of(real_postgres::kFile)) stored.insert(id);
+  for (const std::string& id : measured::ids_of(real_broker::kReplicaCrashesFile)) stored.insert(id);
   CHECK(compared == stored);
   for (const System* system : kSystems) {
     INFO(system->name);
