@@ -48,6 +48,11 @@ std::string why_not(const Board& board, const Part& part) {
   if (link.has_positions) return "the broker tracks offsets instead of acknowledgments";
   if (board.has_rows || board.has_undos || part.compensates() || !board.schedulers.empty())
     return "the board has conditions, totals, compensation or a scheduler";
+  if (std::any_of(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
+        return step.role == StepRole::fetches || step.key == KeyOf::entity ||
+               (step.role == StepRole::calls && step.sets);
+      }))
+    return "the handler has a fetch, a key for the entity or a call that sets";
   if (consumer.auto_ack) return "the worker uses auto-ack";
   if (consumer.on_failure != OnFailure::requeue) return "the worker does not requeue failed messages";
   if (consumer.ack_every > 1 || consumer.batch > 1) return "the worker acknowledges in batches";

@@ -65,7 +65,7 @@ UncertainCalls uncertain_calls(const Variant& searched, const SearchOptions& opt
   UncertainCalls calls;
   for (const Part& part : board.parts) {
     for (const BoardStep& step : part.steps) {
-      if (step.role != StepRole::calls) continue;
+      if (step.role != StepRole::calls || step.sets) continue;  // a call that sets can simply be repeated
       const Part& called = board.parts[index(board.links[index(step.link)].server)];
       const bool has_keys = param_text(called, "idempotency_keys") == "true";
       if (has_keys && param_text(called, "remembers_errors") != "true") continue;

@@ -28,7 +28,7 @@ void use_default_call_limits(Handler& handler) {
 // Moves the call behind the commit of a deduplication record, so that no redelivery reaches it.
 void call_at_most_once(Handler& handler, const std::string& called, const std::string& database) {
   const auto is_it = [&called](const HandlerStep& step) {
-    return step.kind->role == StepRole::calls && (step.to.empty() || step.to == called);
+    return step.kind->role == StepRole::calls && !step.sets && (step.to.empty() || step.to == called);
   };
   std::vector<HandlerStep> calls = handler.steps;
   std::erase_if(calls, [&is_it](const HandlerStep& step) { return !is_it(step); });
@@ -54,7 +54,7 @@ void propose_for_calls(Proposals& proposals) {
       "call limits", kDuplicated | kUnapplied | kTooSlow, use_default_call_limits,
       later("give a call 3 attempts of 10 s each, so that a slow response still counts."));
   for (const BoardStep& step : proposals.part().steps) {
-    if (step.role != StepRole::calls) continue;
+    if (step.role != StepRole::calls || step.sets) continue;
     const Part& called = proposals.server_of(step.link);
     if (param_text(called, "idempotency_keys") == "true") continue;
     const auto once = [name = called.drafted, database = database_to_name(proposals)](Handler& handler) {
