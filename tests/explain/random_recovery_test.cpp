@@ -56,6 +56,26 @@ Document random_steps(Dice& dice, bool undoes, bool has_offsets) {
   return steps;
 }
 
+// Adds effects that only a recovery or a declined job has, and sometimes outcomes.
+void add_end_rules(Dice& dice, Document& scenario) {
+  Document& board = scenario["board"];
+  std::vector<std::string> effects{"balance", "charge"};
+  const auto add_step = [&](const char* worker, const Document& step) {
+    Document& steps = board[worker]["handler"];
+    steps.insert(steps.end() - dice.between(0, 2), step);
+    effects.push_back(step.at("name"));
+  };
+  if (dice.one_in(3)) add_step("worker", {{"step", "effect"}, {"name", "rejected"}, {"unless", "enough"}});
+  if (board.contains("reaper")) add_step("reaper", {{"step", "effect"}, {"name", "reaped"}});
+  if (!dice.one_in(3)) return;
+  for (const char* name : {"first", "second"}) {
+    Document& outcome = scenario["outcomes"][name] = Document::array();
+    for (const std::string& effect : effects) {
+      if (dice.one_in(2)) outcome.push_back(effect);
+    }
+  }
+}
+
 Document random_scenario(std::uint64_t number) {
   Dice dice(number);
   Document scenario = Document::parse(kBoard);
@@ -92,6 +112,7 @@ Document random_scenario(std::uint64_t number) {
     scenario["faults"].push_back(one_of_list(dice, kFaults));
     scenario["faults"].back().update({{"probability", "30%"}, {"to", "20 s"}});
   }
+  add_end_rules(dice, scenario);
   return scenario;
 }
 
@@ -120,7 +141,8 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
     if (tally.ending != Ending::drained) continue;
     REQUIRE(tally.deliveries_running == 0);  // no lock is left behind
     REQUIRE(stories[StoryKind::lost_write] == tally.lost_writes);
-    for (const char* name : {"half_done", "undone", "declined", "wrong_totals", "below_minimum"}) {
+    for (const char* name :
+         {"half_done", "undone", "declined", "wrong_totals", "below_minimum", "wrong_outcomes"}) {
       const MeasureKind& measure = *find_measure_kind(name);
       INFO(name);
       if (measure.value(tally, board) > 0)

@@ -64,6 +64,12 @@ TEST_CASE("a pass names what it never reached and what no goal checks", "[covera
       "`alarm`); the outcome `late`.");
 }
 
+TEST_CASE("a pass names a provider that no step calls", "[coverage]") {
+  Json file = parsed_json(shop(R"({"board": {"bank": {"kind": "payment_provider"}}})"));
+  file["links"].push_back({{"from", "worker"}, {"to", "bank"}, {"protocol", "http1"}});
+  check_search(file.dump(), Conclusion::pass, "Never reached: bank, which no step calls.");
+}
+
 TEST_CASE("a limit that keeps the search from a compensation or a scan is inconclusive",
           "[coverage][large]") {
   check_search(shop(R"({"board": {"queue": {"max_attempts": 1000000}}})"), Conclusion::inconclusive,

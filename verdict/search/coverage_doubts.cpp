@@ -103,6 +103,9 @@ std::vector<std::string> doubts_about_coverage(const Variant& variant, const Sea
     if (point.is_reached || point.is_implied || !part) continue;
     if (point.kind == CoveragePoint::Kind::compensation)
       add(doubt_about_compensation(board, options, board.parts[index(*part)]));
+    if (point.kind == CoveragePoint::Kind::step && point.step && reach.hit_work_limit &&
+        board.parts[index(*part)].steps[*point.step].undoes)
+      add("the search reached its limit on work before " + point.words + "; search it with fewer attempts");
     if (point.kind == CoveragePoint::Kind::scan)
       add(doubt_about_scan(board, options, reach, board.parts[index(*part)]));
   }

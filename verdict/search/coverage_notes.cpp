@@ -31,10 +31,23 @@ std::string reached_words(const std::vector<CoveragePoint>& points) {
   return listed(parts);
 }
 
-std::string unreached_words(const std::vector<CoveragePoint>& points) {
+bool is_called_by_a_step(const Board& board, const Part& service) {
+  return std::any_of(service.links.begin(), service.links.end(), [&board](LinkId link) {
+    const std::vector<BoardStep>& steps = board.parts[index(board.links[index(link)].client)].steps;
+    return std::any_of(steps.begin(), steps.end(),
+                       [link](const BoardStep& step) { return step.link == link; });
+  });
+}
+
+std::string unreached_words(const std::vector<CoveragePoint>& points, const Board& board) {
   std::vector<std::string> parts;
   for (const CoveragePoint& point : points) {
     if (!point.is_reached && !point.is_implied) parts.push_back(point.words);
+  }
+  for (const Part& part : board.parts) {
+    if (part.role == Role::called && &board.parts[part.first_replica] == &part &&
+        !is_called_by_a_step(board, part))
+      parts.push_back(part.drafted + ", which no step calls");
   }
   return joined(parts, "; ");
 }
@@ -59,7 +72,7 @@ std::vector<CoverageNote> coverage_notes(const JudgedSearch& search, const Varia
     if (!text.empty()) notes.push_back({label, text + '.'});
   };
   add("Reached", reached_words(search.points));
-  add("Never reached", unreached_words(search.points));
+  add("Never reached", unreached_words(search.points, variant.board));
   add("No goal checks", unchecked_words(variant));
   return notes;
 }
