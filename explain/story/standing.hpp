@@ -23,6 +23,10 @@ class Standing {
   [[nodiscard]] bool stands(std::size_t effect) const { return effect < rows_.size() && effects()[effect]; }
   // Whether any required effect stands.
   [[nodiscard]] bool has_some() const { return rules_ != nullptr && (effects() & rules_->required).any(); }
+  // Whether the total of that effect should include the job's amount.
+  [[nodiscard]] bool counts_in_total(std::size_t effect) const {
+    return stands(effect) && (end_.outcome || (rules_->required & ~effects()).none());
+  }
   // How the job would be judged if the run ended here.
   [[nodiscard]] const JobEnd& end() const { return end_; }
   // The entry with which the job became applied; kNoEntry if it is not.

@@ -66,9 +66,7 @@ struct Audit {
 Audit audit_of(const Chronicle& chronicle, const EntityColumn& column, std::uint32_t entity) {
   Audit audit;
   for_each_writer(chronicle.board(), column, entity, &Effect::has_total, [&](JobId job, std::uint8_t effect) {
-    const Standing standing = chronicle.standing_of(job);
-    std::int64_t due =
-        standing.completed() != kNoEntry || (standing.end().outcome && standing.stands(effect)) ? 1 : 0;
+    std::int64_t due = chronicle.standing_of(job).counts_in_total(effect) ? 1 : 0;
     audit.any = job;
     audit.effect = effect;
     audit.change += due * chronicle.board().users_of(job).amount;

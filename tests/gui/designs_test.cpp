@@ -104,6 +104,21 @@ TEST_CASE("the player runs boards with shared entities, their locks and fetches"
   CHECK(books_at(driver, "api", 1h).effects == 0);
 }
 
+TEST_CASE("the player judges outcomes, and keeps them through an edit", "[player][designs]") {
+  Driver driver;
+  Session& session = driver.player.session;
+  driver.player.open_file(std::string(ACKBOARD_SOURCE_DIR) + "/tests/data/findings/outcomes/outcomes.json");
+  driver.frames(3);
+  CHECK_FALSE(session.board(0).playback.report().met);
+  session.remove_fault(1, "without the slow call");
+  session.change_variant(session.scenario(), "stored again");
+  driver.frames(3);
+  const RunReport& report = session.board(0).playback.report();
+  CHECK(report.met);
+  CHECK(report.outcomes.at(0).jobs == 2);
+  CHECK(report.outcomes.at(1).jobs == 1);
+}
+
 TEST_CASE("the sender of a provider's events stands next to the provider", "[player][designs]") {
   Driver driver;
   open_incident(driver, "webhook-before-the-order", "answers-200");

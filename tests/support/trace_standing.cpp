@@ -46,7 +46,7 @@ TraceMeasures standing_measures(std::span<const Entry> trace, const Board& board
                              .try_emplace({entity_of(board, JobId{job}), cell_of(board, JobId{job}, effect)},
                                           totals.value(JobId{job}, effect) - users.opening)
                              .first;
-      if (is_applied || (standing.end().outcome && standing.stands(effect))) total->second -= users.amount;
+      if (standing.counts_in_total(effect)) total->second -= users.amount;
     }
   }
   for (const auto& [total, amount] : surplus) {

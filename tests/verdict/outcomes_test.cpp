@@ -149,6 +149,18 @@ TEST_CASE("the search finds an order that is paid and cancelled once outcomes fo
                1, "The nearest outcome is");
 }
 
+TEST_CASE("a realistic checkout passes with and without outcomes, unless it forgets the refund",
+          "[outcomes][long]") {
+  for (
+      const char* patch :
+      {"{}",
+       R"({"outcomes": {"sold": ["stock", "charge", "confirmed", "parcel"], "cancelled": ["cancelled"]}})"}) {
+    check_says({"search", "-", "--variant", "correct"}, design("checkout", patch), 0,
+               "20 of 20 steps, 9 of 9 branches");
+    check_says({"search", "-", "--variant", "no-refund"}, design("checkout", patch), 1, "`charge`");
+  }
+}
+
 TEST_CASE("malformed outcomes are errors with their place", "[outcomes]") {
   const auto check_error = [](const std::string& outcomes, const std::string& path,
                               const std::string& words) {
