@@ -320,10 +320,10 @@ class Database {
 
   // Waiting requests go first. Otherwise a rollback would wake a transaction that is about to end too.
   void end_transactions(std::span<const LinkId> links, EntryId cause, bool commits_too) {
-    for (const LinkId link : links) {
-      for (std::uint32_t at = 0; at < client_of(link).workers; ++at)
-        forget_waiting(state_, client_of(link).first_worker + at);
-    }
+    std::erase_if(state_.waiting, [&](const WaitingRow& row) {
+      return row.call != kNone &&
+             std::find(links.begin(), links.end(), state_.calls[row.call].link) != links.end();
+    });
     for (const LinkId link : links) roll_back(link, cause, commits_too);
   }
 

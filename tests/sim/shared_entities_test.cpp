@@ -131,6 +131,14 @@ TEST_CASE("a mutex is released after success, a duplicate or a failure, but not 
   CHECK(crashed.moments(What::applied).at(0) > 30s);
 }
 
+TEST_CASE("a crash of the database does not strand a handler that waits for a lock elsewhere") {
+  const Run run = run_board(
+      event_endpoint(
+          R"({"step": "claim", "to": "app", "key": "entity", "on_busy": "wait", "release": "always"}, "effect")"),
+      R"({"faults": [{"kind": "slow", "part": "app", "before": "effect", "by": "5 s", "job": 1}, {"kind": "crash", "part": "db", "at": "2 s"}]})");
+  CHECK(run.order(What::applied) == "p1 p2");
+}
+
 TEST_CASE("a handler releases neither the next holder's lock nor a completed claim") {
   const Run late = run_board(event_endpoint(kMutex + R"(, "effect")"),
                              R"({"board": {"hooks": {"response_timeout": "5 min"}}, "faults": [
