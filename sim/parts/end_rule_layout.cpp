@@ -21,26 +21,10 @@ std::span<const BoardStep> conditions_of(const Part& consumer, const BoardStep& 
 bool is_unconditional(const Part& consumer, const BoardStep& step) {
   const std::span<const BoardStep> tests = conditions_of(consumer, step);
   return std::all_of(tests.begin(), tests.end(), [&step](const BoardStep& test) {
+    if (test.condition.on == Condition::On::newer) return true;  // what it skips counts as applied
     return has_effect(step.role) && test.condition.on == Condition::On::effect &&
            test.effect == step.effect && test.condition.wants == step.undoes;
   });
-}
-
-// The brokers that get a message because of the step: directly, through an outbox, or from a provider.
-std::vector<PartId> brokers_fed_by(const Board& board, const BoardStep& step) {
-  const LinkId link = step.topic != kNoLink ? step.topic : step.link;
-  if (link == kNoLink) return {};
-  const PartId id = board.links[index(link)].server;
-  const Part& server = board.parts[index(id)];
-  if (step.role == StepRole::calls && !step.undoes && server.notifies != kNoPart) return {server.notifies};
-  if (step.role != StepRole::publishes) return {};
-  if (server.role == Role::broker) return {id};
-  std::vector<PartId> brokers;
-  for (const LinkId each : server.links) {
-    if (const Link& read = board.links[index(each)]; read.talk == Talk::relaying)
-      brokers.push_back(board.links[index(board.parts[index(read.client)].links.front())].server);
-  }
-  return brokers;
 }
 
 void add_consequences(const Board& board, const BoardStep& step, StepList& steps);
@@ -209,6 +193,22 @@ void check_outcome(const Board& board, const AllowedOutcome& outcome, std::vecto
 }
 
 }  // namespace
+
+std::vector<PartId> brokers_fed_by(const Board& board, const BoardStep& step) {
+  const LinkId link = step.topic != kNoLink ? step.topic : step.link;
+  if (link == kNoLink) return {};
+  const PartId id = board.links[index(link)].server;
+  const Part& server = board.parts[index(id)];
+  if (step.role == StepRole::calls && !step.undoes && server.notifies != kNoPart) return {server.notifies};
+  if (step.role != StepRole::publishes) return {};
+  if (server.role == Role::broker) return {id};
+  std::vector<PartId> brokers;
+  for (const LinkId each : server.links) {
+    if (const Link& read = board.links[index(each)]; read.talk == Talk::relaying)
+      brokers.push_back(board.links[index(board.parts[index(read.client)].links.front())].server);
+  }
+  return brokers;
+}
 
 void lay_out_end_rules(Board& board, std::vector<BoardProblem>& problems) {
   for (const AllowedOutcome& outcome : board.outcomes) check_outcome(board, outcome, problems);

@@ -3,26 +3,10 @@
 #include <algorithm>
 
 #include "sim/parts/effect_layout.hpp"
+#include "sim/parts/end_rule_layout.hpp"
 
 namespace ackboard {
 namespace {
-
-// The broker that receives a message because of the step, or kNoPart.
-PartId broker_fed_by(const Board& board, const BoardStep& step) {
-  const LinkId link = step.topic != kNoLink ? step.topic : step.link;
-  if (link == kNoLink || step.undoes) return kNoPart;
-  const PartId id = board.links[index(link)].server;
-  const Part& server = board.parts[index(id)];
-  if (step.role == StepRole::calls) return server.notifies;
-  if (step.role != StepRole::publishes) return kNoPart;
-  if (server.role == Role::broker) return id;
-  for (const LinkId each : server.links) {
-    const Link& relay = board.links[index(each)];
-    if (relay.talk == Talk::relaying)
-      return board.links[index(board.parts[index(relay.client)].links.front())].server;
-  }
-  return kNoPart;
-}
 
 // The steps that run for a job, if `newer` gives one consumer the result that skips a step.
 class SkippedWork {
@@ -35,7 +19,9 @@ class SkippedWork {
   [[nodiscard]] std::vector<std::uint8_t> effects() const {
     Reached skipped(board_), still(board_);
     follow(consumer_.steps[condition_.guards], skipped);
-    follow(board_.origin_of(consumer_), still);
+    // A recovery cannot count on the usual handlers.
+    follow(board_.queues[index(input().queue)].is_for_recovery ? input().server : board_.origin_of(consumer_),
+           still);
     std::vector<std::uint8_t> found;
     for (std::size_t effect = 0; effect < board_.most_effects; ++effect) {
       if (skipped.effects[effect] && !still.effects[effect])
@@ -50,13 +36,15 @@ class SkippedWork {
     std::vector<bool> effects, brokers;
   };
 
+  [[nodiscard]] const Link& input() const { return board_.links[index(consumer_.links.front())]; }
+
   void follow(const BoardStep& step, Reached& reached) const {
     if (has_effect(step.role) && !step.undoes) reached.effects[step.effect] = true;
-    follow(broker_fed_by(board_, step), reached);
+    for (const PartId broker : brokers_fed_by(board_, step)) follow(broker, reached);
   }
 
   void follow(PartId broker, Reached& reached) const {
-    if (broker == kNoPart || reached.brokers[index(broker)]) return;
+    if (reached.brokers[index(broker)]) return;
     reached.brokers[index(broker)] = true;
     for (const QueueId queue : board_.parts[index(broker)].queues) {
       const Part& part = consumer_of(queue);
@@ -68,7 +56,7 @@ class SkippedWork {
 
   // All consumers of a queue have the same effects, so one stands for the others.
   [[nodiscard]] const Part& consumer_of(QueueId queue) const {
-    if (queue == board_.links[index(consumer_.links.front())].queue) return consumer_;
+    if (queue == input().queue) return consumer_;
     return board_.parts[index(board_.links[index(board_.queues[index(queue)].consumers.front())].client)];
   }
 

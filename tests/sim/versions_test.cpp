@@ -115,6 +115,14 @@ TEST_CASE("a publish that `newer` skips owes nothing downstream, once its transa
   CHECK(fails.times(What::waived) == 0);
 }
 
+TEST_CASE("outcomes do not excuse the loss of a step that `newer` allowed") {
+  const std::string board = event_endpoint(
+      kUpsert + kMail, R"({"outcomes": {"done": ["status"]}, "board": {"app": {"on_failure": "ack"}}})");
+  CHECK(run_board(board, pause_before("effect")).count("lost_writes") == 0);
+  CHECK(run_board(board, R"({"faults": [{"kind": "fail", "part": "app", "step": "call", "job": 1}]})")
+            .count("lost_writes") == 1);
+}
+
 TEST_CASE("an amount that `newer` skips is missing from its total") {
   const std::string board =
       event_endpoint(kUpsert + R"(, {"step": "effect", "name": "balance", "if": "newer"})",
