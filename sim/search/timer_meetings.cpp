@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/parts/scheduler.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
@@ -104,11 +105,29 @@ class MeetingFinder {
                            (next.signal == Signal::dead_letters_back && next.subject == kNone);
       if (!is_tick || !timers.insert(board_.parts[index(next.part)].first_replica).second) continue;
       if (!ticks.empty() && ticks.back().at == queue.next_time()) continue;
-      if (!situations_.insert(simulation_.situation_hash().low).second) break;
+      if (!situations_.insert(simulation_.situation_hash().low).second) return ticks;
       ticks.push_back({queue.next_time(), {queue.next_time()}});
       steps_seen_.clear();
     }
+    if (!queue.has_until(end - 1ns)) add_idle_scans(timers, at, end, ticks);
     return ticks;
+  }
+
+  // A scan that finds nothing during the fault is no event, but a late job can meet its `if` just in time for
+  // it.
+  void add_idle_scans(const std::set<std::uint16_t>& busy, Time at, Time end, std::vector<Tick>& ticks) {
+    for (const PartId id : board_.schedulers) {
+      const Part& part = board_.parts[index(id)];
+      const auto& params = board_.params<SchedulerParams>(id);
+      if (params.if_true.empty() || part.first_replica != index(id) || busy.contains(part.first_replica))
+        continue;
+      Time old_enough = kNever;
+      for (const ScanRow& row : std::span(simulation_.state().scans).subspan(part.rows_at, board_.jobs))
+        old_enough = std::min(old_enough, row.old_enough);
+      const Time scan = old_enough < end ? params.scan_from(std::max(old_enough, at + 1ns)) : kNever;
+      if (scan < end && situations_.insert(simulation_.situation_hash().low + index(id) + 1).second)
+        ticks.push_back({scan, {scan}});
+    }
   }
 
   // Zero, and the times from the end of the last fault to the steps that follow before `tick`.

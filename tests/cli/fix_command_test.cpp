@@ -136,7 +136,7 @@ Json outcomes_of_random_shops(std::uint64_t count) {
 
 }  // namespace
 
-TEST_CASE("fix writes the repair into the variant, and keeps the rest of the file") {
+TEST_CASE("fix writes the repair in place, and keeps the rest of the file") {
   const TemporaryFolder folder;
   const std::string out = folder.file("fixed.json"), before = file_text(mini_board());
   const Words command{"fix", mini_board(), "--variant", "every-delivery", "--faults", "1", "--out", out};
@@ -146,7 +146,8 @@ TEST_CASE("fix writes the repair into the variant, and keeps the rest of the fil
   CHECK(says(answer.out, "Cost: 12 USD/mo (unchanged)"));
   const std::string after = file_text(out), expectation = R"( "expect": {"fail": "duplicates"}})";
   const std::size_t at = before.find(expectation);
-  CHECK(after.starts_with(before.substr(0, at)));
+  CHECK(after.starts_with(before.substr(0, before.find(R"("every_delivery_runs_the_effect")"))));
+  CHECK(contains(after, R"("every-delivery": {"label": "Every delivery runs the effect"},)"));
   CHECK(after.ends_with(before.substr(at + expectation.size())));
   CHECK(ackboard_says({"run", out}).status == 0);
   CHECK(says(ackboard_says({"search", out, "--faults", "1"}).out, "2 variants pass"));

@@ -64,14 +64,21 @@ TEST_CASE("an outage and a redrive each end at a scan") {
 TEST_CASE("an assumed outage and its margin count from the soonest scan") {
   const auto assuming = [](const std::string& outage) {
     return scan_race(
-        R"({"board": {"queue": {"redrive_every": null, "max_attempts": 100}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
+        R"({"board": {"queue": {"redrive_every": null}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
         outage + "\"}}}");
   };
+  const std::string patient = patched(assuming("31 min"), R"({"board": {"queue": {"max_attempts": 100}}})");
   // The file's job is 40 min old at its scan, and one that arrives just before a scan only 30 min.
-  CHECK(says(failure(assuming("31 min"), "first", {"--faults", "1", "--kinds", "crash"}),
-             "one job that arrives at"));
+  CHECK(says(failure(patient, "first", {"--faults", "1", "--kinds", "crash"}), "one job that arrives at"));
   for (const char* variant : {"first", "later"})
     CHECK(margin_of(searched(assuming("1 s"), variant), "margin for outage of worker") == 29min);
+}
+
+TEST_CASE("a redriven job meets a scan that would not have selected its dead letter") {
+  const std::string scenario = scan_race(
+      R"({"board": {"queue": {"redrive_every": null}, "scan": {"every": "1 min", "older_than": "5 min"}},
+    "search": {"assume": {"pause": "5 s", "redrive_within": "5 s"}}})");
+  CHECK(says(failure(scenario, "first"), "redrive the dead letters"));
 }
 
 TEST_CASE("a stall that holds a row lock has a margin under long traffic", "[long]") {

@@ -1,9 +1,11 @@
 #include "verdict/search/phases.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
+#include <tuple>
 
-#include "sim/search/run_judge.hpp"
+#include "sim/search/timer_meetings.hpp"
 
 namespace ackboard {
 namespace {
@@ -101,6 +103,25 @@ Duration common_cycle(Duration period, const std::vector<PeriodicTimer>& timers)
   return period;
 }
 
+Duration before_tick(Duration cycle, Duration lead) { return (cycle - lead % cycle) % cycle; }
+
+// A job that uses up its attempts is late without any long fault. Its dead letter can just make a tick or
+// just miss it.
+void add_dead_letter_phases(const Board& board, SearchOptions options, Duration cycle,
+                            std::vector<Phase>& phases) {
+  constexpr Duration kLeeway = 2s;  // a redrive starts at a whole second
+  options.kinds = {find_fault_kind("redrive")};
+  std::map<std::uint16_t, Duration> latest;  // by broker
+  for (const Schedule& schedule : redrive_probes(board, options)) {
+    const Injection& redrive = schedule.back();
+    Duration& age = latest[redrive.point.place];
+    age = std::max<Duration>(age, (redrive.at - redrive.amount - kStart - first_arrival(board)) / 1s * 1s);
+  }
+  for (const auto& [broker, age] : latest) {
+    for (const Duration lead : {age + kLeeway, age - kLeeway}) phases.push_back({before_tick(cycle, lead)});
+  }
+}
+
 }  // namespace
 
 bool can_move_arrivals(const Board& board) {
@@ -139,12 +160,13 @@ std::vector<Phase> phases_of(const Board& board, const SearchOptions& options) {
   std::vector<Phase> phases;
   for (const PeriodicTimer& timer : timers) {
     const Duration cycle = common_cycle(timer.period, timers);
-    const auto before_tick = [cycle](Duration lead) { return (cycle - lead % cycle) % cycle; };
     const Duration lead = timer.due / 1ms * 1ms;
     const bool is_near = timer.spans_wait && timer.due < 2 * longest && timer.due + timer.period > pause;
-    if (timer.due > 0s) phases.push_back({before_tick(lead + 1ms), timer.spans_wait, is_near});
-    phases.push_back({timer.spans_wait ? before_tick((timer.due - 1ns) / 1s * 1s) : 0s});
+    if (timer.due > 0s) phases.push_back({before_tick(cycle, lead + 1ms), timer.spans_wait, is_near});
+    phases.push_back({timer.spans_wait ? before_tick(cycle, (timer.due - 1ns) / 1s * 1s) : 0s});
   }
+  if (!timers.empty() && has_periodic_work(board))
+    add_dead_letter_phases(board, options, common_cycle(longest_period(board), timers), phases);
   add_heartbeat_phases(board, pause, phases);
   // The order must not depend on that of the parts.
   std::sort(phases.begin(), phases.end(), [](const Phase& one, const Phase& other) {
