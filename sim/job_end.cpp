@@ -51,6 +51,19 @@ bool is_success(const EndRules& rules, const EffectSet& listed) {
   return listed.any() && listed == (rules.required & rules.listed);
 }
 
+// What a job has lost if it vanishes without any effect.
+EffectSet first_writes(const EndRules& rules) {
+  return rules.unconditional.any() ? rules.unconditional : rules.required & rules.listed;
+}
+
+// Outcomes replace the default goal on `applied` also for the producers that they do not mention.
+void judge_unmentioned_job(const Board& board, const JobEffects& job, JobEnd& end) {
+  for (std::size_t at = 0; at < board.outcomes.size() && job.standing.none(); ++at) {
+    if (board.outcomes[at].effects.empty()) end.outcome = at;
+  }
+  end.is_wrong = !end.outcome && !end.is_applied && !end.is_withdrawn;
+}
+
 JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEffects& job) {
   JobEnd end;
   const EffectSet listed = job.standing & rules.listed;
@@ -62,14 +75,13 @@ JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEff
   const bool has_undo = (job.undone & ~job.standing).any();
   const EffectSet intended = end.is_wrong ? intended_outcome(board, rules, listed).effects : listed;
   end.missing = intended & ~listed;
-  // Outcomes do not mention these effects, so they cannot excuse a successful job that has lost one.
-  if (is_success(rules, intended) && !has_undo && !job.is_declined)
-    end.missing |= rules.unconditional & ~job.standing;
-  // An empty outcome does not hide a message that has vanished without a trace.
-  if (job.applied.none() && !job.is_declined && !end.is_wrong)
-    end.missing = rules.unconditional.any() ? rules.unconditional : rules.required & rules.listed;
+  // A job that has merely stopped, without a decline or a recovery, may be in an allowed state. Its remaining
+  // writes are lost all the same if its message is gone.
+  if (!has_undo && !job.is_declined && is_subset(intended, rules.required) &&
+      (is_success(rules, intended) || is_subset(job.standing, rules.required)))
+    end.missing |= (job.standing.any() ? rules.unconditional : first_writes(rules)) & ~job.standing;
   end.is_applied = rules.required.any() && is_subset(rules.required, job.standing) && end.missing.none();
-  end.is_withdrawn = !end.is_applied && !end.is_wrong && end.missing.none();
+  end.is_withdrawn = !end.is_applied && !end.is_wrong && (end.missing.none() || !is_success(rules, listed));
   end.is_undone = has_undo && (end.is_withdrawn || (job.standing & rules.required).none());
   end.is_partial = !end.is_applied && !end.is_withdrawn && job.standing.any();
   return end;
@@ -88,8 +100,7 @@ void JobEffects::add_obligations(const EndRules& rules, std::size_t effect, Queu
 JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) {
   JobEnd end =
       rules.allowed.empty() ? end_without_outcomes(rules, job) : end_with_outcomes(board, rules, job);
-  // Outcomes replace the default goal on `applied` also for the producers that they do not mention.
-  if (rules.allowed.empty() && !board.outcomes.empty()) end.is_wrong = !end.is_applied && !end.is_withdrawn;
+  if (rules.allowed.empty() && !board.outcomes.empty()) judge_unmentioned_job(board, job, end);
   end.conflicting = conflicts_in(rules, job.standing);
   if (end.conflicting.any()) {
     end.is_wrong = true;
@@ -146,10 +157,23 @@ bool can_still_end_well(const Board& board, const Part& origin, const EffectSet&
          (rules.allowed.empty() || std::any_of(rules.allowed.begin(), rules.allowed.end(), fits));
 }
 
-EffectSet effects_that_can_be_missing(const EndRules& rules) {
-  EffectSet effects = rules.allowed.empty() ? rules.required : rules.listed;
+EffectSet effects_that_outcomes_need(const EndRules& rules) {
+  EffectSet needed;
   for (const EndRules::Allowed& each : rules.allowed) {
-    if (is_success(rules, each.effects)) effects |= rules.unconditional;
+    EffectSet own = each.effects;
+    for (const EndRules::Allowed& other : rules.allowed) {
+      if ((each.effects ^ other.effects).count() == 1) own &= other.effects;
+    }
+    needed |= own;
+  }
+  return needed;
+}
+
+EffectSet effects_that_can_be_missing(const EndRules& rules) {
+  EffectSet effects = rules.allowed.empty() ? rules.required : effects_that_outcomes_need(rules);
+  for (const EndRules::Allowed& each : rules.allowed) {
+    if (is_subset(each.effects, rules.required))
+      effects |= each.effects.any() ? rules.unconditional : first_writes(rules);
   }
   for (const EndRules::Obligation& each : rules.obligations) {
     // A handler's only effect starts its own obligation, so that effect is never owed.

@@ -28,7 +28,7 @@ struct JobEnd {
   EffectSet conflicting;               // stand, although they exclude each other
   bool is_wrong = false;               // it counts in `wrong_outcomes`
   bool is_applied = false, is_undone = false, is_declined = false;
-  bool is_withdrawn = false;  // it is not applied, but has come to a clean end
+  bool is_withdrawn = false;  // it is not applied, but may end like this
   bool is_partial = false;    // it has some effects, and is neither applied nor withdrawn
 };
 
@@ -46,7 +46,9 @@ const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet&
 // Whether further steps could still bring a job with these effects to an allowed end.
 bool can_still_end_well(const Board& board, const Part& origin, const EffectSet& standing);
 
-// The effects that JobEnd::missing can ever have.
+// The effects without which some allowed outcome would be a wrong one.
+EffectSet effects_that_outcomes_need(const EndRules& rules);
+// The effects whose absence alone can show in JobEnd::missing.
 EffectSet effects_that_can_be_missing(const EndRules& rules);
 
 }  // namespace ackboard

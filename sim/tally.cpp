@@ -181,7 +181,8 @@ void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker,
   tally_.undone += std::uint64_t{end.is_undone};
   tally_.declined += std::uint64_t{end.is_declined};
   // A job can pass through an allowed outcome on its way to another.
-  if (end.is_withdrawn && (end.is_undone || end.is_declined || (row.accepted && !is_pending(job)))) {
+  if (end.is_withdrawn && end.missing.none() &&
+      (end.is_undone || end.is_declined || (row.accepted && !is_pending(job)))) {
     ++tally_.withdrawn;
     tally_.declined_in_full += std::uint64_t{end.is_declined};
     tally_.accepted_applied += std::uint64_t{row.accepted};

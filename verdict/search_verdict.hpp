@@ -22,7 +22,8 @@ struct Coverage {
   std::uint32_t jobs_at_once = 0;  // in the burst (enough_jobs.hpp)
   std::uint32_t timed_jobs = 0;    // on the largest board with timed pairs
   bool has_pairs_at_last_job = false;
-  bool stopped_early = false;  // a counterexample ended a large search before it had checked the other goals
+  bool hit_work_limit = false;  // see Reach
+  bool stopped_early = false;   // a counterexample ended a large search before it had checked the other goals
 };
 
 // web/background_search.cpp sends this from a Worker to the page, so add there what the player shows.

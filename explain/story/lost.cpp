@@ -545,9 +545,7 @@ bool is_accepted(const Chronicle& chronicle, const JobTrack& track) {
 
 std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrack& track) {
   std::vector<std::uint8_t> lost;
-  if (!is_accepted(chronicle, track) || track.standing.is_withdrawn() ||
-      awaited_scheduler(chronicle, track) != kNoPart)
-    return lost;
+  if (!is_accepted(chronicle, track) || awaited_scheduler(chronicle, track) != kNoPart) return lost;
   for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
     if (chronicle.board().queues[queue].is_for_recovery &&
         is_held(chronicle, track, QueueId{static_cast<std::uint8_t>(queue)}))

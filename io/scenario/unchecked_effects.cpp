@@ -52,11 +52,12 @@ bool notices_absence(const Goal& goal, const Board& board, const Part& origin, s
     case ToldBy::unapplied:
       return !goal.met_by(0);
     case ToldBy::wrong_outcome:
-      return rules.allowed.empty() ? !board.outcomes.empty() : rules.listed[effect];
+      return rules.allowed.empty() ? !board.outcomes.empty() : effects_that_outcomes_need(rules)[effect];
     case ToldBy::lost_write:
       return true;
     case ToldBy::half_done:
-      return origin.effects.size() > 1;
+      return origin.effects.size() > 1 &&
+             (!rules.listed[effect] || effects_that_outcomes_need(rules)[effect]);
     case ToldBy::stale:
       return origin.effects[effect].sets;
     default:

@@ -1,9 +1,11 @@
 #include "sim/parts/end_rule_layout.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "sim/measure_kind.hpp"
+#include "sim/parts/scheduler.hpp"
 
 namespace ackboard {
 namespace {
@@ -17,34 +19,62 @@ std::span<const BoardStep> conditions_of(const Part& consumer, const BoardStep& 
   return {first, static_cast<std::size_t>(&step - first)};
 }
 
-// A condition that only skips work that is done already does not make that work optional.
-bool is_unconditional(const Part& consumer, const BoardStep& step) {
-  const std::span<const BoardStep> tests = conditions_of(consumer, step);
-  return std::all_of(tests.begin(), tests.end(), [&step](const BoardStep& test) {
-    if (test.condition.on == Condition::On::newer) return true;  // what it skips counts as applied
-    return has_effect(step.role) && test.condition.on == Condition::On::effect &&
-           test.effect == step.effect && test.condition.wants == step.undoes;
+bool is_ever_undone(const Board& board, const Part& consumer, std::size_t effect) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
+    return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& step) {
+      return step.undoes && step.effect == effect && board.origin_of(part) == board.origin_of(consumer);
+    });
   });
 }
 
-void add_consequences(const Board& board, const BoardStep& step, StepList& steps);
+// The effect that every scan of the queue's schedulers asks for, if only they feed it.
+EffectSet effects_of_selected_jobs(const Board& board, const BrokerQueue& queue) {
+  std::set<std::uint8_t> needed;
+  for (const PartId id : board.schedulers) {
+    if (board.links[index(board.parts[index(id)].links.front())].server == queue.broker)
+      needed.insert(board.params<SchedulerParams>(id).needed);
+  }
+  if (!queue.fed_by.empty() || needed.size() != 1 || needed.contains(BoardStep::kNoRequirement)) return {};
+  return EffectSet().set(*needed.begin());
+}
 
-void add_unconditional_steps(const Board& board, QueueId queue, StepList& steps) {
+// A condition that only skips work that is done already does not make that work optional. Nor does an `if` on
+// one of the `earlier` effects, which the job has by then.
+bool is_unconditional(const Board& board, const Part& consumer, const BoardStep& step,
+                      const EffectSet& earlier) {
+  const std::span<const BoardStep> tests = conditions_of(consumer, step);
+  return std::all_of(tests.begin(), tests.end(), [&](const BoardStep& test) {
+    if (test.condition.on == Condition::On::newer) return true;  // what it skips counts as applied
+    if (test.condition.on != Condition::On::effect) return false;
+    if (test.condition.wants && earlier[test.effect] && !is_ever_undone(board, consumer, test.effect))
+      return true;
+    return has_effect(step.role) && test.effect == step.effect && test.condition.wants == step.undoes;
+  });
+}
+
+void add_consequences(const Board& board, const BoardStep& step, StepList& steps,
+                      const EffectSet& earlier = {});
+
+void add_unconditional_steps(const Board& board, QueueId queue, StepList& steps,
+                             const EffectSet& given = {}) {
   for (const LinkId link : board.queues[index(queue)].consumers) {
     const Part& consumer = board.parts[index(board.links[index(link)].client)];
+    EffectSet earlier = given;
     for (const BoardStep& step : consumer.handler()) {
-      if (is_unconditional(consumer, step)) add_consequences(board, step, steps);
+      if (!is_unconditional(board, consumer, step, earlier)) continue;
+      if (has_effect(step.role)) earlier[step.effect] = true;
+      add_consequences(board, step, steps, earlier);
     }
   }
 }
 
 // Adds the step, and each step downstream that has to run once it has.
-void add_consequences(const Board& board, const BoardStep& step, StepList& steps) {
+void add_consequences(const Board& board, const BoardStep& step, StepList& steps, const EffectSet& earlier) {
   if (std::find(steps.begin(), steps.end(), &step) != steps.end()) return;
   steps.push_back(&step);
   for (const PartId broker : brokers_fed_by(board, step)) {
     for (const QueueId queue : board.parts[index(broker)].queues)
-      add_unconditional_steps(board, queue, steps);
+      add_unconditional_steps(board, queue, steps, earlier);
   }
 }
 
@@ -122,7 +152,8 @@ class EndRuleFinder {
     for (const LinkId link : board_.queues[index(queue)].consumers) {
       for (const BoardStep& step : consumer_at(link).handler()) own.push_back(&step);
     }
-    add_unconditional_steps(board_, queue, owed);
+    add_unconditional_steps(board_, queue, owed,
+                            effects_of_selected_jobs(board_, board_.queues[index(queue)]));
     const EndRules::Obligation found{queue, effects_changed_by(own, false), effects_changed_by(own, true),
                                      effects_changed_by(owed, false), effects_changed_by(owed, true)};
     if ((found.may_apply | found.may_undo).any() && (found.must_apply | found.must_undo).any())

@@ -45,23 +45,35 @@ std::vector<Mutant> all_mutants() {
   return all;
 }
 
-std::vector<std::string> harmless_patterns() {
-  std::vector<std::string> patterns;
+struct Exception {
+  std::string pattern;
+  std::regex expression;
+  Conclusion conclusion;
+
+  [[nodiscard]] bool matches(const Mutant& mutant) const {
+    return std::regex_match(mutant.change, expression);
+  }
+};
+
+std::vector<Exception> exceptions() {
+  std::vector<Exception> all;
   for (const Json& kind : parsed_json(file_text(source_path("tests/data/harmless-mutants.json")), true)) {
     CHECK_FALSE(kind.value("reason", "").empty());
-    for (const Json& pattern : kind.at("mutants")) patterns.push_back(pattern.get<std::string>());
+    for (const std::string& pattern : kind.at("mutants").get<std::vector<std::string>>())
+      all.push_back({pattern, std::regex(pattern),
+                     kind.value("inconclusive", false) ? Conclusion::inconclusive : Conclusion::pass});
   }
-  return patterns;
+  return all;
 }
 
 // Leaves out those that the reader refuses.
-std::vector<Mutant> valid_mutants(bool are_harmless) {
-  std::vector<std::regex> harmless;
-  for (const std::string& pattern : harmless_patterns()) harmless.emplace_back(pattern);
+std::vector<Mutant> mutants_that_should(Conclusion conclusion) {
+  const std::vector<Exception> all = exceptions();
   std::vector<Mutant> mutants = all_mutants();
   std::erase_if(mutants, [&](const Mutant& mutant) {
-    const auto matches = [&mutant](const std::regex& each) { return std::regex_match(mutant.change, each); };
-    return std::any_of(harmless.begin(), harmless.end(), matches) != are_harmless ||
+    const auto listed = std::find_if(all.begin(), all.end(),
+                                     [&mutant](const Exception& each) { return each.matches(mutant); });
+    return (listed == all.end() ? Conclusion::fail : listed->conclusion) != conclusion ||
            !read_scenario(mutant.scenario, {}).scenario;
   });
   return mutants;
@@ -71,13 +83,13 @@ std::vector<Mutant> valid_mutants(bool are_harmless) {
 void check_conclusion(const Mutant& mutant, Conclusion expected) {
   INFO(mutant.change << '\n' << mutant.scenario);
   Conclusion found = Conclusion::pass;
-  for (std::uint32_t faults = 1; faults <= 2 && found != Conclusion::fail; ++faults) {
+  for (std::uint32_t faults = 1; faults <= 2 && found == Conclusion::pass; ++faults) {
     SearchOptions options = usual_search(faults);
     options.ends_at_violation = true;
     options.threads = std::max(std::thread::hardware_concurrency(), 1U);
     found = conclusion_of(judge_search(searched(mutant.scenario), options));
   }
-  CHECK((found == Conclusion::inconclusive ? Conclusion::fail : found) == expected);
+  CHECK(found == expected);
 }
 
 void save(const std::vector<Mutant>& mutants, const std::filesystem::path& folder) {
@@ -91,17 +103,16 @@ void save(const std::vector<Mutant>& mutants, const std::filesystem::path& folde
 TEST_CASE("each pattern of harmless mutants matches one", "[mutation]") {
   const std::vector<Mutant> mutants = all_mutants();
   if (const char* folder = std::getenv("ACKBOARD_MUTANTS_OUT")) save(mutants, folder);
-  for (const std::string& pattern : harmless_patterns()) {
-    INFO(pattern);
-    const std::regex expression(pattern);
+  for (const Exception& listed : exceptions()) {
+    INFO(listed.pattern);
     CHECK(std::any_of(mutants.begin(), mutants.end(),
-                      [&](const Mutant& each) { return std::regex_match(each.change, expression); }));
+                      [&](const Mutant& each) { return listed.matches(each); }));
   }
 }
 
 TEST_CASE("no mutant of a seeded sample passes its search", "[mutation][large]") {
   constexpr std::size_t kSample = 20;
-  std::vector<Mutant> mutants = valid_mutants(false);
+  std::vector<Mutant> mutants = mutants_that_should(Conclusion::fail);
   REQUIRE(mutants.size() > 5 * kSample);
   Dice dice(1);
   for (std::size_t at = 0; at < kSample; ++at) {
@@ -111,11 +122,14 @@ TEST_CASE("no mutant of a seeded sample passes its search", "[mutation][large]")
 }
 
 TEST_CASE("no mutant passes its search, unless it is listed as harmless", "[mutation][long]") {
-  for (const Mutant& mutant : valid_mutants(false)) check_conclusion(mutant, Conclusion::fail);
+  for (const Conclusion expected : {Conclusion::fail, Conclusion::inconclusive}) {
+    for (const Mutant& mutant : mutants_that_should(expected)) check_conclusion(mutant, expected);
+  }
 }
 
 TEST_CASE("every mutant that is listed as harmless passes its search", "[mutation][long]") {
-  for (const Mutant& mutant : valid_mutants(true)) check_conclusion(mutant, Conclusion::pass);
+  for (const Mutant& mutant : mutants_that_should(Conclusion::pass))
+    check_conclusion(mutant, Conclusion::pass);
 }
 
 }  // namespace ackboard::testing::mutation_test

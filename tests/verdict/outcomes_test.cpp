@@ -119,13 +119,27 @@ TEST_CASE("outcomes hide neither a duplicate nor the loss of an effect that they
             {{"sold", 1}, {"duplicates", 1}});
 }
 
+TEST_CASE("an outcome that is a part of another hides no lost write", "[outcomes]") {
+  const std::string early_ack = design("cancelled-order-keeps-its-row", R"({
+      "outcomes": {"sold": ["order", "charge"], "declined": ["order"]}, "board": {"worker": {"on_giving_up": null,
+      "handler": [{"step": "effect", "name": "order", "does": "set"}, "ack", {"step": "call", "to": "bank", "key": "business_id"}]}},
+      "faults": [{"kind": "crash", "part": "worker", "before": "call", "job": 1}]})");
+  check_run(early_ack, {{"declined", 1}, {"lost_writes of charge", 1}, {"half_done", 0}, {"met", 0}});
+  check_search(patched(early_ack, R"({"goals": {"lost_writes": null}, "outcomes": {"nothing": []}})"), 0,
+               "whether `charge` is missing");
+  check_run(design("cancelled-order-keeps-its-row", R"({"board": {"worker": {"on_giving_up": null}},
+      "outcomes": {"sold": ["order", "charge"], "declined": ["order"]}})"),
+            {{"declined", 1}, {"dead_lettered", 1}, {"met", 1}});
+}
+
 TEST_CASE("the jobs of a producer that no outcome mentions must still be applied", "[outcomes]") {
   const std::string two = design("outcomes", R"({"outcomes": {"cancelled": []},
       "board": {"cron": {"kind": "producer", "jobs": 1, "every": null, "older_than": null, "unless": null}}, "faults": null})");
   check_run(two, {{"sold", 3}, {"wrong_outcomes", 0}, {"met", 1}});
-  check_run(
-      patched(two, R"({"faults": [{"kind": "fail", "part": "canceller", "step": "effect", "from": "0 s"}]})"),
-      {{"wrong_outcomes", 1}});
+  const std::string stuck =
+      patched(two, R"({"faults": [{"kind": "fail", "part": "canceller", "step": "effect", "from": "0 s"}]})");
+  check_run(stuck, {{"wrong_outcomes", 0}, {"cancelled", 1}});
+  check_run(patched(stuck, R"({"outcomes": {"cancelled": null}})"), {{"wrong_outcomes", 1}});
   check_says({"check", "-"}, patched(two, R"({"outcomes": {"both": ["order", "cancelled"]}})"), 2,
              "no job can have them all");
 }
@@ -188,6 +202,8 @@ TEST_CASE("a scheduled handler that has committed an effect owes its other uncon
           "[outcomes]") {
   const Counts lost{{"lost_writes of charge", 1}, {"half_done", 1}, {"applied", 0}, {"met", 0}};
   check_run(design("cron-work-is-never-lost"), lost);
+  check_run(biller(kAckThenBilled + R"({"step": "call", "if": "billed"})"), lost);
+  check_run(biller(kAckThenBilled + R"({"step": "call", "if": "due"})"), lost);
   check_run(biller(kAckThenBilled + R"({"step": "call", "unless": "charge"})"), lost);
   check_run(
       biller(R"("ack", {"step": "effect", "undoes": "due"}, "call", {"step": "effect", "name": "billed"})"),

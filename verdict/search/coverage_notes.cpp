@@ -52,6 +52,28 @@ std::string unreached_words(const std::vector<CoveragePoint>& points, const Boar
   return joined(parts, "; ");
 }
 
+bool is_success_at(const Part& origin, std::size_t outcome) {
+  const EndRules& rules = origin.end_rules;
+  return std::any_of(rules.allowed.begin(), rules.allowed.end(), [&](const EndRules::Allowed& each) {
+    return each.outcome == outcome && each.effects.any() && each.effects == (rules.required & rules.listed);
+  });
+}
+
+// An outcome that was written for one kind of job also allows another kind to stop halfway.
+void add_borrowed_outcomes(const Board& board, std::vector<std::string>& parts) {
+  for (const Part& origin : board.parts) {
+    for (const EndRules::Allowed& each : origin.end_rules.allowed) {
+      const auto owner = std::find_if(board.parts.begin(), board.parts.end(), [&each](const Part& other) {
+        return is_success_at(other, each.outcome);
+      });
+      if (owner == board.parts.end() || is_success_at(origin, each.outcome)) continue;
+      parts.push_back("whether a job of " + origin.drafted + " ends as `" +
+                      board.outcomes[each.outcome].name + "`, which is how the jobs of " + owner->drafted +
+                      " succeed (list an effect that only those have)");
+    }
+  }
+}
+
 std::string unchecked_words(const Variant& variant) {
   std::vector<std::string> names, parts;
   for (const std::string_view name : unchecked_effects(variant))
@@ -60,6 +82,7 @@ std::string unchecked_words(const Variant& variant) {
     parts.push_back("whether " + listed(names) + (names.size() == 1 ? " is" : " are") + " missing");
   if (std::string words = unconstrained_effects_words(variant.board); !words.empty())
     parts.push_back(std::move(words));
+  add_borrowed_outcomes(variant.board, parts);
   return joined(parts, ", or ");
 }
 
@@ -73,6 +96,8 @@ std::vector<CoverageNote> coverage_notes(const JudgedSearch& search, const Varia
   };
   add("Reached", reached_words(search.points));
   add("Never reached", unreached_words(search.points, variant.board));
+  if (search.coverage.hit_work_limit)
+    add("Not judged", "a step that keeps failing for more attempts than the limit on work allows");
   add("No goal checks", unchecked_words(variant));
   return notes;
 }
