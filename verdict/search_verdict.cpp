@@ -334,7 +334,9 @@ class StagedSearch {
     const Stage rivals = passes() && file_.board.total_rows > 0
                              ? small({Scope::Traffic::at_once, jobs_of_one_entity(file_.board)})
                              : Stage{};
-    if (rivals.variant != nullptr) add_recoveries(rivals, 1);
+    // Only this stage has a job without enough, whose branch may have a compensation of its own.
+    if (rivals.variant != nullptr)
+      add_recoveries(rivals, file_.board.has_minimum && file_.board.has_undos ? 2 : 1);
   }
 
   // Unlike fewer jobs, another phase that fails without any fault is a counterexample.

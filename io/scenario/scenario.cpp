@@ -174,7 +174,7 @@ class ScenarioReader {
                                      std::none_of(of_variants.begin(), of_variants.end(),
                                                   [](const Setting& each) { return each.first == "faults"; });
     std::size_t wrong = 0;
-    bool has_recovery = false;
+    bool has_recovery = false, has_choice_of_outcomes = false, lacks_choice_of_outcomes = false;
     for (const VariantPatch& patch : patches) {
       if (wrong > kMostProblems) break;
       std::vector<Problem> problems;
@@ -196,10 +196,13 @@ class ScenarioReader {
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
       if (!has_open_values(*variant)) notes_.add(*variant);  // a note could be about a stand-in
+      (variant->board.outcomes.size() > 1 ? has_choice_of_outcomes : lacks_choice_of_outcomes) = true;
       has_recovery = has_recovery || expects_recovery(*variant);
       suspend_if_open(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
     }
+    // Several outcomes bring failing calls, which a variant must not escape by dropping an outcome.
+    has_recovery = has_recovery || (has_choice_of_outcomes && lacks_choice_of_outcomes);
     for (Variant& variant : variants) variant.file_has_recovery = has_recovery;
     return variants;
   }

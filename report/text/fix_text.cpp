@@ -80,6 +80,12 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
         "The check used the traffic from --set. The diff keeps the file's traffic, so search the result. " +
             printable(shown.file_traffic),
         style.columns);
+  if (const Variant& variant = repair.design.variant;
+      variant.name != "default" && !variant.file_has_recovery && expects_recovery(variant))
+    text += paragraph("  Caution: ",
+                      "With this compensation in the file, its other variants also get steps that fail at "
+                      "every attempt, so search them again.",
+                      style.columns);
   const std::string timings = tried_timings_text(search.result);
   text += paragraph("  Checked: ",
                     "no violation in " + tried_schedules_text(search.result) +

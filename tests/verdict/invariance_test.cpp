@@ -155,6 +155,11 @@ TEST_CASE("shifts, names and member order change no verdict on single faults", "
   check_folders({"scenarios/designs", "scenarios/incidents", "tests/data/findings/designs"}, 1, 1, 3);
 }
 
+TEST_CASE("shifts, names and member order change no verdict on reported designs", "[invariance][long]") {
+  check_folders({"tests/data/findings/outcomes", "tests/data/findings/repair", "tests/data/findings/timers"},
+                1, 1, 1);
+}
+
 TEST_CASE("shifts, names and member order change no verdict on pairs of faults", "[invariance][long]") {
   check_folders({"scenarios/designs", "scenarios/incidents", "tests/data/findings/designs"}, 1, 2, 1);
   check_random_reconcilers(20, 2, 1);

@@ -104,6 +104,21 @@ TEST_CASE("a board with several outcomes has each charge declined for good") {
            "let bank decline every `charge` of job 1"));
 }
 
+TEST_CASE("forced faults reach the branch of a job without enough") {
+  CHECK(says(failure(finding("timers/card-fallback"), "default"), "Wrong outcomes"));
+}
+
+TEST_CASE("outcomes bring forced faults to their own jobs, and to the other variants") {
+  CHECK(status_of_search(finding("timers/one-outcome-each"), "default") == 0);
+  const std::string plain = saga(R"({"goals": {"undone": null}, "variants": {"some": null}})");
+  CHECK(says(ackboard_says({"search", "-", "--faults", "1"}, plain).out, "No step failed for good"));
+  CHECK(
+      status_of_search(
+          patched(plain,
+                  R"({"variants": {"listed": {"outcomes": {"sold": ["stock", "charge"], "released": []}}}})"),
+          "none") == 1);
+}
+
 TEST_CASE("a declined charge leaves the lookups at its provider alone") {
   const auto run_with = [](const std::string& effect) {
     return ackboard_says({"run", "-"}, saga(R"({"variants": null, "board": {"worker": {"on_giving_up": [

@@ -77,7 +77,7 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& 
   fix.evidence += screening.violated.empty() ? passes
                                              : "it fixes " + goal_labels(found->fixed) + ", but not " +
                                                    goal_labels(screening.violated) + ".";
-  if (!is_whole || (options.most_faults == 1 && result.reached_limit) || variant.board.jobs < file.board.jobs)
+  if (!is_whole || (options.most_faults == 1 && result.reached_limit) || &variant != &file)
     fix.evidence += traffic_sentence_with(found->repair.changes, file, options);
   if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
   return fix;

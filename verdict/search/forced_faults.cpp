@@ -2,12 +2,16 @@
 
 #include <algorithm>
 
+#include "sim/job_end.hpp"
 #include "sim/search/margins.hpp"
 
 namespace ackboard {
 namespace {
 
-bool has_several_outcomes(const Board& board) { return board.outcomes.size() > 1; }
+bool has_job_with_several_outcomes(const Board& board) {
+  return std::any_of(board.parts.begin(), board.parts.end(),
+                     [](const Part& part) { return part.end_rules.allowed.size() > 1; });
+}
 
 bool is_longer_than(const Injection& fault, const Assumptions& assumed) {
   const Assumption assumption = assumption_of(fault);
@@ -18,11 +22,16 @@ bool is_longer_than(const Injection& fault, const Assumptions& assumed) {
 
 FailingSteps failing_steps_of(const Variant& variant) {
   if (variant.file_has_recovery || expects_recovery(variant)) return FailingSteps::all;
-  return has_several_outcomes(variant.board) ? FailingSteps::calls : FailingSteps::none;
+  return has_job_with_several_outcomes(variant.board) ? FailingSteps::calls : FailingSteps::none;
+}
+
+bool has_several_outcomes(const Board& board, JobId job) {
+  return end_rules_of(board, job).allowed.size() > 1;
 }
 
 bool declines_charges(const Board& board, const Part& part) {
-  return has_several_outcomes(board) && part.role == Role::called && part.kind->name == "payment_provider";
+  return has_job_with_several_outcomes(board) && part.role == Role::called &&
+         part.kind->name == "payment_provider";
 }
 
 Assumptions limits_until_scan(const Board& board, const SearchOptions& options) {
@@ -82,7 +91,7 @@ MissedGoals ForcedJudge::excused(MissedGoals missed, const Schedule& schedule) {
 bool ForcedJudge::has_kept_job_from_starting(const Injection& fault) {
   const FaultPoint& point = fault.point;
   const Part& part = board_.parts[point.place];
-  if (has_several_outcomes(board_) &&
+  if (has_several_outcomes(board_, point.job) &&
       (part.role == Role::called || part.steps[point.step].role == StepRole::calls))
     return false;
   for (std::size_t effect = 0; effect < board_.effects_of(point.job).size(); ++effect) {

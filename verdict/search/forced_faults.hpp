@@ -12,7 +12,10 @@ namespace ackboard {
 enum class FailingSteps : std::uint8_t { none, calls, all };
 FailingSteps failing_steps_of(const Variant& variant);
 
-// Whether the search lets that part decline each charge for good.
+// Whether the file allows that job more than one end state.
+bool has_several_outcomes(const Board& board, JobId job);
+
+// Whether the search lets that part decline the charges of such jobs for good.
 bool declines_charges(const Board& board, const Part& part);
 
 // How long faults may last on their way to a scan. A stated assumption limits its own kind, and a stated

@@ -35,6 +35,7 @@ class RecoverySearch {
         jobs_(first_jobs(board, 1)) {}
 
   SearchResult run() {
+    add_jobs_of_other_branches();
     const std::vector<Probe> probes = faults_from({}, kStart);
     for (const Probe& probe : probes) {
       if (probe.fault.point.question == Question::asking_again) repeats_[probe.fault.point.job] = probe;
@@ -68,6 +69,24 @@ class RecoverySearch {
                        .event_limit = run_lengths * usual_run_length(board_),
                        .has_long_faults = true});
     simulation_.inject(schedule);
+  }
+
+  // A later job may take a branch that the first ones do not, such as that of a total without enough.
+  void add_jobs_of_other_branches() {
+    start({}, 10);
+    points_.clear();
+    simulation_.watch(&points_, only(Question::pausing));
+    while (board_.jobs > jobs_.size() && simulation_.step()) {
+    }
+    std::map<JobId, std::set<QueueStep>> steps;
+    for (const FaultPoint& point : points_) steps[point.job].emplace(point.queue, point.step);
+    std::set<QueueStep> covered;
+    for (const JobId job : jobs_) covered.merge(steps[job]);
+    for (auto& [job, own] : steps) {
+      const std::size_t before = covered.size();
+      covered.merge(own);
+      if (covered.size() > before) jobs_.push_back(job);
+    }
   }
 
   // The faults at the injection points that a run with this schedule reaches from that time on.
@@ -107,7 +126,8 @@ class RecoverySearch {
       return false;
     const StepRole role = board_.parts[point.place].steps[point.step].role;
     return failing_ == FailingSteps::all ? role != StepRole::acknowledges
-                                         : failing_ == FailingSteps::calls && role == StepRole::calls;
+                                         : failing_ == FailingSteps::calls && role == StepRole::calls &&
+                                               has_several_outcomes(board_, point.job);
   }
 
   // If a scan comes before the last attempt, the step also goes on failing past it.
@@ -129,7 +149,7 @@ class RecoverySearch {
 
   void try_decline(const Probe& probe, bool adds_faults) {
     const FaultPoint& point = probe.fault.point;
-    if (point.question != Question::answering || point.after ||
+    if (point.question != Question::answering || point.after || !has_several_outcomes(board_, point.job) ||
         !declines_charges(board_, board_.parts[point.place]) || effect_of_call(board_, point).empty())
       return;
     const Injection decline{point, 0s, kForGood};

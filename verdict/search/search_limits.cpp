@@ -60,9 +60,22 @@ std::string added_jobs_of_search(const VariantSearch& search) {
          ", so the search was repeated with " + counted(search.coverage.jobs_at_once, "job") + " at once.";
 }
 
+// A job with a call and another effect may need a compensation that the board lacks.
+std::string unforced_faults_of_search(const Board& board) {
+  const auto is_at_service = [&board](const Effect& effect) {
+    return effect.holder != kNoPart && board.parts[index(effect.holder)].role == Role::called;
+  };
+  const auto has_saga = [&](const Part& broker) {
+    return broker.effects.size() > 1 &&
+           std::any_of(broker.effects.begin(), broker.effects.end(), is_at_service);
+  };
+  if (std::none_of(board.parts.begin(), board.parts.end(), has_saga)) return {};
+  return R"(No step failed for good, as a declined card does, which can leave a job half done. To check that, list the allowed end states under "outcomes".)";
+}
+
 std::string forced_faults_of_search(const Variant& variant) {
   const FailingSteps failing = failing_steps_of(variant);
-  if (failing == FailingSteps::none) return {};
+  if (failing == FailingSteps::none) return unforced_faults_of_search(variant.board);
   const Board& board = variant.board;
   if (failing == FailingSteps::calls &&
       std::none_of(board.parts.begin(), board.parts.end(),
