@@ -403,6 +403,7 @@ class StagedSearch {
   // Margins go beyond the assumptions, so what they reach does not count.
   void add_coverage() {
     const Reach& reach = std::exchange(options_.reached, nullptr)->sum();
+    coverage_.hit_work_limit = reach.hit_work_limit;
     judged_.points = coverage_points(file_.board, reach);
     judged_.doubts = doubts_about_coverage(file_, options_, reach);
   }
