@@ -81,7 +81,9 @@ std::string others_words(const BrokenGoal& broken) {
 std::string missing_faults_words(const VariantSearch& search, const ScenarioSearch& whole) {
   const auto& left_out = whole.without_faults;
   const bool has_faults = std::find(left_out.begin(), left_out.end(), search.variant->name) != left_out.end();
-  if (!has_faults || search.broken.empty() || deciding_faults(search.result) > 0) return {};
+  if (!has_faults || search.scope.first != kNoPart || search.broken.empty() ||
+      deciding_faults(search.result) > 0)
+    return {};
   return "The goals may depend on the file's own faults, which were disabled. --with-faults keeps them.";
 }
 

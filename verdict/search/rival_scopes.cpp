@@ -84,6 +84,16 @@ void add_meetings(const Rival& winner, const Rival& loser, std::vector<RivalScop
   }
 }
 
+// A credit can land between a declined debit and its redelivery.
+void add_uncovered_debits(const Board& board, std::vector<RivalScope>& scopes) {
+  for (RivalScope each : std::vector(scopes)) {
+    if (each.most_faults == 0 || each.scope.second == kNoPart) continue;
+    const Part &first = board.parts[index(each.scope.first)], &second = board.parts[index(each.scope.second)];
+    each.scope.needs_credit = first.minimum && first.amount * second.amount < 0;
+    if (each.scope.needs_credit) scopes.push_back({each.scope, 1});
+  }
+}
+
 void add_scopes_of(const Variant& variant, const EntityGroup& group, std::uint64_t seed,
                    std::vector<RivalScope>& scopes) {
   std::vector<Rival> rivals;
@@ -106,6 +116,7 @@ std::vector<RivalScope> rival_scopes(const Variant& variant, std::uint64_t seed)
   // The file's own faults name its jobs and times, which other traffic does not have.
   if (!(board.shares_entities || board.tracks_arrivals) || !board.faults.empty()) return scopes;
   for (const EntityGroup& group : board.entity_groups) add_scopes_of(variant, group, seed, scopes);
+  if (tests_enough(board)) add_uncovered_debits(board, scopes);
   std::stable_sort(scopes.begin(), scopes.end(), [](const RivalScope& one, const RivalScope& other) {
     return one.most_faults < other.most_faults;
   });

@@ -60,13 +60,6 @@ std::vector<Duration> arrivals_in(Scope scope, PartId producer) {
   return arrivals;
 }
 
-bool tests_enough(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    return std::any_of(part.steps.begin(), part.steps.end(),
-                       [](const BoardStep& step) { return step.condition.on == Condition::On::enough; });
-  });
-}
-
 // Returns the producer's new number of jobs.
 std::uint32_t make_burst(const Board& board, const Part& part, Scope scope, Node& users) {
   const PartId id{part.first_replica};
@@ -101,6 +94,13 @@ void move_first_jobs(const Board& board, Duration arrival, Node& document) {
 
 }  // namespace
 
+bool tests_enough(const Board& board) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
+    return std::any_of(part.steps.begin(), part.steps.end(),
+                       [](const BoardStep& step) { return step.condition.on == Condition::On::enough; });
+  });
+}
+
 // A burst has enough for all its debits but one, unless neither a handler nor the file's debits come near the
 // minimum. Producers that share a total also have enough for each debit alone.
 std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope) {
@@ -119,6 +119,7 @@ std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scop
   }
   if (!owner.minimum || in_burst == 0) return owner.opening;
   const std::int64_t minimum = *owner.minimum;
+  if (scope.needs_credit) return minimum + in_burst - 1;
   if (owner.opening - minimum >= in_file && !tests_enough(board))
     return std::max(owner.opening, minimum + in_burst + after_burst);
   return minimum + std::max(in_burst - smallest, group.is_shared() ? largest : 0);

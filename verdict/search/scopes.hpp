@@ -19,7 +19,8 @@ struct Scope {
   std::uint32_t jobs = 0;  // of each producer
   // If `first` is set, only these producers have their jobs at once. Each other one has one job, much later.
   PartId first = kNoPart, second = kNoPart;
-  Duration lead{};  // by which the jobs of `first` arrive before those of `second`
+  Duration lead{};            // by which the jobs of `first` arrive before those of `second`
+  bool needs_credit = false;  // of those two, the debit has enough only after the credit
   // A phase (phases.hpp), for one job of each producer. The other arrivals and `until` move with the first.
   std::optional<Duration> arrival{};
 
@@ -30,6 +31,9 @@ struct Scope {
 // The variant with that traffic, and only with the goals that do not depend on the number of jobs. Jobs at
 // once are about one entity. Nothing if that is no valid scenario.
 std::optional<Variant> variant_in(const Variant& variant, Scope scope);
+
+// Whether a step has the condition `enough`.
+bool tests_enough(const Board& board);
 
 // The opening of the group's totals in a scope with jobs at once.
 std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope);

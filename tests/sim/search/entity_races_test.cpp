@@ -47,6 +47,15 @@ TEST_CASE("a large credit does not hide a race between debits") {
         "below_minimum");
 }
 
+TEST_CASE("a credit lands between a declined debit and its redelivery") {
+  CHECK(result_of(shared_wallet(R"({"board": {"topups": {"arrivals": ["1 h"]}, "buyers": {"opening": 0}, )" +
+                                kAtomicCredit + R"(, "debit": {"handler": [
+    "begin", {"step": "read", "name": "balance", "lock": true}, {"step": "effect", "name": "balance", "if": "enough", "unless": "balance"},
+    {"step": "effect", "name": "rejected", "does": "set", "unless": "balance"}, "commit", "ack"]}},
+    "goals": {"stale": "any"}, "outcomes": {"paid": ["balance"], "refused": ["rejected"]}})")) ==
+        "wrong_outcomes");
+}
+
 TEST_CASE("a mutex fails only if a pause can outlast it") {
   const std::string design = finding("designs/shared-entities");
   CHECK(result_of(design, "mutex") == "wrong_totals");
