@@ -54,7 +54,7 @@ struct EffectWrite {
     const EntityWrite write = step.sets && simulation.board().has_entities
                                   ? write_entity(simulation, step, delivery)
                                   : EntityWrite::same;
-    if (end_waiver(simulation, job, step.effect) && stood) {
+    if (end_waiver(simulation, job, step.effect)) {
       note(What::applied_late);
       change_total();
     } else if (step.sets && stood) {
@@ -88,7 +88,7 @@ struct EffectWrite {
                                     std::uint32_t attempt, std::uint32_t delivery, EntryId& entry) {
   const EffectWrite write{simulation, step, part, attempt, delivery, entry};
   const bool stood = simulation.stands(write.job, step.effect);
-  step.undoes ? write.undo(stood) : write.apply(stood);
+  step.undoes ? write.undo(stood && !is_waived(simulation, write.job, step.effect)) : write.apply(stood);
   if (simulation.stands(write.job, step.effect) == stood) return;
   if (!write.state.undos.empty()) {
     UndoRow& row = write.undo_row();

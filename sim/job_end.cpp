@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/simulation.hpp"
+#include "sim/waivers.hpp"
 
 namespace ackboard {
 namespace {
@@ -25,7 +26,7 @@ JobEnd end_without_outcomes(const EndRules& rules, const JobEffects& job) {
   end.missing = job.must_apply & ~job.applied;
   end.not_undone = job.must_undo & job.standing & ~job.undone;
   const bool is_owed = end.missing.any() || end.not_undone.any();
-  const bool has_some = (job.standing & rules.required).any();
+  const bool has_some = (job.standing & ~job.waived & rules.required).any();
   end.is_applied = has_some && is_subset(rules.required, job.standing) && !is_owed;
   end.is_undone = !has_some && (job.undone & rules.required).any();
   end.is_declined = job.is_declined;
@@ -68,12 +69,15 @@ JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEff
   JobEnd end;
   const EffectSet listed = job.standing & rules.listed;
   for (const EndRules::Allowed& each : rules.allowed) {
-    if (each.effects == listed) end.outcome = each.outcome;
+    // An outcome may list a waived effect or not. The one that does not is the better match.
+    const bool fits = is_subset(each.effects ^ listed, job.waived);
+    if (fits && (!end.outcome || (each.effects & job.waived).none())) end.outcome = each.outcome;
   }
   end.is_wrong = !end.outcome;
   end.is_declined = job.is_declined;
   const bool has_undo = (job.undone & ~job.standing).any();
-  const EffectSet intended = end.is_wrong ? intended_outcome(board, rules, listed).effects : listed;
+  const EffectSet intended =
+      end.is_wrong ? intended_outcome(board, rules, listed & ~job.waived).effects : listed;
   end.missing = intended & ~listed;
   // A job that has merely stopped, without a decline or a recovery, may be in an allowed state. Its remaining
   // writes are lost all the same if its message is gone.
@@ -101,7 +105,7 @@ JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) 
   JobEnd end =
       rules.allowed.empty() ? end_without_outcomes(rules, job) : end_with_outcomes(board, rules, job);
   if (rules.allowed.empty() && !board.outcomes.empty()) judge_unmentioned_job(board, job, end);
-  end.conflicting = conflicts_in(rules, job.standing);
+  end.conflicting = conflicts_in(rules, job.standing & ~job.waived);
   if (end.conflicting.any()) {
     end.is_wrong = true;
     end.outcome.reset();
@@ -116,6 +120,7 @@ JobEffects effects_in(const Simulation& simulation, const Part& origin, JobId jo
     const std::size_t place = simulation.effect_place(job, effect);
     found.applied[effect] = state.effects[place].effects > 0;
     found.standing[effect] = simulation.stands(job, effect);
+    found.waived[effect] = is_waived(simulation, job, effect);
     if (state.undos.empty()) continue;
     const UndoRow& row = state.undos[place];
     found.undone[effect] = row.cancelled > 0;

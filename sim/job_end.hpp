@@ -15,6 +15,7 @@ struct JobEffects {
   EffectSet standing;
   EffectSet applied, undone;        // at least once
   EffectSet must_apply, must_undo;  // by the obligations of scheduled handlers
+  EffectSet waived;                 // stand only because `newer` skipped their steps
   bool is_declined = false;
 
   // Adds what the handler of that queue owes, if it was the last to change whether the effect stands.

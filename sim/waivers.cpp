@@ -1,5 +1,6 @@
 #include "sim/waivers.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <utility>
 
@@ -62,6 +63,15 @@ void waive_step(Simulation& simulation, const Errand& errand, std::size_t place)
 bool is_waived(const Simulation& simulation, JobId job, std::size_t effect) {
   return simulation.board().tests_newer &&
          simulation.state().record[waiver_row(simulation, job, effect)] != 0;
+}
+
+bool sees_waiver(Simulation& simulation, const Errand& errand, std::uint8_t effect) {
+  auto places = static_cast<std::uint32_t>(waiver_bits(simulation, errand.delivery));
+  for (; places != 0; places &= places - 1) {
+    const std::vector<std::uint8_t>& effects = errand.steps[std::countr_zero(places)].waives;
+    if (std::find(effects.begin(), effects.end(), effect) != effects.end()) return true;
+  }
+  return is_waived(simulation, simulation.job_of(errand.delivery), effect);
 }
 
 bool end_waiver(Simulation& simulation, JobId job, std::size_t effect) {

@@ -22,6 +22,8 @@ void commit_waivers(Simulation& simulation, const Errand& errand);
 void roll_back_waivers(Simulation& simulation, const Errand& errand);
 
 bool is_waived(const Simulation& simulation, JobId job, std::size_t effect);
+// Also true if the waiver waits for the commit of this errand's transaction.
+bool sees_waiver(Simulation& simulation, const Errand& errand, std::uint8_t effect);
 // Called when the effect is really applied. Returns whether it was waived, so that this is no duplicate.
 bool end_waiver(Simulation& simulation, JobId job, std::size_t effect);
 

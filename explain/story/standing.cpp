@@ -13,6 +13,12 @@ void Standing::read(EntryId id, const Entry& entry) {
       if (!rules_->obligations.empty())
         queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
       return;
+    case What::waived:
+      effects_.waived[entry.detail] = true;
+      return;
+    case What::applied_late:
+      effects_.waived[entry.detail] = false;
+      break;
     case What::declined:
       rows_[entry.detail].is_declined = true;
       break;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/parts/users.hpp"
+
 namespace ackboard {
 namespace {
 
@@ -53,6 +55,27 @@ Sentence doubt_about_mixed_writes(const Board& board, const EntityColumn& column
       {effect_of(*other).name, board.parts[index(other->producer)].drafted}};
 }
 
+Duration first_arrival_of(const Part& users) {
+  const Arrivals& arrivals = std::any_cast<const UsersParams&>(users.params).arrivals;
+  return arrivals.shape == Arrivals::Shape::times ? arrivals.times[0] : 0s;
+}
+
+Sentence doubt_about_tied_versions(const Board& board, const Part& users, const EntityColumn& column) {
+  const auto is_own = [&](EntityColumn::Writer writer) {
+    return &board.parts[index(writer.producer)] == &users;
+  };
+  if (std::none_of(column.writers.begin(), column.writers.end(), is_own)) return {};
+  for (const EntityColumn::Writer writer : column.writers) {
+    const Part& other = board.parts[index(writer.producer)];
+    const Effect& effect = board.effects_of(other)[writer.effect];
+    if (!is_own(writer) && effect.sets && first_arrival_of(other) == first_arrival_of(users))
+      return {
+          R"(shares the value `{1}` with `{2}`, and both start at one instant, so the order in the file decides which job is newer; set "arrivals")",
+          {effect.name, other.drafted}};
+  }
+  return {};
+}
+
 }  // namespace
 
 Sentence doubt_about_sharing(const Board& board, std::size_t producer) {
@@ -62,6 +85,7 @@ Sentence doubt_about_sharing(const Board& board, std::size_t producer) {
   if (index(group.producers.front()) == producer) return doubt_about_separate_entities(board, users);
   for (const EntityColumn& column : group.columns) {
     if (Sentence doubt = doubt_about_mixed_writes(board, column); !doubt.empty()) return doubt;
+    if (Sentence doubt = doubt_about_tied_versions(board, users, column); !doubt.empty()) return doubt;
   }
   const auto meets = [&](PartId other) {
     return index(other) != producer && common_effect(board, users, board.parts[index(other)]) != nullptr;

@@ -8,17 +8,17 @@
 namespace ackboard {
 namespace {
 
-// The steps that run for a job, if `newer` gives one consumer the result that skips a step.
+// The steps that run for a job, if one consumer's condition skips its step.
 class SkippedWork {
  public:
-  SkippedWork(const Board& board, const Part& consumer, const Condition& condition)
-      : board_(board), consumer_(consumer), condition_(condition) {}
+  SkippedWork(const Board& board, const Part& consumer, const BoardStep& test)
+      : board_(board), consumer_(consumer), test_(test) {}
 
   // The effects of the skipped step and of all that follows it downstream, unless another step still applies
   // them.
   [[nodiscard]] std::vector<std::uint8_t> effects() const {
     Reached skipped(board_), still(board_);
-    follow(consumer_.steps[condition_.guards], skipped);
+    follow(consumer_.steps[test_.condition.guards], skipped);
     // A recovery cannot count on the usual handlers.
     follow(board_.queues[index(input().queue)].is_for_recovery ? input().server : board_.origin_of(consumer_),
            still);
@@ -62,15 +62,30 @@ class SkippedWork {
 
   [[nodiscard]] bool is_skipped(const BoardStep& step) const {
     return std::any_of(consumer_.steps.begin(), consumer_.steps.end(), [&](const BoardStep& each) {
-      return each.condition.on == Condition::On::newer && each.condition.wants == condition_.wants &&
+      return each.role == StepRole::tests && each.condition.on == test_.condition.on &&
+             each.effect == test_.effect && each.condition.wants == test_.condition.wants &&
              &consumer_.steps[each.condition.guards] == &step;
     });
   }
 
   const Board& board_;
   const Part& consumer_;
-  const Condition& condition_;
+  const BoardStep& test_;
 };
+
+// A step that needs a waived effect is waived with it.
+void lay_out_waiver(Board& board, const Part& consumer, BoardStep& test) {
+  const Condition& condition = test.condition;
+  if (condition.on != Condition::On::newer && (condition.on != Condition::On::effect || !condition.wants))
+    return;
+  test.waives = SkippedWork(board, consumer, test).effects();
+  if (condition.wants) return;
+  // Only outdated jobs write these rows, so they are no total of all jobs.
+  for (const std::uint8_t place : test.waives) {
+    Effect& effect = board.parts[index(board.origin_of(consumer))].effects[place];
+    effect.has_total = effect.has_total && effect.is_row;
+  }
+}
 
 }  // namespace
 
@@ -80,8 +95,7 @@ void lay_out_waivers(Board& board) {
   for (Part& part : board.parts) {
     for (BoardStep& step : part.steps) {
       step.only_counts = false;
-      if (step.condition.on == Condition::On::newer)
-        step.waives = SkippedWork(board, part, step.condition).effects();
+      if (step.role == StepRole::tests) lay_out_waiver(board, part, step);
     }
   }
 }

@@ -99,7 +99,8 @@ const QueueKind connection_queue{
     .on_client =
         [](Broker& broker, const Event& event, bool up, EntryId cause) {
           if (!up) broker.return_deliveries_of(event.link, event.session, cause);
-          !up&& is_another_closing_now(broker) ? broker.dispatch_soon() : broker.dispatch();
+          if (!up && is_another_closing_now(broker)) return broker.dispatch_soon();
+          broker.dispatch();
         },
     // The connections that the crash ended are known to be gone now.
     .on_restart = [](Broker& broker, EntryId cause) { broker.return_all_deliveries(cause); },

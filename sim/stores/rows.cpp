@@ -40,6 +40,7 @@ class Applications {
     const State& state = simulation.state();
     const std::size_t at = simulation.effect_place(job, effect);
     count_ = state.effects[at].effects - (state.undos.empty() ? 0 : state.undos[at].cancelled);
+    if (is_waived(simulation, job, effect)) count_ = 0;
   }
 
   [[nodiscard]] bool stands() const { return count_ > 0; }
@@ -90,7 +91,8 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
   if (step.condition.on == On::newer) is_true = is_newer(simulation, errand.delivery);
   note(is_true == step.condition.wants ? What::condition_met : What::step_skipped,
        condition_detail(place, step.condition.guards));
-  if (step.condition.on == On::newer && is_true != step.condition.wants)
+  if (!step.waives.empty() && is_true != step.condition.wants &&
+      (step.condition.on == On::newer || sees_waiver(simulation, errand, step.effect)))
     waive_step(simulation, errand, place);
   if (step.condition.on == On::enough && step.condition.wants) {
     UndoRow& row = state.undos[simulation.effect_place(job, step.effect)];

@@ -67,6 +67,8 @@ TEST_CASE("the job that arrives last is the newest version, whichever producer h
     "buyers": {"amount": null, "opening": null, "minimum": null}, "credit": )" +
                                            sets + R"(, "debit": )" + sets + "}}");
   CHECK(run_board(events).count("stale") == 0);
+  check_reader_says(patched(events, R"({"board": {"topups": {"arrivals": ["1 s"]}}})"),
+                    "both start at one instant");
   CHECK(run_board(events, R"({"board": {"topups": {"arrivals": ["2 s"]}}})").count("stale") == 0);
   CHECK(run_board(events, R"({"board": {"topups": {"arrivals": ["500 ms"]}},
     "faults": [{"kind": "disconnect", "link": "topups->hooks", "at": "0 s", "for": "3 s"}]})")

@@ -123,6 +123,33 @@ TEST_CASE("outcomes do not excuse the loss of a step that `newer` allowed") {
             .count("lost_writes") == 1);
 }
 
+TEST_CASE("an outcome may leave out an effect that `newer` skipped") {
+  const std::string board = event_endpoint(
+      R"("record", )" + kUpsert + kMail +
+          R"(, "effect", {"step": "effect", "name": "ignored", "unless": "newer"})",
+      R"({"outcomes": {"used": ["mail"], "old": ["ignored"]}, "board": {"events": {"amount": 5}}})");
+  for (const Run& run : {run_board(board), run_board(board, pause_before("record"))}) {
+    CHECK(run.count("wrong_outcomes") == 0);
+    CHECK(run.count("wrong_totals") == 0);
+    CHECK(run.count("applied") == 2);
+  }
+}
+
+TEST_CASE("neither a lookup nor an undo finds an effect that `newer` skipped") {
+  const std::string ships = R"(, {"step": "call", "to": "source", "name": "parcel", "if": "mail"})";
+  for (const std::string& steps :
+       {kUpsert + kMail + ships, R"("begin", )" + kUpsert +
+                                     R"(, {"step": "effect", "name": "mail", "if": "newer"})" + ships +
+                                     R"(, "commit")"}) {
+    const Run run = run_board(event_endpoint(steps), pause_before("effect"));
+    CHECK(run.order(What::work_begun, "source") == "p2");
+    CHECK(run.count("applied") == 2);
+  }
+  const std::string undo = R"(, {"step": "call", "to": "market", "undoes": "mail"})";
+  CHECK(run_board(event_endpoint(kUpsert + kMail + undo), pause_before("effect")).order(What::undone_again) ==
+        "p1");
+}
+
 TEST_CASE("an amount that `newer` skips is missing from its total") {
   const std::string board =
       event_endpoint(kUpsert + R"(, {"step": "effect", "name": "balance", "if": "newer"})",
