@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {

@@ -6,7 +6,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "io/text/shell_words.hpp"
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/lambda/lambda_function.hpp"

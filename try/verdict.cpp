@@ -8,7 +8,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
 
 namespace ackboard::trial {
 namespace {

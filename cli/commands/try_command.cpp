@@ -20,7 +20,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_report.hpp"
 #include "report/trial/try_text.hpp"
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"

@@ -1,8 +1,8 @@
 // How the output of commands and the streams of Redis are read, without any process.
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 
 #include "tests/support/catch.hpp"
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/services/proxy/resp.hpp"
 
 namespace ackboard::trial::effects_test {

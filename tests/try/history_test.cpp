@@ -9,8 +9,8 @@
 #include "tests/try/history_json.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
-#include "try/core/checker.hpp"
-#include "try/core/planner.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/planner.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::history_test {

@@ -4,7 +4,7 @@
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/provider_book.hpp"

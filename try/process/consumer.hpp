@@ -4,7 +4,7 @@
 #include <list>
 
 #include "try/core/history.hpp"
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

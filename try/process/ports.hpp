@@ -2,7 +2,7 @@
 // connection has a known owner. All processes share a port that --listen fixes.
 #pragma once
 
-#include "try/core/recorder.hpp"
+#include "try/core/drive/recorder.hpp"
 #include "try/process/consumer.hpp"
 
 namespace ackboard::trial {

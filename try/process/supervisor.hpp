@@ -1,8 +1,8 @@
 // Starts, kills and restarts the consumer, and reads its output. Also runs the shell commands of options.
 #pragma once
 
-#include "try/core/effects.hpp"
-#include "try/core/recorder.hpp"
+#include "try/core/drive/recorder.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/process/consumer.hpp"
 #include "try/process/processes.hpp"
 

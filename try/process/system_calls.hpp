@@ -4,7 +4,7 @@
 
 #include <sys/types.h>
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

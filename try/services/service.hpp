@@ -2,7 +2,7 @@
 // events to the injector and records effects in their jobs. Its constructor fails the trial on a bad option.
 #pragma once
 
-#include "try/core/injector.hpp"
+#include "try/core/drive/injector.hpp"
 #include "try/process/ports.hpp"
 
 namespace ackboard::trial {

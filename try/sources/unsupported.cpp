@@ -3,7 +3,7 @@
 #include <array>
 #include <boost/algorithm/string/case_conv.hpp>
 
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 
 namespace ackboard::trial {
 namespace {

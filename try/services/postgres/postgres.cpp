@@ -3,8 +3,8 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/core/address.hpp"
-#include "try/core/local_tls.hpp"
+#include "try/core/net/address.hpp"
+#include "try/core/net/local_tls.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/service.hpp"
 

@@ -2,8 +2,8 @@
 
 #include <sstream>
 
-#include "try/core/account.hpp"
-#include "try/core/http.hpp"
+#include "try/core/judge/account.hpp"
+#include "try/core/net/http.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/provider/provider_book.hpp"

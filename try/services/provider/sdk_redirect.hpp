@@ -2,7 +2,7 @@
 // through a script that each runtime loads before the consumer's code.
 #pragma once
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

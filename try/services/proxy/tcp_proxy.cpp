@@ -5,7 +5,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/service.hpp"
 

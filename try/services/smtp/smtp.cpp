@@ -4,7 +4,7 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/erase.hpp>
 
-#include "try/core/local_tls.hpp"
+#include "try/core/net/local_tls.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/sources/kafka/kafka_proxy.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 

@@ -3,7 +3,7 @@
 #include <sys/wait.h>
 
 #include "io/files/whole_file.hpp"
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 #include "try/sources/source_files.hpp"
 
 namespace ackboard::trial::kafka {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 #include "try/process/external.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 
 namespace ackboard::trial::kafka {
 namespace {

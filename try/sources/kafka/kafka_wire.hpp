@@ -4,7 +4,7 @@
 #include <span>
 #include <stdexcept>
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 #include "try/services/provider/fields.hpp"
 
 namespace ackboard::trial::kafka {

@@ -1,7 +1,7 @@
 // The Lambda Runtime API, at which each process, an execution environment, asks for its next invocation.
 #pragma once
 
-#include "try/core/http.hpp"
+#include "try/core/net/http.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/source.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

@@ -1,7 +1,7 @@
 // Opens and closes the proxied connections and their channels.
 #include "try/sources/rabbitmq/proxy.hpp"
 
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 #include "try/sources/rabbitmq/amqp_link.hpp"
 
 namespace ackboard::trial {

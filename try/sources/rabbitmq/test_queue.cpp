@@ -1,7 +1,7 @@
 #include "try/sources/rabbitmq/test_queue.hpp"
 
 #include "io/text/unit_text.hpp"
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 
 namespace ackboard::trial {
 

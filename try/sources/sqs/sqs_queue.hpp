@@ -1,8 +1,8 @@
 // The test queue at the emulator, and the state of each message that the trial has in it.
 #pragma once
 
-#include "try/core/address.hpp"
-#include "try/core/http.hpp"
+#include "try/core/net/address.hpp"
+#include "try/core/net/http.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/source.hpp"
 

@@ -5,9 +5,9 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
-#include "try/core/account.hpp"
-#include "try/core/address.hpp"
-#include "try/core/http.hpp"
+#include "try/core/judge/account.hpp"
+#include "try/core/net/address.hpp"
+#include "try/core/net/http.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/source.hpp"

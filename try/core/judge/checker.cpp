@@ -1,10 +1,10 @@
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/core/account.hpp"
-#include "try/core/effects.hpp"
+#include "try/core/judge/account.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {

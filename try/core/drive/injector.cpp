@@ -1,9 +1,9 @@
-#include "try/core/injector.hpp"
+#include "try/core/drive/injector.hpp"
 
 #include <algorithm>
 #include <csignal>
 
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

@@ -1,11 +1,11 @@
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "try/core/history.hpp"
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 

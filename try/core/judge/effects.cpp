@@ -1,4 +1,4 @@
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
-#include "try/core/stages.hpp"
+#include "try/core/drive/stages.hpp"
 
 #include <numeric>
 
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/core/secrets.hpp"
 #include "try/verdict.hpp"
 

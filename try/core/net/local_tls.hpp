@@ -2,7 +2,7 @@
 #pragma once
 
 // clang-format off
-#include "try/core/loop.hpp"  // before any header of Boost
+#include "try/core/net/loop.hpp"  // before any header of Boost
 // clang-format on
 
 #include <boost/asio/ssl.hpp>

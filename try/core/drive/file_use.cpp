@@ -1,4 +1,4 @@
-#include "try/core/file_use.hpp"
+#include "try/core/drive/file_use.hpp"
 
 #include <unistd.h>
 

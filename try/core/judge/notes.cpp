@@ -3,7 +3,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {

@@ -1,9 +1,9 @@
 // Records each event at an injection point, and applies the fault that is scheduled there.
 #pragma once
 
+#include "try/core/drive/probe.hpp"
+#include "try/core/drive/waiter.hpp"
 #include "try/core/kind.hpp"
-#include "try/core/probe.hpp"
-#include "try/core/waiter.hpp"
 
 namespace ackboard::trial {
 

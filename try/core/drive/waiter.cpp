@@ -1,8 +1,8 @@
-#include "try/core/waiter.hpp"
+#include "try/core/drive/waiter.hpp"
 
 #include <algorithm>
 
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 
 namespace ackboard::trial {
 

@@ -1,7 +1,7 @@
 // Connections to servers, and the guard that keeps a trial on this machine.
 #pragma once
 
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 #include "try/core/url.hpp"
 
 namespace ackboard::trial {

@@ -1,4 +1,4 @@
-#include "try/core/local_tls.hpp"
+#include "try/core/net/local_tls.hpp"
 
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>

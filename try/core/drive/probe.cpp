@@ -1,8 +1,8 @@
-#include "try/core/probe.hpp"
+#include "try/core/drive/probe.hpp"
 
 #include <algorithm>
 
-#include "try/core/file_use.hpp"
+#include "try/core/drive/file_use.hpp"
 
 namespace ackboard::trial {
 

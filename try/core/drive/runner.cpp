@@ -1,8 +1,8 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
-#include "try/core/account.hpp"
-#include "try/core/checker.hpp"
+#include "try/core/drive/stages.hpp"
+#include "try/core/judge/account.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/core/secrets.hpp"
-#include "try/core/stages.hpp"
 #include "try/kinds.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"

@@ -1,4 +1,4 @@
-#include "try/core/http.hpp"
+#include "try/core/net/http.hpp"
 
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>

@@ -1,11 +1,11 @@
-#include "try/core/planner.hpp"
+#include "try/core/plan/planner.hpp"
 
 #include <algorithm>
 #include <regex>
 #include <sstream>
 
 #include "io/text/nearest.hpp"
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {

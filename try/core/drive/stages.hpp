@@ -5,8 +5,8 @@
 // results for different payments, the age of the process may matter, and all such runs are repeated.
 #pragma once
 
-#include "try/core/late_work.hpp"
-#include "try/core/planner.hpp"
+#include "try/core/drive/late_work.hpp"
+#include "try/core/plan/planner.hpp"
 
 namespace ackboard::trial {
 

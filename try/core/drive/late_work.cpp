@@ -1,8 +1,8 @@
-#include "try/core/late_work.hpp"
+#include "try/core/drive/late_work.hpp"
 
 #include <algorithm>
 
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 
 namespace ackboard::trial {
 namespace {

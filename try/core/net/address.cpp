@@ -1,4 +1,4 @@
-#include "try/core/address.hpp"
+#include "try/core/net/address.hpp"
 
 #include <algorithm>
 
