@@ -18,8 +18,17 @@ std::uint32_t count_of(const std::map<Key, std::uint32_t>& counts, const Key& ke
 // Stands for a rejection without requeue in Job::put_aside.
 inline constexpr const char* kRejected = " rejected";
 
+enum class JobRole : std::uint8_t {
+  usual,
+  fresh,       // it follows the last fault, and shows whether the consumer still works
+  declined,    // the provider declines its charge every time
+  unreadable,  // its message is malformed
+};
+
 struct Job {
-  std::size_t run = 0;  // index into History::runs
+  JobRole role = JobRole::usual;
+  bool is_withheld = false;  // the run has not come to its message
+  std::size_t run = 0;       // index into History::runs
   std::uint32_t number = 1, attempts = 0;
   JobId id = 0;
   JobId account = 0;                        // the ID of the customer that it shares with another job, if any
@@ -41,6 +50,7 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
+  [[nodiscard]] bool can_succeed() const { return role != JobRole::declined && role != JobRole::unreadable; }
   [[nodiscard]] bool is_in_progress() const { return seen.contains(MomentKind::delivered) && !is_settled; }
   [[nodiscard]] Millis work_after_ack() const {
     return std::chrono::duration_cast<Millis>(last_seen_at - settled_at);
@@ -73,6 +83,8 @@ struct Run : FaultSchedule {
   std::vector<Job> jobs;
   std::optional<Job> account;  // collects the lines that name the jobs' shared customer
   std::string gap;             // the entry for "Not tested", if the run could not test its fault
+  std::size_t reference = 0;   // the run with the same messages, in their natural order and without faults
+  bool is_blocked = false;     // the consumer retries a job that cannot succeed, or has stopped at it
   bool is_reused = false;      // it began with the process of the run before
   bool is_next_day = false;    // new processes get the shifted clock
   bool is_ungated = false;     // jobs do not wait for their turn
@@ -106,7 +118,11 @@ struct Run : FaultSchedule {
   }
   // A concurrent run can end before all its jobs are sent.
   [[nodiscard]] bool has_sent(const Job& job) const {
-    return is_serial() || job.is_settled || job.attempts > 0;
+    return !job.is_withheld && (is_serial() || job.is_settled || job.attempts > 0);
+  }
+  // Whether the job must have its effects. A job that was sent and is not owed may have any part of them.
+  [[nodiscard]] bool owes(const Job& job) const {
+    return has_sent(job) && job.can_succeed() && (job.is_settled || !is_blocked);
   }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
