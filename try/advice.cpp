@@ -1,5 +1,6 @@
 // How to fix what a trial found.
 #include <algorithm>
+#include <boost/algorithm/string/join.hpp>
 
 #include "io/text/quoted_text.hpp"
 #include "try/verdict.hpp"
@@ -24,6 +25,9 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
     case Doubt::ignored:
       return "If each payment must count, deduplicate by the ID of the payment or invoice. If the effect "
              "rightly happens once for each customer, add --skip related.";
+    case Doubt::unclear:
+      return "If this difference is harmless, add --compare \"not " + boost::join(row.unclear, ", not ") +
+             "\". If it is a bug, add --compare \"" + boost::join(row.unclear, ", ") + "\".";
     case Doubt::not_hit:
       if (!row.found.ends_with("injection point again")) break;
       return "If your consumer does something only once, such as creating a table, do it before the trial.";

@@ -48,6 +48,11 @@ inline constexpr std::array kCommonOptions{
                "form `id value`, or one number such as a balance.",
                OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{
+        "compare", "NAMES",
+        "Correct which tables, columns and keys are compared: \"credit_log, not orders.visits\"",
+        "Tables, columns, Redis keys and provider operations to compare, separated by commas. A name after "
+        "`not` is ignored instead."},
+    OptionSpec{
         "setup", "COMMAND", "SQL or shell command that creates the rows for payment {id} before it is sent",
         "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
     OptionSpec{"listen", "NAME=PORT",

@@ -96,6 +96,8 @@ enum class Harm : std::uint8_t {
   wrong_state,     // as printed by --state
   duplicate_mail,
   missing_mail,
+  wrong_charge,   // another amount, currency or recipient
+  unpaid_effect,  // a business change after a declined charge
 };
 
 // Why it is inconclusive.
@@ -105,6 +107,7 @@ enum class Doubt : std::uint8_t {
   still_waits,  // for its retry
   other_call,   // the provider did something that it does not do without faults
   ignored,      // a customer's second payment changed nothing, which can be right
+  unclear,      // a store differs from the fault-free runs, which may be bookkeeping
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -125,6 +128,8 @@ struct StoryLine {
   bool arrives = true;  // of a crossing
 };
 
+enum class Clue : std::uint8_t;  // see try/core/judge/evidence.hpp
+
 // One schedule and what came of it.
 struct TrialRow {
   std::vector<TrialFault> faults;
@@ -141,6 +146,9 @@ struct TrialRow {
   std::string request{};             // the proxied request that the last fault hit: "SET to redis"
   Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
+  std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
+  std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
+  std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
 };
@@ -176,8 +184,10 @@ struct TrialAnswer : Ending {
   // Many jobs at once, at the guest's own pace: what that broke, if it did. Whether such a race is met is
   // left to chance, so that it found nothing proves nothing.
   std::optional<TrialRow> crowd;
-  std::vector<std::string> notes;                    // sentences about what was observed
-  std::vector<std::string> not_tested;               // phrases for the list "Not tested"
+  std::vector<std::string> notes;              // sentences about what was observed
+  std::vector<std::string> not_tested;         // phrases for the list "Not tested"
+  std::vector<std::string> compared, ignored;  // phrases about the end state
+  bool compares_stores = false;
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are

@@ -31,7 +31,7 @@ bool has_other_operations(const TrialAnswer& answer) {
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
   const bool is_charge = !has_other_operations(answer);
-  const std::array<std::pair<Harm, std::string_view>, 10> phrases{{
+  const std::array<std::pair<Harm, std::string_view>, 12> phrases{{
       {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
       {Harm::duplicate_effect, "a duplicate effect"},
       {Harm::missing_charge, is_charge ? "a missing charge" : "a missing operation at the provider"},
@@ -42,6 +42,8 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
       {Harm::wrong_state, "a wrong final state"},
       {Harm::duplicate_mail, "a duplicate mail"},
       {Harm::missing_mail, "a lost mail"},
+      {Harm::wrong_charge, is_charge ? "a wrong charge" : "a wrong operation at the provider"},
+      {Harm::unpaid_effect, "an effect of a declined payment"},
   }};
   std::vector<std::string> words;
   for (const auto& entry : phrases) {
@@ -90,6 +92,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", your consumer sent the provider a request that Ackboard cannot judge";
       case Doubt::ignored:
         return "your consumer ignored the second payment of a customer";
+      case Doubt::unclear:
+        return "after " + share + ", a store differs in a way that may be harmless";
       case Doubt::not_hit:
         return share + " could not be injected";
     }
@@ -124,8 +128,8 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt :
-       {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored, Doubt::not_hit}) {
+  for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored,
+                            Doubt::unclear, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }

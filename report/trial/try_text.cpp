@@ -24,10 +24,12 @@ struct Term {
 constexpr std::array kOutcomeTerms{Term{"holds", "processed exactly once"},
                                    Term{"twice", "processed more than once"}, Term{"lost", "not completed"},
                                    Term{"not hit", "the fault could not be injected"}};
-constexpr std::array kDoubtTerms{
-    kOutcomeTerms.back(), Term{"refused", "your consumer still rejects the payment"},
-    Term{"waits", "the retry is still pending"}, Term{"other call", "an unexpected provider request"},
-    Term{"ignored", "the second payment changed nothing"}};
+constexpr std::array kDoubtTerms{kOutcomeTerms.back(),
+                                 Term{"refused", "your consumer still rejects the payment"},
+                                 Term{"waits", "the retry is still pending"},
+                                 Term{"other call", "an unexpected provider request"},
+                                 Term{"ignored", "the second payment changed nothing"},
+                                 Term{"unclear", "a difference that may be harmless"}};
 constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
     kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
 

@@ -245,7 +245,8 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
     CHECK(trial.only_row().found == "payment 1 never charged");
   }
   SECTION("unless the fault-free run charges twice") {
-    trial.history.runs.front().jobs.at(0).charges.begin()->second = 2;
+    trial.history.runs.front().jobs.at(0).charges.begin()->second.push_back(
+        trial.history.fault_free().jobs.at(0).charges.begin()->second.front());
     CHECK(baseline_error(trial.history) ==
           "even without a fault, payment 1 was charged twice (expected once)");
   }

@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 
+#include "try/core/facts.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/trial.hpp"
@@ -13,6 +14,11 @@ namespace ackboard::trial {
 template <class Key>
 std::uint32_t count_of(const std::map<Key, std::uint32_t>& counts, const Key& key) {
   return counts.contains(key) ? counts.at(key) : 0;
+}
+
+inline std::uint32_t count_of(const std::map<std::string, std::vector<Values>>& charges,
+                              const std::string& operation) {
+  return charges.contains(operation) ? static_cast<std::uint32_t>(charges.at(operation).size()) : 0;
 }
 
 // Stands for a rejection without requeue in Job::put_aside.
@@ -41,7 +47,9 @@ struct Job {
   std::vector<Sight> sights;
   Elapsed settled_at{0}, last_seen_at{0};
   std::optional<Elapsed> first_rejected_at;
-  std::map<std::string, std::uint32_t> charges, messages;  // by provider operation, and by destination
+  std::map<std::string, std::vector<Values>> charges;  // by provider operation, the terms of each execution
+  std::map<std::string, std::uint32_t> messages;       // by destination
+  std::vector<Request> requests;                       // the evidence for a cause
   // The latest output of --effects, by the form of each line, and of --effect and --state, by name.
   std::map<std::string, std::uint32_t> lines, counts;
   std::map<std::string, std::string> states;
@@ -90,6 +98,7 @@ struct Run : FaultSchedule {
   bool is_ungated = false;     // jobs do not wait for their turn
   std::vector<Moment> moments;
   std::vector<StoryLine> story;
+  StoreChanges stores;
   std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run
   std::uint32_t last_delivered = 0, exits = 0;      // a job's number; how often the consumer exited by itself
   std::size_t hits = 0, moments_at_hit = 0;         // the faults injected so far, and the events until then
@@ -146,12 +155,15 @@ struct Effect {
   [[nodiscard]] std::string key() const { return kind == Kind::mail ? " " : " =" + name; }
 };
 
+struct ExpectedState;
+
 // What the fault-free run showed, and therefore what every job must have.
 struct Baseline {
   std::vector<std::string> operations, destinations;  // each operation once; each destination at least once
   std::vector<Effect> effects;
-  bool counts_rows = false;   // a command prints some of the effects
+  bool counts_rows = false;   // a command prints some of the effects, or a store is compared
   std::vector<Sight> sights;  // of the last job
+  std::shared_ptr<const ExpectedState> stores{};  // nullptr until the stores have been read
 };
 
 // What the runs revealed about the consumer. A relay is a background task that finishes work later.
@@ -186,7 +198,9 @@ struct Traits {
 struct History {
   std::deque<Run> runs;               // the first has no faults
   std::vector<std::size_t> finished;  // the runs to judge, in order
+  std::size_t fault_free_runs = 1;    // the first runs, which all others are compared with
   Baseline baseline;
+  StoreCatalog stores;
   Traits traits;
   bool is_counted = false;  // the effects were counted after the last run
 

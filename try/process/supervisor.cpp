@@ -210,6 +210,7 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
 }
 
 Task<bool> Supervisor::count_effects(bool may_fail, Millis limit) {
+  if (!is_probing) co_await stores.update();
   for (const EffectCommand& command : effect_commands_) {
     const std::optional<std::string> output =
         co_await run_command(command.option, command.script, may_fail, limit);
@@ -226,6 +227,7 @@ bool Supervisor::has_totals() const {
 Task<> Supervisor::start_totals(Run& run) {
   totals_.clear();
   totals_run_ = nullptr;
+  co_await stores.begin(run);
   if (!has_totals()) co_return;
   co_await count_effects(run.is_baseline());  // the consumer may have to create its tables first
   totals_at_start_ = totals_;
@@ -235,6 +237,7 @@ Task<> Supervisor::start_totals(Run& run) {
 Task<bool> Supervisor::end_totals(bool may_fail) {
   bool is_counted = true;
   if (totals_run_ != nullptr) is_counted = co_await count_effects(may_fail);
+  if (is_counted) is_counted = co_await stores.end(may_fail);
   if (is_counted || !may_fail) totals_run_ = nullptr;
   co_return is_counted;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/core/drive/recorder.hpp"
+#include "try/core/drive/store_watch.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/process/consumer.hpp"
 #include "try/process/processes.hpp"
@@ -53,6 +54,7 @@ class Supervisor : private TrialContext {
   Task<bool> end_totals(bool may_fail = false);
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
+  StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have
   bool is_probing = false;          // the consumer is paused while its effects are counted, so it is not idle

@@ -4,6 +4,7 @@
 
 #include "try/core/drive/injector.hpp"
 #include "try/process/ports.hpp"
+#include "try/services/snapshot.hpp"
 
 namespace ackboard::trial {
 
@@ -24,6 +25,8 @@ class Service {
   [[nodiscard]] virtual bool is_bypassed() const { return false; }
   // Why a successful fault-free run is of no use, such as a consumer that bypassed the proxy.
   [[nodiscard]] virtual std::string baseline_error() const { return ""; }
+  // A store adds its tables, or the reason why it cannot. It must only read.
+  virtual Task<> read_store(Snapshot& /*snapshot*/) { co_return; }
 };
 
 }  // namespace ackboard::trial

@@ -57,7 +57,7 @@ Millis LateWork::patience(const Run& run) const {
 // gets --wait or the delay of its earlier retries, and a fixed time at the point where a retry would hurt
 // most.
 Millis LateWork::time_for_timers(const Run& run) const {
-  if (!run.is_serial() || !run.has_hit()) return Millis(0);
+  if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return Millis(0);
   const auto [action, moment] = run.faults.back();
   if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
   const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;

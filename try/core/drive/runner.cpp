@@ -26,6 +26,7 @@ class Runner {
     for (const ServiceKind* const kind : Services::all()) {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
     }
+    for (const auto& service : services_) supervisor_.stores.add(*service);
   }
 
   TrialAnswer execute(History* record) {
@@ -121,10 +122,24 @@ class Runner {
     for (const auto& service : services_) reject_consumer(service->baseline_error());
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
-    history_.baseline = baseline_of(options_, run);
+    history_.baseline = baseline_of(options_, history_);
     reject_consumer(baseline_error(history_));
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
+    while (loop_.is_ok() && needs_fault_free_run(history_)) co_await repeat_baseline();
+  }
+
+  // Another process and another number of payments show which values vary, and what happens only at a start.
+  Task<> repeat_baseline() {
+    const FaultSchedule no_faults{{}, history_.runs.back().job_count == 2 ? 3U : 2U};
+    ++history_.fault_free_runs;
+    co_await run_schedule(no_faults, false);
+    const Run& run = history_.runs.back();
+    if (run.is_stuck)
+      reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
+    if (!loop_.is_ok()) co_return;
+    history_.baseline = baseline_of(options_, history_);
+    reject_consumer(baseline_error(history_));
   }
 
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
@@ -149,7 +164,8 @@ class Runner {
     const bool is_plain = !source_of(options_).has_queue && traits.charges_name_jobs && !traits.has_relay &&
                           !traits.looks_up_work && !works_after_ack(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
-           run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
+           run.is_serial() && run.index >= history_.fault_free_runs && !run.is_stuck && !run.is_next_day &&
+           !run.is_duplicating;
   }
 
   void check_clock(Run& run, const Consumer& consumer) {

@@ -63,10 +63,13 @@ Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consum
   const bool is_first = &job == &first, counts_rows = !supervisor_.commands().empty();
   const Elapsed end = loop.now() + Timeouts::kLateEffect;
   if (!counts_rows) {
-    const auto has_effect = [](const Job& each) { return !each.charges.empty() || each.mails > 0; };
-    if (!is_first && !has_effect(first)) co_return true;
-    while (!has_effect(job) && !consumer->is_dead && loop.now() < end) co_await loop.changed();
-    co_return !is_first || has_effect(job) || consumer->is_dead;
+    if (!is_first && !has_effect(options, history, first)) co_return true;
+    co_await supervisor_.stores.update();
+    while (!has_effect(options, history, job) && !consumer->is_dead && loop.now() < end) {
+      co_await loop.changed();
+      co_await supervisor_.stores.update();
+    }
+    co_return !is_first || has_effect(options, history, job) || consumer->is_dead;
   }
   const auto lacks_row = [&](const Job& each) {
     return each.is_settled && std::ranges::any_of(supervisor_.commands(), [&](const EffectCommand& command) {
@@ -95,7 +98,7 @@ Task<bool> Waiter::until_processed(const Job& job) {
   if (run.is_baseline()) {
     const bool has_effects = co_await until_baseline_effects(job, consumer);
     if (!has_effects && options.setting("smtp").empty()) {  // the mail server has a better message
-      loop.fail(TrialEnd::guest_failed, kNothingToCount, supervisor_.last_output());
+      loop.fail(TrialEnd::guest_failed, nothing_to_compare(options, history), supervisor_.last_output());
       co_return true;
     }
     if (job.number > 1) after_ack = std::max(after_ack, run.jobs.front().work_after_ack());

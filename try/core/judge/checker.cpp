@@ -309,7 +309,20 @@ bool retries_request(const History& history, const Run& run) {
 
 }  // namespace
 
-Baseline baseline_of(const TrialOptions& options, const Run& fault_free) {
+bool has_effect(const TrialOptions& /*options*/, const History& /*history*/, const Job& job) {
+  return !job.charges.empty() || job.mails > 0;
+}
+
+std::string nothing_to_compare(const TrialOptions& /*options*/, const History& /*history*/) {
+  return kNothingToCount;
+}
+
+bool needs_fault_free_run(const History& history) {
+  return history.fault_free_runs == 1 && !history.fault_free().stores.rows.empty();
+}
+
+Baseline baseline_of(const TrialOptions& options, const History& history) {
+  const Run& fault_free = history.fault_free();
   Baseline baseline{{},
                     {},
                     effects_of(options, fault_free),
@@ -390,7 +403,7 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
 
 bool has_wrong_effects(const History& history, const Run& run) {
   const auto is_duplicate = [&](const auto& charge) {
-    return charge.second > 1 && !is_preparation(charge.first, history.baseline.operations);
+    return charge.second.size() > 1 && !is_preparation(charge.first, history.baseline.operations);
   };
   return std::ranges::any_of(run.jobs, [&](const Job& job) {
     return !job.missed.empty() || !missing_effects(history, job).empty() ||

@@ -17,7 +17,13 @@ inline constexpr const char* kWhatToTry =
     " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "
     "choose another Stripe event with --event, or pass your own with --payload.";
 
-Baseline baseline_of(const TrialOptions& options, const Run& fault_free);
+// Whether a job of the first run has done anything that later runs can be compared with, and the error if
+// not.
+bool has_effect(const TrialOptions& options, const History& history, const Job& job);
+std::string nothing_to_compare(const TrialOptions& options, const History& history);
+// Whether the fault-free runs so far leave open what a payment changes in the stores.
+bool needs_fault_free_run(const History& history);
+Baseline baseline_of(const TrialOptions& options, const History& history);
 // Why faults would show nothing. Empty if the fault-free run processed each job exactly once.
 std::string baseline_error(const History& history);
 

@@ -182,7 +182,8 @@ class MockProvider : public Service, private ServiceContext {
     if (job == nullptr || !answer.is_new) return;
     if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = job;
     const std::string operation = operation_of(request.path);
-    if (++job->charges[operation] > 1)
+    job->charges[operation].emplace_back();
+    if (job->charges[operation].size() > 1)
       recorder.trace(run, "Payment " + std::to_string(job->number) + " is charged again.",
                      StoryLine::Kind::trouble, here);
   }

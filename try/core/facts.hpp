@@ -1,0 +1,74 @@
+// What a run leaves in the stores, and the requests that led to it. This is plain data.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "try/core/job_ids.hpp"
+
+namespace ackboard::trial {
+
+// The columns of a row, or the terms of a provider request. A null is left out. Each member of a JSON object
+// is a column of its own, such as "details.plan".
+using Values = std::map<std::string, std::string>;
+
+// A table, or the Redis keys of one form.
+struct Place {
+  std::string store, name;  // "PostgreSQL" and "orders"; "redis" and "lock:*"
+
+  friend auto operator<=>(const Place&, const Place&) = default;
+};
+
+struct PlaceInfo {
+  std::vector<std::string> key{};  // the columns that identify a row; empty if there are none
+  std::set<std::string> unique{};  // the columns of all unique indexes
+  bool is_key_value = false;       // it holds keys, which can expire, instead of rows
+  bool is_stream = false;          // its rows are messages
+  bool is_drained = false;         // the consumer has deleted rows of earlier runs
+  std::int64_t lifetime_s = 0;     // the longest one of its keys; 0 if none expires
+};
+
+// A new row has nothing before, and a deleted one has nothing after.
+struct RowChange {
+  Place place;
+  Values before, after;
+  JobId owner = 0;  // the payment or account that the row names; 0 for a shared row
+};
+
+struct StoreChanges {
+  std::vector<RowChange> rows;
+  std::int64_t unix_time_s = 0;     // when they were read; 0 if the stores were not read for this run
+  std::uint32_t late_payments = 0;  // unfinished ones of earlier runs, whose rows changed during this run
+};
+
+// What changed in the fault-free run after a request to the provider.
+struct LaterChanges {
+  std::map<Place, std::set<std::string>> columns;
+  std::set<std::string> effects;  // the names of --effect and --state; that of --effects is empty
+};
+
+// What the snapshots of all runs have shown.
+struct StoreCatalog {
+  std::map<Place, PlaceInfo> places;
+  std::map<Place, std::string> unread;        // with the reason; the name is empty for a whole store
+  std::map<std::string, LaterChanges> after;  // by provider operation
+};
+
+// A request that the consumer sent for a payment.
+struct Request {
+  enum class Kind : std::uint8_t { read, write, commit, provider };
+  Kind kind = Kind::read;
+  std::string text;   // SQL, a Redis command, or the provider's operation
+  std::string key{};  // the idempotency key
+  Values terms{};     // amounts, currencies and recipients
+  std::uint32_t delivery = 1;
+  std::size_t faults_before = 0;
+  bool is_in_transaction = false;
+  bool took_effect = false;  // the provider executed it
+  std::string error{};       // the provider's or the server's own, not an injected one
+};
+
+}  // namespace ackboard::trial
