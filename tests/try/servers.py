@@ -59,7 +59,7 @@ def start_postgres(stack, folder):
     if os.geteuid() == 0:  # PostgreSQL does not run as root.
         shutil.chown(folder, "nobody")
         owner["user"] = "nobody"
-    subprocess.run([program("initdb"), "-D", "data", "-U", "postgres", "-A", "trust", "-N", "--no-locale", "-E", "UTF8"],
+    subprocess.run([program("initdb"), "-D", "data", "-U", "postgres", "-A", "trust", "-N", "--no-locale", "-EUTF8"],
                    check=True, **QUIET, **owner)
     probe = [program("pg_isready"), "-h", "127.0.0.1", "-p", port]
     start(stack, [program("postgres"), "-D", "data", "-F", "-h", "127.0.0.1", "-p", port, "-k", "", "-N", "500",

@@ -1,4 +1,5 @@
 """Runs many whole trials side by side, and keeps a result line for each, so that an interrupted series can resume."""
+import argparse
 import concurrent.futures
 import json
 import os
@@ -17,8 +18,14 @@ VERDICTS = {0: "pass", 1: "fail", 2: "error", 3: "inconclusive"}
 SKIPPED = 77
 
 
+def existing_path(text):
+    if not os.path.exists(text):
+        raise argparse.ArgumentTypeError(f"{text} does not exist")
+    return Path(text).resolve()
+
+
 def add_options(parser):
-    parser.add_argument("ackboard", type=lambda path: Path(path).resolve(strict=True))
+    parser.add_argument("ackboard", type=existing_path)
     parser.add_argument("--out", type=Path, help="keep results.jsonl and each trial's files here, and resume from them")
     parser.add_argument("--parallel", type=int, default=4, help="trials at a time (default: 4)")
     parser.add_argument("--limit", type=float, default=1200, help="seconds for one trial (default: 1200)")

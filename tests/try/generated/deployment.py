@@ -26,8 +26,8 @@ def schema(handler):
         key = f"id {serial} primary key, {table['key']} text" if role in LISTS else f"{table['key']} text primary key"
         statements.append(f"create table {table['name']} ({key}, {table['value']} {table['type']}, "
                           "created_at timestamp default current_timestamp);")
-    statements.append("insert into {name} ({key}, {value}) values ('mug', 100000);".format(**handler["tables"]["stock"]))
-    return "\n".join(statements)
+    stock = "insert into {name} ({key}, {value}) values ('mug', 100000);".format_map(handler["tables"]["stock"])
+    return "\n".join([*statements, stock])
 
 
 def store_options(handler, site):

@@ -1,0 +1,104 @@
+"""Consumers that `ackboard try` once misjudged, and their corrected forms."""
+import json
+from typing import NamedTuple
+
+PASS, FAIL, NO_FAILURE, NO_PASS = ("pass",), ("fail",), ("pass", "inconclusive"), ("fail", "inconclusive")
+
+
+class Case(NamedTuple):
+    """The part of a name after a colon becomes $BUG. In `words`, $REDIS is a port and FILE.sql is a new database."""
+    words: tuple
+    verdicts: tuple
+    says: tuple = ()  # regular expressions that the output must match
+    never_says: tuple = ()
+    trials: int = 1  # how often the trial runs on the same stores
+
+
+def endpoint(handler, *options):
+    return *options, "--webhook", "/webhook", "--", "python3", "endpoints.py", handler
+
+
+def kafka(handler, *options):
+    return *options, "--kafka", "payments", "--", "python3", "kafka_workers.py", handler
+
+
+def function(handler, *options):
+    return *options, "--lambda", "functions." + handler
+
+
+def inbox(status, *options):
+    return (*options, "--webhook", "/webhook", "--database", "inbox.sql",
+            "--setup", f"insert into orders values ('{{id}}', '{status}')",
+            "--effect", "ledger=select order_id, count(*) from ledger group by 1",
+            "--state", "status=select id, status from orders", "--", "python3", "inbox.py")
+
+
+def pair(name, words, **output):
+    return {name: Case(words, PASS), name + ":bug": Case(words, FAIL, **output)}
+
+
+INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
+LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", "redis=127.0.0.1:$REDIS",
+        "--effect", "credit=redis-cli -p $REDIS hgetall credits | paste - -", "--", "python3", "lock.py")
+BATCH = ("--kafka", "payments", "--database", "kafka_batch.sql",
+         "--payload", json.dumps({"payment_id": "{id}", "customer_id": "cus_{id}", "amount": 999}),
+         "--effect", "ledger=select payment_id, count(*) from ledger group by 1",
+         "--state", "balance=select coalesce(sum(balance), 0) from wallets", "--", "python3", "kafka_batch.py")
+CELERY = ("--queue", "celery", "--task", "charge", "--jobs", "1", "--", "python3", "celery_ids.py")
+UNAWAITED = ("--lambda", "unawaited.handler")
+TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
+                           "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
+LONG_LEASE = function("lease_of_timeout", "--function", "Timeout=60", "--fault", "kill before the charge of job 1")
+
+CASES = {
+    # The end state.
+    **pair("wrong_amount", endpoint("wrong_amount"), says=("499", "999")),
+    **pair("two_sellers", endpoint("two_sellers")),
+    **pair("bills_old_orders", endpoint("bills_old_orders"), never_says=("taken for a duplicate",)),
+    **pair("expiry_extended_twice", endpoint("expiry_extended_twice"), says=("until",)),
+    **pair("ledger_named_events", endpoint("ledger_named_events"), says=("credit_events",)),
+    "harmless_counter": Case(endpoint("harmless_counter"), NO_FAILURE, says=("deliveries",)),
+    **pair("receipt_then_credit", endpoint("receipt_then_credit"), says=("transaction",), never_says=("lease",)),
+    **pair("publish_only", kafka("publish_only")),
+    **pair("offset_as_key", kafka("offset_as_key")),
+    "offsets_of_two_trials:bug": Case(kafka("offset_as_key", "--fault", "kill after the SQLite commit of job 1"),
+                                      PASS, trials=2),
+    # Progress and late work.
+    "pool_deadlock": Case(endpoint("pool_deadlock"), PASS),
+    "pool_deadlock:bug": Case(endpoint("pool_deadlock"), NO_PASS),
+    "payout_on_a_timer": Case(endpoint("payout_on_a_timer"), PASS),
+    **{f"payout_on_a_timer:{seconds}": Case(endpoint("payout_on_a_timer"), FAIL) for seconds in (0.1, 0.5, 2)},
+    **pair("short_lease", function("lease_of_timeout", "--function", "Timeout=3")),
+    "long_lease": Case(LONG_LEASE, NO_FAILURE),
+    "long_lease_with_wait": Case((*LONG_LEASE, "--wait", "70s"), PASS),
+    # Workloads and errors.
+    **pair("two_events_at_once", endpoint("two_events_at_once"), says=("evt_",)),
+    **pair("key_by_tenant", endpoint("key_by_tenant", "--payload", TENANT_EVENT, "--account", "tenant_id")),
+    **pair("poison", function("poison", "--provider", "stripe"), says=("unreadable",)),
+    **pair("rate_limit", function("rate_limit", "--provider", "stripe"), says=("429",)),
+    # The behavior of other systems.
+    "gives_up": Case(kafka("gives_up"), PASS),
+    **{"gives_up:" + way: Case(kafka("gives_up"), FAIL, says=("outage before",)) for way in ("seek", "loop")},
+    **pair("dated_key", kafka("dated_key"), says=("next day after the charge",)),
+    **pair("celery_ids", CELERY, says=("charged twice",)),
+    "unawaited": Case(UNAWAITED, PASS, says=("only up to nodejs22.x",)),
+    "unawaited_on_22": Case((*UNAWAITED, "--function", "Runtime=nodejs22.x"), PASS, never_says=("only up to",)),
+    "unawaited_on_24": Case((*UNAWAITED, "--function", "Runtime=nodejs24.x"), FAIL),
+    # Three larger consumers with named effects.
+    "inbox": Case(INBOX, PASS),
+    "inbox:record_first": Case(INBOX, FAIL),
+    "inbox:no_row_lock": Case(INBOX, FAIL),
+    "inbox:stock_twice": Case(INBOX, FAIL, says=("stock",)),
+    "refund": Case(REFUND, PASS),
+    "refund:refund_first": Case(REFUND, FAIL),
+    "lock": Case(LOCK, PASS),
+    "lock:locked_is_ok": Case(LOCK, FAIL),
+    "lock:setnx_expire": Case(LOCK, FAIL, says=("expiry",), never_says=("duplicate with 2xx",)),
+    "lock:credit_then_mark": Case(LOCK, FAIL),
+    "lock:fee_per_retry": Case(LOCK, FAIL),
+    "kafka": Case(BATCH, PASS),
+    "kafka:poison_drops": Case(BATCH, FAIL, says=("unreadable",)),
+    "kafka:poison_blocks": Case(BATCH, PASS, says=("unreadable",)),
+    "kafka:skip_on_error": Case(BATCH, FAIL),
+    "kafka:last_wins": Case(BATCH, FAIL),
+}

@@ -1,0 +1,117 @@
+"""Webhook handlers with SQLite or without a store: endpoints.py HANDLER"""
+import contextlib
+import sys
+import threading
+import time
+
+from shop import BUG, charge, post, serve, sql, transaction
+
+pool = threading.Semaphore(3)  # stands for a pool of three connections
+
+
+def key_by_tenant(event, order):
+    """Bug: one record stands for all payments of a tenant."""
+    key = event["data"]["object"]["tenant_id"] if BUG else order
+    if not sql("select 1 from paid where id = ?", key):
+        charge(order)
+        sql("insert or ignore into paid values (?)", key)
+
+
+def two_events_at_once(event, order):
+    """Bug: the key is the event's ID, so a second event during the charge charges again."""
+    if not sql("select 1 from paid where id = ?", order):
+        charge(order, event["id"] if BUG else order)
+        sql("insert or ignore into paid values (?)", order)
+
+
+def two_sellers(_, order):
+    """Bug: the second transfer has a new key each time."""
+    post("/v1/transfers", order + "a", order=order, destination="acct_a", amount=600, currency="usd")
+    key = f"{order}-{time.time_ns() if BUG else 'b'}"
+    post("/v1/transfers", key, order=order, destination="acct_b", amount=399, currency="usd")
+
+
+def payout_on_a_timer(_, order):
+    """Bug: the payout exists only in memory for $BUG seconds after the response."""
+    def pay_out():
+        post("/v1/payouts", "out" + order, order=order, amount=900)
+
+    charge(order)
+    if BUG:
+        threading.Timer(float(BUG), pay_out).start()
+    else:
+        pay_out()
+
+
+def pool_deadlock(_, order):
+    """Bug: the handler takes a second connection while it holds the first."""
+    with pool:
+        time.sleep(0.03)
+        with pool if BUG else contextlib.nullcontext():
+            charge(order)
+
+
+def wrong_amount(_, order):
+    """Bug: using the coupon and storing the price are two transactions."""
+    with contextlib.nullcontext(sql) if BUG else transaction() as run:
+        is_unused = run("insert or ignore into used_coupons values (?) returning id", order)
+        run("insert or ignore into prices values (?, ?)", order, 499 if is_unused else 999)
+    charge(order, amount=sql("select amount from prices where id = ?", order)[0][0])
+
+
+def bills_old_orders(event, order):
+    """Bug: a customer's earlier orders are billed again, under a new key."""
+    customer = event["data"]["object"]["customer"]
+    sql("insert or ignore into orders values (?, ?)", order, customer)
+    for (each,) in sql("select id from orders where customer = ?", customer):
+        charge(each, each + order if BUG else each)
+
+
+def receipt_then_credit(_, order):
+    """Bug: the unique receipt commits before the credit, and a duplicate is an error."""
+    with contextlib.nullcontext(sql) if BUG else transaction() as run:
+        if run(f"insert {'' if BUG else 'or ignore'} into receipts values (?) returning id", order):
+            run("insert into credits values (?)", order)
+
+
+def expiry_extended_twice(_, order):
+    """Bug: each delivery adds 30 days. The only change is a date."""
+    with transaction() as run:
+        if run("insert or ignore into subs values (?, '2027-01-01') returning id", order) or BUG:
+            run("update subs set until = date(until, '+30 days') where id = ?", order)
+
+
+def harmless_counter(_, order):
+    """Each delivery is counted in the order's own row."""
+    with transaction() as run:
+        run("insert or ignore into orders values (?, 'new', 0)", order)
+        run("update orders set status = 'paid', deliveries = deliveries + 1 where id = ?", order)
+
+
+def ledger_named_events(event, order):
+    """Bug: each delivery adds a row to a ledger whose name sounds like a log."""
+    sql("insert into credit_events select ?1, ?2, 10"
+        + ("" if BUG else " where not exists (select 1 from credit_events where payment = ?1)"), order, event["id"])
+
+
+TABLES = {
+    key_by_tenant: ["paid (id text primary key)"],
+    two_events_at_once: ["paid (id text primary key)"],
+    wrong_amount: ["used_coupons (id text primary key)", "prices (id text primary key, amount int)"],
+    bills_old_orders: ["orders (id text primary key, customer text)"],
+    receipt_then_credit: ["receipts (id text primary key)", "credits (id text)"],
+    expiry_extended_twice: ["subs (id text unique, until text)"],
+    harmless_counter: ["orders (id text unique, status text, deliveries int)"],
+    ledger_named_events: ["credit_events (payment text, event text, credits int)"],
+}
+HANDLER = globals()[sys.argv[1]]
+
+
+def handle(event):
+    if event["type"] == "payment_intent.succeeded":
+        HANDLER(event, event["data"]["object"]["metadata"]["order_id"])
+
+
+for table in TABLES.get(HANDLER, []):
+    sql("create table if not exists " + table)
+serve(handle)
