@@ -27,6 +27,19 @@ std::string faketime_library() {
   return "";
 }
 
+// Renames the exports of libfaketime 0.9.10 that break timed waits, so that the C library's functions run.
+std::string with_working_waits(std::string library) {
+  constexpr std::array kHidden{
+      "clock_nanosleep",  // It shifts a monotonic deadline, so time.sleep() fails in Python 3.11.
+      "timespec_get"};    // C11's waits, which librdkafka uses, take their deadline from it but are not
+                          // shifted.
+  for (const std::string function : kHidden) {
+    if (const std::size_t name = library.find('\0' + function + '\0'); name != library.npos)
+      library[name + 1] = '_';
+  }
+  return library;
+}
+
 bool has_loaded(pid_t process, const char* library) {
   return bytes_in("/proc/" + std::to_string(process) + "/maps").find(library) != std::string::npos;
 }
@@ -51,17 +64,11 @@ std::string why_clock_stays(pid_t group) {
   return faketime_library().empty() ? "install libfaketime" : "";
 }
 
-// The monotonic clock must stay, or timed waits for a lock last a day. But libfaketime 0.9.10 then still
-// shifts a monotonic deadline of clock_nanosleep(), so that time.sleep() fails in Python 3.11. The consumer
-// gets a copy of the library that does not export this function.
+// The monotonic clock must stay, or timed waits for a lock last a day.
 void shift_clock(std::map<std::string, std::string>& variables, const std::string& folder) {
   const std::string copy = folder + "/libfaketime.so";
-  if (!std::filesystem::exists(copy)) {
-    std::string bytes = bytes_in(faketime_library());
-    if (const std::size_t name = bytes.find(std::string_view("\0clock_nanosleep\0", 17)); name != bytes.npos)
-      bytes[name + 1] = '_';
-    std::ofstream(copy, std::ios::binary) << bytes;
-  }
+  if (!std::filesystem::exists(copy))
+    std::ofstream(copy, std::ios::binary) << with_working_waits(bytes_in(faketime_library()));
   const char* const inherited = std::getenv("LD_PRELOAD");
   variables["LD_PRELOAD"] = inherited == nullptr ? copy : inherited + (":" + copy);
   variables["FAKETIME"] = "+" + std::to_string(kClockShift);
