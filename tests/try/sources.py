@@ -135,6 +135,13 @@ class Lambda(Trials):
     def test_work_that_is_not_awaited_is_lost(self):
         self.node(LOST, "kill before the charge", "forgetsAwait")
 
+    def test_the_runtime_decides_when_an_invocation_ends(self):
+        self.node(PASS, "kill before the charge", "returnsNoPromise", "--function", "Runtime=nodejs22.x")
+        self.node(LOST, "kill before the charge", "returnsNoPromise", "--function", "Runtime=nodejs24.x")
+        self.node((0, "only up to nodejs22.x"), "kill before the charge", "returnsNoPromise")
+        self.node(PASS, "fail before the charge", "parallel", "--function", "Runtime=nodejs24.x")
+        self.node((2, "rejects a handler that takes a callback"), "", "callback", "--function", "Runtime=nodejs26.x")
+
     def test_a_timeout_ends_the_invocation(self):
         self.node((1, "The invocation times out"), "stall after the charge", "requestIdKey", "--wait", "1min")
 
@@ -156,6 +163,8 @@ class Options(Trials):
             "no Python or JavaScript module": "--lambda absent.handler",
             "from 1 to 900": "--lambda ledger.handler --function Timeout=3s",
             "has no setting Memory": "--lambda ledger.handler --function Memory=1",
+            "such as nodejs24.x": "--lambda lambda_handlers.parallel --function Runtime=node24",
+            "needs a python runtime": "--lambda ledger.handler --function Runtime=nodejs24.x",
             "add --queue": "--kafka a --task b -- true",
             "the task's arguments": "--queue a --task b --payload [1] -- true",
             "needs --database": "--kafka a --effects select -- true",

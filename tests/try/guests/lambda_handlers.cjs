@@ -36,5 +36,6 @@ module.exports = {
   requestIdKey: ({Records}, context) => chargeAll(Records, record => orderOf(record) + context.awsRequestId),
   remembers: ({Records}) => chargeAll(Records.filter(record => !seen.has(record.body) && seen.add(record.body))),
   forgetsAwait: async ({Records}) => void setTimeout(chargeAll, 50, Records),
+  returnsNoPromise: ({Records}) => void setTimeout(chargeAll, 50, Records),  // correct up to Node 22
   callsAws: () => fetch(process.env.AWS_ENDPOINT_URL),
 };

@@ -57,6 +57,9 @@ class LambdaSource : public Source, private SourceContext {
     variables["AWS_LAMBDA_FUNCTION_VERSION"] = "$LATEST";
     variables["AWS_LAMBDA_FUNCTION_MEMORY_SIZE"] = "1024";
     if (!options.setting("start").empty()) return;  // an image has its own folders
+    if (const std::string& runtime = api_.function.runtime;
+        !runtime.empty() && !runtime.starts_with("provided"))
+      variables["AWS_EXECUTION_ENV"] = "AWS_Lambda_" + runtime;
     variables["LAMBDA_TASK_ROOT"] = std::filesystem::current_path();
     variables["LAMBDA_RUNTIME_DIR"] = folder;
   }

@@ -11,8 +11,8 @@ struct Lambda {
                  "The Lambda handler to invoke with SQS batches, such as app.handler. Python and Node need "
                  "no command."},
       OptionSpec{"function", "NAME=VALUE",
-                 "Set Lambda's Timeout, BatchSize or ReportBatchItemFailures (repeatable)",
-                 "The Lambda settings Timeout (in seconds), BatchSize and ReportBatchItemFailures.",
+                 "Set Lambda's Runtime, Timeout, BatchSize or ReportBatchItemFailures (repeatable)",
+                 "The Lambda settings Runtime, Timeout (in seconds), BatchSize and ReportBatchItemFailures.",
                  OptionSpec::Scope::portable, OptionSpec::Form::pairs}};
   static const SourceKind kKind;
 };

@@ -1,5 +1,7 @@
 #include "try/sources/lambda/lambda_function.hpp"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
@@ -27,11 +29,32 @@ std::string read_function_number(const std::string& name, const std::string& tex
   return "--function " + name + " must be a number from 1 to " + std::to_string(most);
 }
 
+std::string runtime_name_error(const std::string& runtime) {
+  constexpr std::array kPatterns{"nodejs[1-9][0-9].x", "python3.[0-9]*", "java[1-9]*",   "dotnet[1-9]*",
+                                 "ruby[1-9].[0-9]*",   "provided",       "provided.al2*"};
+  const auto matches = [&](const char* pattern) { return fnmatch(pattern, runtime.c_str(), 0) == 0; };
+  if (std::ranges::any_of(kPatterns, matches)) return "";
+  return "--function Runtime must be one of AWS's identifiers, such as nodejs24.x, python3.13 or "
+         "provided.al2023";
+}
+
+// A wrong language would silently select the wrong rules for the handler.
+std::string runtime_mismatch(const TrialOptions& options, const std::string& language) {
+  const LambdaFunction function(options);
+  if (!function.error.empty() || function.runtime.empty() || function.runtime.starts_with(language))
+    return function.error;
+  return "--function Runtime is " + function.runtime + ", but " + options.setting("lambda") + " needs a " +
+         language + " runtime";
+}
+
 }  // namespace
 
 LambdaFunction::LambdaFunction(const TrialOptions& options) {
   for (const auto& [name, value] : options.pairs("function")) {
-    if (name == "Timeout") {
+    if (name == "Runtime") {
+      runtime = value;
+      error = runtime_name_error(value);
+    } else if (name == "Timeout") {
       error = read_function_number(name, value, 900, timeout_seconds);
     } else if (name == "BatchSize") {
       error = read_function_number(name, value, 10'000, batch_size);
@@ -39,7 +62,8 @@ LambdaFunction::LambdaFunction(const TrialOptions& options) {
       reports_failures = value == "true";
       if (!reports_failures && value != "false") error = "--function " + name + " must be true or false";
     } else {
-      error = "--function has no setting " + name + ". It has Timeout, BatchSize and ReportBatchItemFailures";
+      error = "--function has no setting " + name +
+              ". It has Runtime, Timeout, BatchSize and ReportBatchItemFailures";
     }
     if (!error.empty()) return;
   }
@@ -73,14 +97,16 @@ std::string choose_lambda_runtime(TrialOptions& options) {
              "after --";
   }
   const std::string program = std::filesystem::path(command.front()).filename();
-  if (program.starts_with("python"))
+  if (program.starts_with("python")) {
     command.insert(
         command.end(),
         {"-c",
          R"(import os, runpy; runpy.run_path(os.environ["LAMBDA_RUNTIME_DIR"] + "/python_runtime.py"))"});
-  if (program == "node")
-    command.insert(command.end(), {"-e", R"(require(process.env.LAMBDA_RUNTIME_DIR + "/node_runtime.cjs"))"});
-  return "";
+    return runtime_mismatch(options, "python");
+  }
+  if (program != "node") return "";
+  command.insert(command.end(), {"-e", R"(require(process.env.LAMBDA_RUNTIME_DIR + "/node_runtime.cjs"))"});
+  return runtime_mismatch(options, "nodejs");
 }
 
 }  // namespace ackboard::trial

@@ -14,7 +14,8 @@ struct LambdaFunction {
 
   std::uint32_t timeout_seconds = 10, batch_size = 10;
   bool reports_failures = true;
-  std::string error;  // in --function
+  std::string runtime;  // AWS's identifier, such as nodejs24.x, or empty
+  std::string error;    // in --function
 };
 
 // Makes the command start a built-in runtime, if it is empty or only an interpreter. Returns an error.

@@ -8,11 +8,15 @@ const {pathToFileURL} = require('node:url');
 /** @typedef {import('node:http').IncomingHttpHeaders} Headers */
 
 const {env} = process;
+// From Node 24, AWS's runtime (aws-lambda-ric 4) has no callbacks, and responds as soon as the handler returns.
+const hasCallbacks = Number(/nodejs(\d+)/.exec(env.AWS_EXECUTION_ENV ?? '')?.[1] ?? 0) < 24;
+let needsNode22 = false;
 
 /** @type {(path: string, body?: string) => Promise<{headers: Headers, content: string}>} */
 const call = (path, body) => new Promise((succeed, fail) => {
   const url = `http://${env.AWS_LAMBDA_RUNTIME_API}/2018-06-01/runtime/${path}`;
-  request(url, {method: body === undefined ? 'GET' : 'POST', agent: false},
+  const headers = needsNode22 ? {'Ackboard-Needs-Node-22': 'true'} : {};
+  request(url, {method: body === undefined ? 'GET' : 'POST', headers, agent: false},
     response => text(response).then(content => succeed({headers: response.headers, content}), fail)).on('error', fail).end(body);
 });
 
@@ -30,30 +34,33 @@ async function load() {
   const exported = await import(pathToFileURL(file).href);
   const handler = exported[name] ?? exported.default?.[name];
   if (typeof handler !== 'function') throw new Error(`${env._HANDLER} is undefined or not exported`);
+  needsNode22 = handler.length >= 3;
+  if (needsNode22 && !hasCallbacks) throw new Error('from nodejs24.x, Lambda rejects a handler that takes a callback');
   return handler;
 }
+
+/** @param {Headers} headers */
+const contextOf = headers => ({
+  awsRequestId: headers['lambda-runtime-aws-request-id'],
+  invokedFunctionArn: headers['lambda-runtime-invoked-function-arn'],
+  functionName: env.AWS_LAMBDA_FUNCTION_NAME,
+  functionVersion: env.AWS_LAMBDA_FUNCTION_VERSION,
+  memoryLimitInMB: env.AWS_LAMBDA_FUNCTION_MEMORY_SIZE,
+  logGroupName: env.AWS_LAMBDA_LOG_GROUP_NAME,
+  logStreamName: env.AWS_LAMBDA_LOG_STREAM_NAME,
+  getRemainingTimeInMillis: () => Number(headers['lambda-runtime-deadline-ms']) - Date.now(),
+});
 
 /**
  * A handler that returns no promise ends when the event loop is empty, unless its context says otherwise.
  * @param {Function} handler @param {unknown} event @param {Headers} headers
  */
-function invoke(handler, event, headers) {
+function invokeWithCallback(handler, event, headers) {
   let whenEmpty = () => {};
   return new Promise((succeed, fail) => {
     /** @type {(error: unknown, result?: unknown) => void} */
     const done = (error, result) => error ? fail(error) : succeed(result);
-    const context = {
-      awsRequestId: headers['lambda-runtime-aws-request-id'],
-      invokedFunctionArn: headers['lambda-runtime-invoked-function-arn'],
-      functionName: env.AWS_LAMBDA_FUNCTION_NAME,
-      functionVersion: env.AWS_LAMBDA_FUNCTION_VERSION,
-      memoryLimitInMB: env.AWS_LAMBDA_FUNCTION_MEMORY_SIZE,
-      logGroupName: env.AWS_LAMBDA_LOG_GROUP_NAME,
-      logStreamName: env.AWS_LAMBDA_LOG_STREAM_NAME,
-      getRemainingTimeInMillis: () => Number(headers['lambda-runtime-deadline-ms']) - Date.now(),
-      callbackWaitsForEmptyEventLoop: true,
-      succeed, fail, done,
-    };
+    const context = {...contextOf(headers), callbackWaitsForEmptyEventLoop: true, succeed, fail, done};
     /** @type {unknown} */
     let pending = null;
     /** @type {typeof done} */
@@ -63,9 +70,14 @@ function invoke(handler, event, headers) {
     };
     whenEmpty = () => succeed(pending);
     process.once('beforeExit', whenEmpty);
-    handler(event, context, callback)?.then?.(succeed, fail);
+    const returned = handler(event, context, callback);
+    if (returned?.then) returned.then(succeed, fail);
+    else needsNode22 = true;
   }).finally(() => process.off('beforeExit', whenEmpty));
 }
+
+/** @type {typeof invokeWithCallback} */
+const invoke = hasCallbacks ? invokeWithCallback : async (handler, event, headers) => handler(event, contextOf(headers));
 
 async function main() {
   process.execArgv = [];  // a forked child would otherwise run this runtime again

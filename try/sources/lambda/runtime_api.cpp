@@ -11,6 +11,14 @@
 namespace ackboard::trial {
 namespace {
 
+// node_runtime.cjs sends this header if the handler would behave differently on Node 24.
+constexpr std::string_view kOldHandlerHeader = "Ackboard-Needs-Node-22";
+constexpr std::string_view kOldHandlerWarning =
+    "Your handler takes a callback or returns no promise, so this result holds only up to nodejs22.x. From "
+    "nodejs24.x, Lambda rejects a callback and does not wait for work that is not awaited. Name your "
+    "runtime, "
+    "as in --function Runtime=nodejs24.x.";
+
 std::string md5_hex(const std::string& text) {
   std::array<unsigned char, 16> digest{};
   EVP_Digest(text.data(), text.size(), digest.data(), nullptr, EVP_md5(), nullptr);
@@ -65,6 +73,8 @@ Task<> RuntimeApi::serve(ConnectionPointer connection) {
                       text_at(Fields::parse(request->body, nullptr, false), "errorMessage"),
                   supervisor.last_output());
     } else if (request->target.ends_with("/response") || request->target.ends_with("/error")) {
+      if (function.runtime.empty() && !request->field(kOldHandlerHeader).empty())
+        traits.notes.emplace(kOldHandlerWarning);
       response = co_await finish(*request, connection);
     }
     const bool is_written = co_await write_answer(connection->socket, response, request->keep_alive);
