@@ -5,9 +5,10 @@
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <cstring>
-#include <regex>
 #include <sstream>
 
+#include "io/text/unit_text.hpp"
+#include "try/core/limits.hpp"
 #include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
 #include "try/process/shifted_clock.hpp"
@@ -17,7 +18,7 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::uint32_t kMostExits = 5;  // in one run, not counting kills
-constexpr off_t kOutputBytes = 2000;
+constexpr off_t kErrorBytes = 8000;      // of a command that failed
 
 FilePointer temporary_file() {
   FilePointer file(std::tmpfile(), std::fclose);
@@ -37,7 +38,7 @@ std::string read_at(const FilePointer& file, off_t offset, off_t size) {
 }  // namespace
 
 Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach)
-    : TrialContext(context), guard_(guard), attach_(std::move(attach)), output_(temporary_file()) {}
+    : TrialContext(context), guard_(guard), attach_(std::move(attach)) {}
 
 Supervisor::~Supervisor() {
   for (const ConsumerPointer& consumer : all_) {
@@ -144,7 +145,8 @@ Task<> Supervisor::watch_exits() {
       if (consumer->is_stopping) continue;
       if (!consumer->is_dead && !consumer->is_retired) {
         has_exited_cleanly = status == 0 && !consumer->is_external();
-        if (++consumer->run->exits == 1 && consumer->run->is_baseline()) first_exit_at_ = size_of(output_);
+        if (++consumer->run->exits == 1 && consumer->run->is_baseline())
+          output_at_first_exit_ = output_->tail();
         consumer->run->trouble = consumer->is_external()
                                      ? "the --start command, which must wait for your consumer, exited"
                                      : "the process exited";
@@ -164,29 +166,19 @@ void Supervisor::skip_shim(const Consumer& consumer) {
     program_ = {direct->command, direct->environment, program_.output};
 }
 
-void Supervisor::skip_output() { traced_output_ = size_of(output_); }
+void Supervisor::skip_output() { output_->skip(); }
 
 void Supervisor::trace_output(Run& run) {
-  while (!options.fault.empty()) {
-    const std::string text = read_at(output_, traced_output_, kOutputBytes),
-                      line = text.substr(0, text.find('\n'));
-    if (line.size() == text.size() && text.size() < kOutputBytes) return;  // the line is not complete yet
-    traced_output_ += static_cast<off_t>(std::min(text.size(), line.size() + 1));
+  if (options.fault.empty()) return;
+  const OutputCapture::Lines lines = output_->take_lines();
+  if (lines.omitted > 0)
+    recorder.trace(run, "Your consumer prints " + counted(lines.omitted + lines.kept.size(), "line") +
+                            ". Ackboard keeps only the last ones.");
+  for (const std::string& line : lines.kept)
     recorder.trace(run, "Your consumer prints: " + line, StoryLine::Kind::output);
-  }
 }
 
-std::string Supervisor::last_output() const {
-  constexpr std::size_t kMostLines = 12;
-  const off_t size = first_exit_at_.value_or(size_of(output_)), wanted = std::min(size, kOutputBytes);
-  const std::regex color("\x1b\\[[0-9;]*m");
-  const std::string text = std::regex_replace(read_at(output_, size - wanted, wanted), color, "");
-  std::size_t start = text.size(), lines = 0;
-  while (start > 0 && lines <= kMostLines) {
-    if (text[--start] == '\n') ++lines;
-  }
-  return text.substr(lines > kMostLines ? start + 1 : 0);
-}
+std::string Supervisor::last_output() const { return output_at_first_exit_.value_or(output_->tail()); }
 
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
                                                          bool may_fail, Millis limit) {
@@ -196,15 +188,19 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   const Launched launched = launch(command, guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;
+  const auto printed = [&] { return static_cast<std::uint64_t>(size_of(output) + size_of(errors)); };
   while (launched.fault == 0 && waitpid(launched.group, &status, WNOHANG) == 0) {
-    if (loop.now() > end) kill_group(launched.group);
+    if (loop.now() > end || printed() > limits::kCommandOutput.most || options.interrupted())
+      kill_group(launched.group);
     co_await loop.changed(Timeouts::kFastPoll);  // SIGCHLD ends the wait sooner
   }
   kill_group(launched.group);
   guard_.forget(launched.group);
+  if (options.interrupted()) loop.fail(TrialEnd::interrupted);
+  check_limit("the output of the --" + option + " command", printed(), limits::kCommandOutput);
   if (status != 0 && !may_fail)
     loop.fail(TrialEnd::guest_failed, "the --" + option + " command failed: " + script,
-              read_at(errors, 0, size_of(errors)));
+              read_at(errors, 0, kErrorBytes) + (size_of(errors) > kErrorBytes ? "..." : ""));
   if (status != 0) co_return std::nullopt;
   co_return read_at(output, 0, size_of(output));
 }

@@ -5,6 +5,7 @@
 #include "try/core/drive/store_watch.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/process/consumer.hpp"
+#include "try/process/output_capture.hpp"
 #include "try/process/processes.hpp"
 
 namespace ackboard::trial {
@@ -66,10 +67,9 @@ class Supervisor : private TrialContext {
   const ProcessGuard& guard_;
   Attach attach_;
   asio::signal_set exits_{loop.io(), SIGCHLD};
-  FilePointer output_;
-  off_t traced_output_ = 0;
-  std::optional<off_t> first_exit_at_;  // in the output of the fault-free run; a restart prints what follows
-  Launch program_{options.command, {}, fileno(output_.get())};
+  std::unique_ptr<OutputCapture> output_ = std::make_unique<OutputCapture>(loop);
+  std::optional<std::string> output_at_first_exit_;  // in the fault-free run; a restart would repeat it
+  Launch program_{options.command, {}, output_->descriptor()};
   std::vector<ConsumerPointer> all_;
   ConsumerPointer current_;
   std::vector<EffectCommand> effect_commands_ = effect_commands(options);

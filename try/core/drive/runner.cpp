@@ -2,8 +2,10 @@
 #include "try/core/drive/stages.hpp"
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/limits.hpp"
 #include "try/core/secrets.hpp"
 #include "try/kinds.hpp"
+#include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
 
@@ -35,7 +37,7 @@ class Runner {
         loop_.spawn(supervisor_.watch_exits());
         loop_.spawn(watch_interrupts());
         loop_.spawn(run_all());
-        loop_.io().run();
+        handle_events();
       }
     } catch (const std::exception& error) {
       loop_.fail(TrialEnd::harness_fault, std::string("internal error: ") + error.what());
@@ -63,8 +65,28 @@ class Runner {
     for (const ConsumerPointer& consumer : supervisor_.all()) supervisor_.kill(*consumer);
   }
 
+  // After a limit is exceeded the loop goes on, so that the source can clean up.
+  void handle_events() {
+    MemoryWatch memory;
+    while (!loop_.io().stopped()) {
+      try {
+        loop_.io().run_one();
+        if (!is_over_limit_ && memory.is_exceeded(history_.runs.size() * options_.jobs_per_run()))
+          throw LimitExceeded("the memory needed for what your consumer sent", limits::kMemoryGrowth);
+      } catch (const LimitExceeded& excess) {
+        abort_at_limit(excess);
+      }
+    }
+  }
+
+  void abort_at_limit(const LimitExceeded& excess) {
+    is_over_limit_ = true;
+    loop_.fail(TrialEnd::guest_failed, excess.what());
+    abort(TrialEnd::guest_failed);
+  }
+
   Task<> watch_interrupts() {
-    while (!options_.interrupted()) {
+    while (!options_.interrupted() && !is_over_limit_) {
       co_await loop_.sleep(Timeouts::kPoll);
       if (supervisor_.current() && waiter_.is_over_budget(Timeouts::kBudgetGrace))
         abort(TrialEnd::budget_ended);
@@ -76,8 +98,12 @@ class Runner {
 
   Task<> run_all() {
     co_await source_->start();
-    if (loop_.is_ok()) co_await run_baseline();
-    if (loop_.is_ok()) co_await stages_.run_all();
+    try {
+      if (loop_.is_ok()) co_await run_baseline();
+      if (loop_.is_ok()) co_await stages_.run_all();
+    } catch (const LimitExceeded& excess) {
+      abort_at_limit(excess);
+    }
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -223,6 +249,7 @@ class Runner {
   const TrialOptions& options_;
   ProcessGuard guard_;  // first, so that its process inherits no socket
   Loop loop_;
+  bool is_over_limit_ = false;
   Recorder recorder_{loop_};
   History& history_ = recorder_.history;
   TrialContext shared_{options_, loop_, recorder_};

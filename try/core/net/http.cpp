@@ -3,14 +3,43 @@
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 
+#include "try/core/limits.hpp"
+
 namespace ackboard::trial {
 namespace {
 
 namespace http = boost::beast::http;
 
 constexpr unsigned kVersion = 11;
-constexpr std::uint64_t kLargestBody = 16U << 20U;
-constexpr std::uint32_t kLargestHeader = 1U << 20U;
+
+template <class Parser>
+void set_http_limits(Parser& parser) {
+  parser.body_limit(limits::kHttpBody.most);
+  parser.header_limit(static_cast<std::uint32_t>(limits::kHttpHeader.most));
+}
+
+// The parser has no limit for a chunk's header, so the buffer has one.
+constexpr std::size_t kLargestHttpBuffer = 2 * limits::kHttpHeader.most;
+
+void check_http_limits(const std::string& message, const ErrorCode& fault) {
+  if (fault == http::error::body_limit) throw LimitExceeded("the body of " + message, limits::kHttpBody);
+  if (fault == http::error::header_limit || fault == http::error::buffer_overflow)
+    throw LimitExceeded("the header of " + message, limits::kHttpHeader);
+}
+
+void refuse_if_over_limit(tcp::socket& socket, const ErrorCode& fault, std::string_view body) {
+  try {
+    check_http_limits("an HTTP request of your consumer", fault);
+    check_json_limits("the JSON in an HTTP request of your consumer", body);
+  } catch (const LimitExceeded&) {
+    constexpr std::string_view kRefusal =
+        "HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+    ErrorCode ignored;
+    socket.non_blocking(true, ignored);
+    socket.write_some(asio::buffer(kRefusal), ignored);
+    throw;
+  }
+}
 
 }  // namespace
 
@@ -23,23 +52,22 @@ std::string HttpRequest::field(std::string_view name) const {
 
 Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest) {
   http::request_parser<http::string_body> parser;
-  parser.body_limit(kLargestBody);
-  parser.header_limit(kLargestHeader);
-  auto buffer = asio::dynamic_buffer(rest);
+  set_http_limits(parser);
+  auto buffer = asio::dynamic_buffer(rest, kLargestHttpBuffer);
   boost::system::error_code fault;
   co_await http::async_read_header(socket, buffer, parser, asio::redirect_error(kAwait, fault));
-  if (fault) co_return std::nullopt;
-  if (boost::beast::iequals(parser.get()[http::field::expect], "100-continue")) {
+  if (!fault && boost::beast::iequals(parser.get()[http::field::expect], "100-continue")) {
     const std::string_view go_on = "HTTP/1.1 100 Continue\r\n\r\n";
     co_await asio::async_write(socket, asio::buffer(go_on), asio::redirect_error(kAwait, fault));
   }
   if (!fault) co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
+  auto& message = parser.get();
+  refuse_if_over_limit(socket, fault, message.body());
   if (fault) co_return std::nullopt;
-  const auto& message = parser.get();
   HttpRequest request;
   request.method = std::string(message.method_string());
   request.target = std::string(message.target());
-  request.body = message.body();
+  request.body = std::move(message.body());
   request.keep_alive = message.keep_alive();
   for (const auto& field : message) {
     request.fields.emplace_back(std::string(field.name_string()), std::string(field.value()));
@@ -70,14 +98,16 @@ Task<bool> write_request(tcp::socket& socket, const HttpRequest& request) {
 }
 
 Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket, bool is_for_head) {
-  boost::beast::flat_buffer buffer;
+  boost::beast::flat_buffer buffer(kLargestHttpBuffer);
   for (;;) {
     http::response_parser<http::string_body> parser;
-    parser.body_limit(kLargestBody);
-    parser.header_limit(kLargestHeader);
+    set_http_limits(parser);
     parser.skip(is_for_head);
     boost::system::error_code fault;
-    co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
+    // The header is read first, so that its Content-Length is checked before the body is allocated.
+    co_await http::async_read_header(socket, buffer, parser, asio::redirect_error(kAwait, fault));
+    if (!fault) co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
+    check_http_limits("an HTTP response", fault);
     if (fault) co_return std::nullopt;
     HttpAnswer answer{static_cast<int>(parser.get().result_int()), parser.get().body()};
     if (answer.status / 100 == 1 && answer.status != 101) continue;

@@ -29,7 +29,7 @@ struct HttpAnswer {
 // What came with a request and belongs to the next.
 using HttpRest = std::string;
 
-// Nothing: the other side has gone, or sends no HTTP.
+// Nothing: the other side has gone, or sends no HTTP. Both readers throw LimitExceeded.
 Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest);
 Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep_alive);
 

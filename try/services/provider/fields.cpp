@@ -4,6 +4,8 @@
 #include <array>
 #include <charconv>
 
+#include "try/core/limits.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -26,7 +28,7 @@ std::vector<std::string> form_path(const std::string& name) {
   std::size_t open = name.find('[');
   if (open == name.npos || !name.ends_with(']')) return {name};
   std::vector<std::string> path{name.substr(0, open)};
-  for (; open != name.npos && path.size() < kDeepest; open = name.find('[', open + 1))
+  for (; open != name.npos && path.size() < kDeepest; open = name.find('[', name.find(']', open)))
     path.push_back(name.substr(open + 1, name.find(']', open) - open - 1));
   return path;
 }
@@ -50,13 +52,17 @@ Fields typed_value(const std::vector<std::string>& path, const std::string& text
   return text;
 }
 
-// The member or element that a step of a form's path names. An empty index appends an element.
-Fields& form_slot(Fields& parent, const std::string& step, bool may_be_index) {
+// The member or element that a step of a form's path names. An empty index appends an element. `values`
+// counts the steps, and the elements that a large index creates.
+Fields& form_slot(Fields& parent, const std::string& step, bool may_be_index, std::uint64_t& values) {
   const bool is_index = may_be_index && step.size() < 6 && step.find_first_not_of("0123456789") == step.npos;
   if (is_index && !parent.is_object()) {
     if (!parent.is_array()) parent = Fields::array();
-    return parent[step.empty() ? parent.size() : std::stoul(step)];
+    const std::size_t index = step.empty() ? parent.size() : std::stoul(step);
+    values += 1 + index - std::min(index, parent.size());
+    return parent[index];
   }
+  ++values;
   if (!parent.is_object()) parent = Fields::object();
   return parent[step];
 }
@@ -64,9 +70,11 @@ Fields& form_slot(Fields& parent, const std::string& step, bool may_be_index) {
 }  // namespace
 
 Fields request_fields(const std::string& text) {
+  check_json_limits("the JSON in a request", text);
   Fields fields = Fields::parse(text, nullptr, false);
   if (fields.is_object()) return fields;
   fields = Fields::object();
+  std::uint64_t values = 0;
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view pair = rest.substr(0, rest.find('&'));
     rest.remove_prefix(std::min(rest.size(), pair.size() + 1));
@@ -74,8 +82,10 @@ Fields request_fields(const std::string& text) {
     if (equals == pair.npos) continue;
     const std::vector<std::string> path = form_path(url_decoded(pair.substr(0, equals)));
     Fields* slot = &fields;
-    for (std::size_t i = 0; i < path.size(); ++i)
-      slot = &form_slot(*slot, path[i], i > 0 && path[i - 1] != "metadata");
+    for (std::size_t i = 0; i < path.size(); ++i) {
+      slot = &form_slot(*slot, path[i], i > 0 && path[i - 1] != "metadata", values);
+      check_limit("the form in a request of your consumer", values, limits::kValues);
+    }
     *slot = typed_value(path, url_decoded(pair.substr(equals + 1)));
   }
   return fields;

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <vector>
 
+#include "try/core/limits.hpp"
+
 namespace ackboard::trial {
 
 bool is_resp_command(std::string_view bytes) {
@@ -13,9 +15,12 @@ bool is_resp_command(std::string_view bytes) {
 }
 
 std::size_t resp_size(std::string_view bytes) {
+  constexpr std::string_view kSubject = "a Redis command or reply";
   std::size_t size = 0;
-  for (std::uint64_t values = 1; values > 0; --values) {
+  for (std::uint64_t values = 1, read = 0; values > 0; --values) {
+    check_limit(kSubject, read++, limits::kValues);
     const std::size_t end = bytes.find('\n', size);
+    check_limit(kSubject, std::min(end, bytes.size()), limits::kMessage);
     if (end == bytes.npos) return 0;
     const char type = bytes[size];
     std::uint32_t count = 0;  // a null has the count -1, and no content
@@ -27,6 +32,7 @@ std::size_t resp_size(std::string_view bytes) {
     if (type == '*' || type == '~' || type == '>') values += count;
     if (type == '%' || type == '|') values += 2ULL * count + (type == '|' ? 1 : 0);
   }
+  check_limit(kSubject, size, limits::kMessage);
   return size <= bytes.size() ? size : 0;
 }
 

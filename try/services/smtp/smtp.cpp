@@ -4,8 +4,10 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/erase.hpp>
 
+#include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/services/service.hpp"
+#include "try/services/smtp/smtp_session.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -40,50 +42,16 @@ struct SmtpWire {
     if (is_mail) buffer.insert(0, "\r\n");  // the mail may be empty
     ErrorCode error;
     if (tls)
-      co_await asio::async_read_until(*tls, asio::dynamic_buffer(buffer), end,
+      co_await asio::async_read_until(*tls, asio::dynamic_buffer(buffer, limits::kMessage.most), end,
                                       asio::redirect_error(kAwait, error));
     if (!tls)
-      co_await asio::async_read_until(socket, asio::dynamic_buffer(buffer), end,
+      co_await asio::async_read_until(socket, asio::dynamic_buffer(buffer, limits::kMessage.most), end,
                                       asio::redirect_error(kAwait, error));
+    if (error == asio::error::not_found) throw LimitExceeded("a mail or SMTP command", limits::kMessage);
     if (error || has_tls_hello()) co_return std::nullopt;
     const std::string text = buffer.substr(0, buffer.find(end));
     buffer.erase(0, text.size() + end.size());
     co_return text;
-  }
-};
-
-struct SmtpSession {
-  std::string mail;  // the envelope and the content
-  bool is_in_data = false, starts_tls = false, has_ended = false;
-  int login_lines = 0;  // that the client still has to send
-
-  // Returns the reply to a line that does not end a mail.
-  std::string reply_to(const std::string& line, bool has_tls) {
-    if (login_lines > 0) return --login_lines > 0 ? "334 UGFzc3dvcmQ6" : "235 Authenticated";
-    const std::string command = boost::to_upper_copy(line), verb = command.substr(0, 4);
-    if (verb == "MAIL" || verb == "RSET") mail.clear();
-    if (verb == "RCPT") mail += line + "\r\n";
-    is_in_data = verb == "DATA";
-    has_ended = verb == "QUIT";
-    if (is_in_data) return "354 End the mail with a dot";
-    if (has_ended) return "221 Bye";
-    starts_tls = command == "STARTTLS" && !has_tls;
-    if (starts_tls) return "220 Start TLS";
-    if (verb == "EHLO")
-      return std::string("250-localhost\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n") +
-             (has_tls ? "" : "250-STARTTLS\r\n") + "250 AUTH PLAIN LOGIN";
-    if (verb == "AUTH") return start_login(command);
-    return std::string_view("HELO MAIL RCPT RSET NOOP").find(verb) != std::string_view::npos
-               ? "250 OK"
-               : "502 Not implemented";
-  }
-
-  std::string start_login(const std::string& command) {
-    const bool is_plain = command.starts_with("AUTH PLAIN"),
-               has_response = command.size() > std::strlen("AUTH PLAIN ");
-    login_lines = (is_plain ? 1 : 2) - (has_response ? 1 : 0);
-    if (is_plain) return has_response ? "235 Authenticated" : "334 ";
-    return has_response ? "334 UGFzc3dvcmQ6" : "334 VXNlcm5hbWU6";  // "Password:" and "Username:"
   }
 };
 

@@ -3,6 +3,7 @@
 // expired.
 #pragma once
 
+#include "try/core/net/loop.hpp"
 #include "try/process/consumer.hpp"
 #include "try/sources/kafka/kafka_wire.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "try/core/url.hpp"
-#include "try/sources/kafka/kafka_wire.hpp"
+#include "try/sources/kafka/kafka_socket.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial::kafka {

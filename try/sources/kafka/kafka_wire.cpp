@@ -1,9 +1,10 @@
 #include "try/sources/kafka/kafka_wire.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
-#include "try/core/net/address.hpp"
+#include "try/core/limits.hpp"
 
 namespace ackboard::trial::kafka {
 namespace {
@@ -94,7 +95,8 @@ void put_integer(std::string& bytes, std::int64_t value, int width) {
   while (width-- > 0) bytes += static_cast<char>(value >> (8 * width));
 }
 
-Fields take_object(const std::vector<LayoutField>& layout, std::string_view& bytes) {
+Fields take_object(const std::vector<LayoutField>& layout, std::string_view& bytes, std::uint64_t& values) {
+  check_limit("a Kafka message", values += layout.size(), limits::kValues);
   Fields object = Fields::object();
   for (const LayoutField& field : layout) {
     const std::int64_t number = take_integer(bytes, field.width());
@@ -103,7 +105,7 @@ Fields take_object(const std::vector<LayoutField>& layout, std::string_view& byt
       if (number >= 0) value = std::string(take_bytes(bytes, number));
     } else if (field.type == '[') {
       if (number >= 0) value = Fields::array();
-      for (std::int64_t i = 0; i < number; ++i) value.push_back(take_object(field.children, bytes));
+      for (std::int64_t i = 0; i < number; ++i) value.push_back(take_object(field.children, bytes, values));
     } else {
       value = number;
     }
@@ -149,7 +151,8 @@ std::string_view take_bytes(std::string_view& bytes, std::int64_t count) {
 }
 
 Fields decode(std::string_view layout, int version, std::string_view& bytes) {
-  return take_object(read_layout(layout, version), bytes);
+  std::uint64_t values = 0;
+  return take_object(read_layout(layout, version), bytes, values);
 }
 
 std::string encode(std::string_view layout, int version, const Fields& fields) {
@@ -164,22 +167,17 @@ std::int64_t number_at(const Fields& object, const char* name) {
 
 Fields object_with(const char* name, Fields value) { return Fields::object({{name, std::move(value)}}); }
 
-Task<std::optional<std::string>> read_message(tcp::socket& socket, std::string& buffer) {
-  constexpr std::int64_t kLargest = 100 << 20;  // Kafka's default limit; a TLS handshake reads as more
-  for (;;) {
-    if (buffer.size() >= 4) {
-      std::string_view rest = buffer;
-      const std::int64_t size = take_integer(rest, 4);
-      if (size > kLargest) throw Malformed();
-      if (size <= std::ssize(rest)) {
-        const std::string message(take_bytes(rest, size));
-        buffer.erase(0, message.size() + 4);
-        co_return message;
-      }
-    }
-    const bool has_more = co_await read_more(socket, buffer);
-    if (!has_more) co_return std::nullopt;
-  }
+std::optional<std::string> take_message(std::string& buffer) {
+  constexpr std::string_view kTlsHandshake = "\x16\x03";
+  if (buffer.size() < 4) return std::nullopt;
+  std::string_view rest = buffer;
+  const std::int64_t size = take_integer(rest, 4);
+  if (size < 0 || buffer.starts_with(kTlsHandshake)) throw Malformed();
+  check_limit("a Kafka message", static_cast<std::uint64_t>(size), limits::kMessage);
+  if (size > std::ssize(rest)) return std::nullopt;
+  std::string message(take_bytes(rest, size));
+  buffer.erase(0, message.size() + 4);
+  return message;
 }
 
 std::string with_size(const std::string& message) {

@@ -1,10 +1,10 @@
 // Converts Kafka's messages to JSON and back, up to the versions of Kafka 2.3, which have no tagged fields.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <stdexcept>
 
-#include "try/core/net/loop.hpp"
 #include "try/services/provider/fields.hpp"
 
 namespace ackboard::trial::kafka {
@@ -57,8 +57,8 @@ std::string_view take_bytes(std::string_view& bytes, std::int64_t count);
 std::int64_t number_at(const Fields& object, const char* name);  // 0 if it is missing
 Fields object_with(const char* name, Fields value);
 
-// Returns the next message without its size, or nothing at the end of the stream. Throws Malformed.
-Task<std::optional<std::string>> read_message(tcp::socket& socket, std::string& buffer);
+// Removes the first message from the buffer, if it is complete, and returns it without its size.
+std::optional<std::string> take_message(std::string& buffer);
 std::string with_size(const std::string& message);
 
 }  // namespace ackboard::trial::kafka

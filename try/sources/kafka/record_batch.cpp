@@ -1,6 +1,9 @@
 #include "try/sources/kafka/record_batch.hpp"
 
+#include <algorithm>
 #include <boost/crc.hpp>
+
+#include "try/core/limits.hpp"
 
 namespace ackboard::trial::kafka {
 namespace {
@@ -31,7 +34,7 @@ std::int64_t take_varint(std::string_view& bytes) {
 std::string with_length(const std::string& text) { return varint(text.size()) + text; }
 std::string_view take_text(std::string_view& bytes) { return take_bytes(bytes, take_varint(bytes)); }
 
-Record decode_record(std::string_view bytes) {
+Record decode_record(std::string_view bytes, std::uint64_t& values) {
   take_bytes(bytes, 1);  // attributes
   take_varint(bytes);    // timestamp delta
   take_varint(bytes);    // offset delta
@@ -39,6 +42,7 @@ Record decode_record(std::string_view bytes) {
   record.key = take_text(bytes);
   record.value = take_text(bytes);
   for (std::int64_t left = take_varint(bytes); left > 0; --left) {
+    check_limit("a Kafka record batch", ++values, limits::kValues);
     const std::string name(take_text(bytes));
     record.headers[name] = take_text(bytes);
   }
@@ -66,18 +70,21 @@ std::string encode_batch(const std::vector<Record>& records, Millis unix_time) {
 }
 
 Batch first_batch(std::string_view bytes) {
-  constexpr std::int64_t kMostRecords = 1'000'000, kCodecBits = 7;
+  constexpr std::int64_t kLargestOffset = std::int64_t{1} << 62U, kCodecBits = 7;
   std::string_view rest = bytes;
   const Fields start = decode(kBatchStart, 0, rest);
   std::string_view body = take_bytes(rest, number_at(start, "size"));
   if (number_at(decode(kBeforeChecked, 0, body), "magic") != 2) throw Malformed();
   const Fields header = decode(kChecked, 0, body);
-  if (number_at(header, "count") > kMostRecords) throw Malformed();
+  if (number_at(start, "offset") > kLargestOffset || number_at(start, "offset") < -kLargestOffset)
+    throw Malformed();
+  auto values = static_cast<std::uint64_t>(std::max<std::int64_t>(number_at(header, "count"), 0));
+  check_limit("a Kafka record batch", values, limits::kValues);
   Batch batch{bytes.substr(0, bytes.size() - rest.size()),
               number_at(start, "offset") + number_at(header, "last_delta") + 1,
               (number_at(header, "attributes") & kCodecBits) != 0};
   for (std::int64_t left = number_at(header, "count"); left > 0; --left)
-    batch.records.push_back(batch.is_compressed ? Record{} : decode_record(take_text(body)));
+    batch.records.push_back(batch.is_compressed ? Record{} : decode_record(take_text(body), values));
   return batch;
 }
 

@@ -1,6 +1,7 @@
 // Kafka's record batches, in format 2. The readers throw Malformed.
 #pragma once
 
+#include "try/core/timeouts.hpp"
 #include "try/sources/kafka/kafka_wire.hpp"
 
 namespace ackboard::trial::kafka {

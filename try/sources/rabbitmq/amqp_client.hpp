@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "try/process/processes.hpp"
-#include "try/sources/rabbitmq/amqp_frames.hpp"
+#include "try/sources/rabbitmq/amqp_socket.hpp"
 #include "try/sources/rabbitmq/broker_address.hpp"
 
 namespace ackboard::trial {

@@ -1,13 +1,9 @@
 #include "try/sources/rabbitmq/amqp_frames.hpp"
 
-#include <array>
+#include "try/core/limits.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-constexpr std::size_t kHeadSize = 7;
-constexpr char kFrameEnd = '\xCE';
-constexpr std::uint64_t kLargestFrame = 64U << 20U;
 
 void append_number(std::string& text, std::uint64_t value, std::size_t bytes) {
   for (std::size_t i = bytes; i-- > 0;) text += static_cast<char>(value >> (8 * i) & 255U);
@@ -62,22 +58,25 @@ std::string bytes_of(const Frame& frame) {
   return bytes + frame.payload + kFrameEnd;
 }
 
-Task<std::optional<Frame>> read_frame(tcp::socket& socket) {
-  std::array<char, kHeadSize> head{};
-  boost::system::error_code fault;
-  co_await asio::async_read(socket, asio::buffer(head), asio::redirect_error(kAwait, fault));
-  if (fault) co_return std::nullopt;
-  FieldReader fields(std::string_view(head.data(), head.size()));
+Frame frame_with_head(std::string_view head) {
+  FieldReader fields(head);
   Frame frame;
   frame.type = static_cast<std::uint8_t>(fields.number(1));
   frame.channel = static_cast<std::uint16_t>(fields.number(2));
   const std::uint64_t size = fields.number(4);
-  if (size > kLargestFrame) co_return std::nullopt;
-  frame.payload.resize(size + 1);
-  co_await asio::async_read(socket, asio::buffer(frame.payload), asio::redirect_error(kAwait, fault));
-  if (fault || frame.payload.back() != kFrameEnd) co_return std::nullopt;
-  frame.payload.pop_back();
-  co_return frame;
+  check_limit("an AMQP frame", size, limits::kMessage);
+  frame.payload.resize(size);
+  return frame;
+}
+
+bool AmqpMessage::add(const Frame& frame) {
+  bytes += bytes_of(frame);
+  check_limit("an AMQP message", bytes.size(), limits::kMessage);
+  if (frame.type == Frame::header || frame.type == Frame::body) content += frame.payload;
+  if (frame.type == Frame::header) missing_bytes = fields_of(frame).number(8);
+  if (frame.type == Frame::body && missing_bytes)
+    *missing_bytes -= std::min<std::uint64_t>(*missing_bytes, frame.payload.size());
+  return missing_bytes == 0U;
 }
 
 }  // namespace ackboard::trial

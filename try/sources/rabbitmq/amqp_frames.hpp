@@ -1,12 +1,11 @@
 // AMQP 0-9-1 on the wire, as far as a trial reads and writes it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
-
-#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 
@@ -39,11 +38,25 @@ inline constexpr Method kSelect{85, 10}, kSelectOk{85, 11};
 }  // namespace methods
 
 inline constexpr std::string_view kProtocolHeader{"AMQP\0\0\x9\x1", 8};
+inline constexpr std::size_t kFrameHeadSize = 7;
+inline constexpr char kFrameEnd = '\xCE';
 
 Method method_of(const Frame& frame);  // {} if it is none
 std::string bytes_of(const Frame& frame);
-// Nothing: the connection has ended, or this is no frame.
-Task<std::optional<Frame>> read_frame(tcp::socket& socket);
+// A frame with a blank payload of the size that its head announces. Throws LimitExceeded.
+Frame frame_with_head(std::string_view head);
+
+// Collects the method, header and body frames of a message.
+struct AmqpMessage {
+  std::string bytes, content, destination;  // the content includes the properties, which may hold a job's ID
+  std::uint64_t tag = 0;
+  std::optional<std::uint64_t> missing_bytes;
+  std::uint16_t channel = 0;
+  bool is_redelivered = false, is_auto_ack = false;
+
+  // Returns true if the message is complete.
+  bool add(const Frame& frame);
+};
 
 // Takes one field after the other; past the end all is zero.
 class FieldReader {

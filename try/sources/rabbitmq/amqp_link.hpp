@@ -5,7 +5,7 @@
 #include <deque>
 
 #include "try/process/consumer.hpp"
-#include "try/sources/rabbitmq/amqp_frames.hpp"
+#include "try/sources/rabbitmq/amqp_socket.hpp"
 
 namespace ackboard::trial {
 
@@ -28,25 +28,6 @@ class OrderedWriter {
  private:
   tcp::socket& socket_;
   std::string waiting_, writing_;
-};
-
-// Collects the method, header and body frames of a message.
-struct AmqpMessage {
-  std::string bytes, content, destination;  // the content includes the properties, which may hold a job's ID
-  std::uint64_t tag = 0;
-  std::optional<std::uint64_t> missing_bytes;
-  std::uint16_t channel = 0;
-  bool is_redelivered = false, is_auto_ack = false;
-
-  // Returns true if the message is complete.
-  bool add(const Frame& frame) {
-    bytes += bytes_of(frame);
-    if (frame.type == Frame::header || frame.type == Frame::body) content += frame.payload;
-    if (frame.type == Frame::header) missing_bytes = fields_of(frame).number(8);
-    if (frame.type == Frame::body && missing_bytes)
-      *missing_bytes -= std::min<std::uint64_t>(*missing_bytes, frame.payload.size());
-    return missing_bytes == 0U;
-  }
 };
 
 // What takes effect at once: one acknowledgment or rejection, or all of a transaction.
