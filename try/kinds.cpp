@@ -21,9 +21,10 @@ std::string payload_of(const TrialOptions& options, JobId id) {
   return fill_template(given.empty() ? source_of(options).payload : std::string_view(given), id);
 }
 
-std::string payload_of(const TrialOptions& options, const Job& job) {
-  return job.is_older ? fill_template(options.setting("older"), job.id)
-                      : with_account(payload_of(options, job.id), job);
+std::string payload_of(const TrialOptions& options, const Job& job, Form form) {
+  if (form == Form::unreadable) return fill_template(R"({"truncated": "{id})", job.id);
+  if (form == Form::older) return fill_template(options.setting("older"), job.id);
+  return with_account(payload_of(options, job.id), job, options.setting("account"));
 }
 
 Party party_at(MomentKind point) {

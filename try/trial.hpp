@@ -18,6 +18,7 @@
 
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
+#include "try/core/workload.hpp"
 #include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
@@ -41,6 +42,7 @@ struct TrialOptions {
   // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
   // error is watched. 0: neither is tried.
   std::chrono::milliseconds wait{0};
+  std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.
@@ -74,7 +76,7 @@ const SourceKind& source_of(const TrialOptions& options);
 // The body of the event or message for a job.
 std::string payload_of(const TrialOptions& options, JobId id);
 struct Job;
-std::string payload_of(const TrialOptions& options, const Job& job);
+std::string payload_of(const TrialOptions& options, const Job& job, Form form);
 
 enum class Outcome : std::uint8_t {
   holds,

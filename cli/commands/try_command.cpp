@@ -21,6 +21,7 @@
 #include "report/trial/try_report.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/judge/effects.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
@@ -399,6 +400,9 @@ CommandAction declare_try(CLI::App& app) {
       "--report", "json|junit|markdown|github|csv=FILE",
       "Also write the results to a file (repeatable); - is standard output",
       [arguments](const std::string& text) { arguments->reports.push_back(read_trial_report(text)); });
+  options->watch = trial::Timeouts::kWatch;
+  add_time(app, "--watch", options->watch,
+           "Look for late work this long after the run without faults (default: 3 s)");
   add_time(app, "--wait", options->wait,
            "Test timeouts: delay a provider response, and wait for retries, for this long");
   add_time(app, "--budget", options->budget, "Stop after this time, such as \"60 s\"");

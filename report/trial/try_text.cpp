@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "io/text/unit_text.hpp"
+#include "try/core/faults.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -305,8 +306,7 @@ std::string trial_text(const TrialAnswer& answer, const Style& style) {
 
 std::string fault_legend(std::size_t columns) {
   std::vector<Term> terms;
-  for (int action = 0; action <= static_cast<int>(trial::FaultAction::batch_sigterm); ++action)
-    terms.push_back(term_of(static_cast<trial::FaultAction>(action)));
+  for (const trial::FaultKind& kind : trial::fault_kinds()) terms.push_back(term_of(kind.action));
   terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
   return legend_text(terms, columns);
 }

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <regex>
 #include <set>
 #include <string>
 #include <string_view>
@@ -45,7 +46,37 @@ bool is_allowed(const std::string& folder, std::string_view line) {
   return included == folder || layers().at(folder).contains(included);
 }
 
+// Fails for each line in a folder that matches the pattern.
+void forbid(const std::string& folder, const std::string& pattern, bool is_recursive = true) {
+  const std::regex forbidden(pattern);
+  const fs::path root = fs::path(ACKBOARD_SOURCE_DIR) / folder;
+  std::size_t lines = 0;
+  for (const auto& entry : fs::recursive_directory_iterator(root)) {
+    if (!entry.is_regular_file() || (!is_recursive && entry.path().parent_path() != root)) continue;
+    std::ifstream file(entry.path());
+    for (std::string line; std::getline(file, line); ++lines) {
+      if (std::regex_search(line, forbidden)) FAIL_CHECK(entry.path().string() << ": " << line);
+    }
+  }
+  CHECK(lines > 0);
+}
+
 }  // namespace
+
+TEST_CASE("a trial is planned and judged without sockets, processes, files or a clock") {
+  const std::string live =
+      R"(^#include ("try/(core/drive|core/net|process|sources|services|kinds)|<(boost/(asio|beast)|sys/|unistd|fstream|filesystem|thread)))";
+  const std::string impure = live + R"(|_clock::now|std::time\(|getenv|random_device)";
+  forbid("try/core/plan", impure);
+  forbid("try/core/judge", impure + R"(|^#include "try/core/plan)");
+  forbid("try/core", live + R"(|^#include "try/core/(plan|judge))", false);
+  forbid("try/core/net", R"(^#include "try/(core/(plan|judge|drive)|process|sources|services))");
+}
+
+TEST_CASE("no source or service of a trial knows a fault by name") {
+  for (const char* const folder : {"try/sources", "try/services"})
+    forbid(folder, R"(FaultAction|WorkloadKind|fault_name|^#include "try/core/plan)");
+}
 
 TEST_CASE("the rule on layers rejects an include that points back") {
   CHECK(is_allowed("io", "#include \"sim/board.hpp\""));

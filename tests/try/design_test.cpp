@@ -3,6 +3,7 @@
 
 #include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/try/faults_at.hpp"
 #include "try/kinds.hpp"
 #include "try/model/handler_place.hpp"
 
@@ -20,7 +21,7 @@ TrialAnswer answer_with(const std::vector<Sight>& sights) {
   answer.counts_charges = true;
   std::vector<Moment> moments;
   for (const Sight& sight : sights) moments.push_back({sight.kind, 1, 1});
-  for (const TrialFault& fault : single_faults(moments, RabbitMq::kKind)) {
+  for (const TrialFault& fault : faults_at(moments)) {
     TrialRow row;
     row.faults = {fault};
     row.name = fault_name({fault}, RabbitMq::kKind);

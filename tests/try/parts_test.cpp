@@ -5,6 +5,7 @@
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/try/faults_at.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/moment.hpp"
 #include "try/kinds.hpp"
@@ -121,8 +122,7 @@ TEST_CASE("the provider replays an error only if the board's product does") {
 
 TEST_CASE("the provider can fail where it is asked, and there alone") {
   std::vector<std::string> names;
-  for (const TrialFault& fault :
-       single_faults({{MomentKind::requested, 2, 1}, {MomentKind::charged, 2, 1}}, RabbitMq::kKind))
+  for (const TrialFault& fault : faults_at({{MomentKind::requested, 2, 1}, {MomentKind::charged, 2, 1}}))
     names.push_back(fault_sentence({fault}, RabbitMq::kKind));
   CHECK(names.size() == 7);
   CHECK(names.at(2) == "Your consumer received an error when it requested the charge for payment 2");
@@ -140,9 +140,8 @@ TEST_CASE("a request's operation is its path without ids") {
 }
 
 TEST_CASE("each moment has its faults, with names to ask for them again") {
-  const std::vector<TrialFault> faults = single_faults(
-      {{MomentKind::delivered, 1, 1}, {MomentKind::charged, 1, 2}, {MomentKind::acknowledged, 1, 1}},
-      RabbitMq::kKind);
+  const std::vector<TrialFault> faults = faults_at(
+      {{MomentKind::delivered, 1, 1}, {MomentKind::charged, 1, 2}, {MomentKind::acknowledged, 1, 1}});
   std::vector<std::string> names;
   for (const TrialFault& fault : faults) names.push_back(fault_name({fault}, RabbitMq::kKind));
   CHECK(names == std::vector<std::string>{

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "try/core/facts.hpp"
+#include "try/core/faults.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/trial.hpp"
@@ -24,13 +25,6 @@ inline std::uint32_t count_of(const std::map<std::string, std::vector<Values>>& 
 // Stands for a rejection without requeue in Job::put_aside.
 inline constexpr const char* kRejected = " rejected";
 
-enum class JobRole : std::uint8_t {
-  usual,
-  fresh,       // it follows the last fault, and shows whether the consumer still works
-  declined,    // the provider declines its charge every time
-  unreadable,  // its message is malformed
-};
-
 struct Job {
   JobRole role = JobRole::usual;
   bool is_withheld = false;  // the run has not come to its message
@@ -38,7 +32,7 @@ struct Job {
   std::uint32_t number = 1, attempts = 0;
   JobId id = 0;
   JobId account = 0;                        // the ID of the customer that it shares with another job, if any
-  bool is_older = false;                    // its next message is the one of --older
+  std::uint32_t seeks = 0;                  // the attempts that its process asked for itself, as a retry
   bool is_sent_early = false;               // it was sent to overtake another job
   bool is_out = false, is_settled = false;  // out: delivered, and neither acknowledged nor rejected yet
   bool is_retry = false;                    // it has returned from a retry queue
@@ -65,23 +59,26 @@ struct Job {
   }
 };
 
-// In a concurrent run all jobs are in flight at once, and a fault's `job` counts events across all of them.
-// In an overtaken run the first job also pauses at the fault until the others have finished. In a saturated
-// run the database is slow, and the fault hits as soon as one job is settled.
-enum class Pace : std::uint8_t { serial, concurrent, overtaken, saturated };
-
-struct FaultSchedule {
-  std::vector<TrialFault> faults;
-  std::uint32_t job_count = 1;
-  Pace pace = Pace::serial;
-  bool awaits_rows = false;        // missing rows get time to appear, although no relay is known
-  bool has_two_processes = false;  // of a race
+// A workload, and the faults to inject into it, in order.
+struct FaultSchedule : Workload {
+  std::vector<TrialFault> faults{};
+  bool awaits_rows = false;  // missing rows get time to appear, although no relay is known
+  bool has_two_processes = false;
 
   [[nodiscard]] bool starts_with(FaultAction action) const {
     return !faults.empty() && faults[0].action == action;
   }
-  [[nodiscard]] bool is_one_batch() const { return !faults.empty() && hits_batch(faults[0].action); }
-  [[nodiscard]] bool has_race() const { return !faults.empty() && is_race(faults[0].action); }
+  [[nodiscard]] bool makes(Move move) const {
+    return std::ranges::any_of(faults,
+                               [move](const TrialFault& each) { return kind_of(each.action).makes(move); });
+  }
+  [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
+  [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
+  [[nodiscard]] bool has_hopeless_job() const { return target_role != JobRole::usual; }
+  // Whether the other runs of its workload are compared with this one.
+  [[nodiscard]] bool is_reference() const {
+    return faults.size() == 1 && kind_of(faults[0].action).reference == faults[0].action;
+  }
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -96,7 +93,11 @@ struct Run : FaultSchedule {
   bool is_reused = false;      // it began with the process of the run before
   bool is_next_day = false;    // new processes get the shifted clock
   bool is_ungated = false;     // jobs do not wait for their turn
+  bool is_watched = false;     // all jobs are done, and the driver only looks for late work
+  bool is_busy = false;        // the consumer still used the CPU when the run was given up
+  Millis waited{0};            // from the last fault until the run was given up
   std::vector<Moment> moments;
+  std::size_t moments_of_first_wave = 0;
   std::vector<StoryLine> story;
   StoreChanges stores;
   std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run
@@ -116,7 +117,12 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool hits_at(const Moment& at) const {
     return hits < faults.size() && faults[hits].moment == at && !is_extra(faults[hits].action);
   }
-  [[nodiscard]] bool needs_replica() const { return has_two_processes || starts_with(FaultAction::replica); }
+  // The first job that the source has been given and the consumer has not settled.
+  [[nodiscard]] const Job* unsettled() const {
+    const auto found =
+        std::ranges::find_if(jobs, [](const Job& job) { return !job.is_withheld && !job.is_settled; });
+    return found == jobs.end() ? nullptr : &*found;
+  }
   // Grows with each event, also in a concurrent run, which has no trace.
   [[nodiscard]] std::size_t progress() const {
     std::size_t events = story.size();
@@ -133,6 +139,7 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool owes(const Job& job) const {
     return has_sent(job) && job.can_succeed() && (job.is_settled || !is_blocked);
   }
+  Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
 
@@ -188,6 +195,7 @@ struct Traits {
   std::map<std::string, std::string> doubts;    // reasons why the trial cannot pass, each with its advice
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
+  Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};
   std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
 

@@ -1,6 +1,7 @@
 // What a source or a service declares about itself: options, injection points and words. This is plain data.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <span>
@@ -29,6 +30,20 @@ struct OptionSpec {
 // The faults of an injection point, besides an error. Each level includes the ones before it.
 enum class PointFaults : std::uint8_t { none, kill, cut, duplicate, kill_child };
 
+enum class ErrorKind : std::uint8_t { unavailable, in_progress, rate_limited, declined };
+
+// An error with which a service can respond at an injection point.
+struct ServiceError {
+  std::string_view trace;  // its line in a trace
+  ErrorKind kind = ErrorKind::unavailable;
+  bool can_last = false;  // the retries of the request may get it too
+  // The response of an HTTP service.
+  int status = 0;
+  std::string_view type{}, code{}, message{};
+  // Whether an operation can get the error, given all operations of a payment. If this is null, any can.
+  bool (*fits)(const std::string& operation, const std::vector<std::string>& operations) = nullptr;
+};
+
 // In the texts, `{}` stands for the payment.
 struct InjectionPoint {
   MomentKind kind;
@@ -37,9 +52,14 @@ struct InjectionPoint {
   std::string_view when;              // follows "your consumer was killed"
   std::string_view event{}, arrow{};  // a line of a trace, and the label in a diagram
   bool is_inbound = false;            // the arrow points to the consumer
-  std::string_view error{};           // the trace line of the fault "fail"; empty if the point cannot fail
-  std::string_view when_answered{};   // replaces `when` for an error or a delay
-  bool has_connection = true;         // otherwise there is nothing to cut
+  std::span<const ServiceError> errors{};
+  std::string_view when_answered{};  // replaces `when` for an error or a delay
+  bool has_connection = true;        // otherwise there is nothing to cut
+
+  [[nodiscard]] const ServiceError* error_of(ErrorKind wanted) const {
+    const auto found = std::ranges::find(errors, wanted, &ServiceError::kind);
+    return found == errors.end() ? nullptr : &*found;
+  }
 };
 
 struct Participant {

@@ -117,8 +117,10 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   own.options.settings["queue"] = "ackboard";
   own.options.tries_many_at_once = false;  // chance decides there, so no board could be compared
   own.options.watches_sqlite = own.options.adds_second_job = false;
+  own.options.settings["exhaustive"] = "true";
+  // No board has these faults.
   own.options.settings["skip"] =
-      "republish,fail in,related,race,cross race,sigterm,next day";  // no board has these faults
+      "republish,fail in,related,race,cross race,sigterm,next day,rate limit,decline,unreadable";
   own.options.environment = {{"STEPS", own.steps}, {"ROWS", rows}};
   if (!effects.empty())
     own.options.settings["effects"] = counting_command(rows, options.setting("database"), effects.size());

@@ -7,6 +7,7 @@
 #include "io/scenario/scenario.hpp"
 #include "sim/parts/consumer.hpp"
 #include "sim/simulation.hpp"
+#include "try/core/faults.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -69,7 +70,7 @@ class FaultWriter {
   // `queries`: of the guest for one job. Which step is which query is known only where they are as many.
   [[nodiscard]] Json faults_for(const TrialFault& fault, std::uint32_t queries) const {
     Moment moment = fault.moment;
-    if (stands_alone(fault.action) || fault.action == FaultAction::outage) return {};
+    if (kind_of(fault.action).stage != Stage::singles) return {};
     if (moment.kind == MomentKind::written) moment.kind = MomentKind::committed;
     // What else a lost connection does to the messages that it has brought already differs between clients.
     if (settles_at_once_ && fault.action != FaultAction::kill) return {};

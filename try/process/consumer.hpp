@@ -44,7 +44,7 @@ struct Connection {
 
   ConsumerPointer consumer;
   tcp::socket socket;
-  std::optional<FaultAction> error;  // set by the injector: the service must fail the current request
+  const ServiceError* error = nullptr;  // set by the injector: the service must fail the current request
 };
 
 // Call this once the socket is connected, so that it closes when its consumer dies.

@@ -19,14 +19,17 @@ class Source {
   virtual Task<> finish() { co_return; }
   // Sets the ports and variables of a consumer that is about to start.
   virtual void attach(const ConsumerPointer& consumer) = 0;
-  // Returns when all jobs are settled or the run is stuck. True means that late work is worth waiting for.
-  virtual Task<bool> deliver(Run& run) = 0;
-  // Delivers the job again while `paused` holds its first copy. Returns when the duplicate is done or
-  // blocked.
-  virtual Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction action) = 0;
-  // Sends one more event or message for the job, and returns when the consumer has processed it. Returns
-  // false if it could not be sent. The constructor declares in Traits::further which extras the source has.
-  virtual Task<bool> send_extra(Job& /*job*/, Extra /*extra*/) { co_return false; }
+  // Returns when the consumer can take messages, or the run is stuck.
+  virtual Task<> open(Run& run) = 0;
+  // Returns when the wave's messages are settled, or the run is stuck. The driver may set Run::is_stuck too.
+  // The constructor declares in Traits::further which messages the source can send.
+  virtual Task<> send(Run& run, const Wave& wave) = 0;
+  // Delivers the job again while `paused` holds its first copy. Returns when that is done or blocked.
+  virtual Task<> redeliver(Job& job, ConsumerPointer paused) = 0;
+  // Adds a message for the paused payment to the current wave. Otherwise it works like overtake().
+  virtual Task<ConsumerPointer> send_rival(Run& /*run*/, Message /*message*/, ConsumerPointer /*paused*/) {
+    co_return nullptr;
+  }
   // Delivers a job while an earlier one is paused: to a second process if the run has two. Returns the
   // process that should receive it, without waiting for the work.
   virtual Task<ConsumerPointer> overtake(Job& /*job*/, ConsumerPointer /*paused*/) { co_return nullptr; }
@@ -44,16 +47,21 @@ class Source {
   [[nodiscard]] virtual bool is_from_child(const Connection& /*connection*/) const { return false; }
 };
 
-// The jobs that a queue receives together. Each group follows when the one before is done.
-inline std::vector<std::vector<Job*>> delivery_groups(Run& run) {
-  if (run.starts_with(FaultAction::batch))
-    return {{&run.jobs.at(0)}, {&run.jobs.at(1), &run.jobs.at(0), &run.jobs.at(2)}};
-  std::vector<std::vector<Job*>> groups;
-  for (Job& job : run.jobs) {
-    if (groups.empty() || (run.is_serial() && !run.is_one_batch())) groups.emplace_back();
-    groups.back().push_back(&job);
+// The messages that a queue receives together. Each group follows when the one before is done.
+inline std::vector<std::vector<Message>> groups_of(const Wave& wave) {
+  std::vector<std::vector<Message>> groups;
+  for (const Message& message : wave.messages) {
+    if (groups.empty() || !wave.is_batch) groups.emplace_back();
+    groups.back().push_back(message);
   }
   return groups;
+}
+
+inline std::vector<Job*> jobs_of(Run& run, const std::vector<Message>& messages) {
+  std::vector<Job*> jobs;
+  jobs.reserve(messages.size());
+  for (const Message& message : messages) jobs.push_back(&run.job_of(message));
+  return jobs;
 }
 
 template <class Implementation>

@@ -20,10 +20,11 @@ class Injector : private TrialContext {
   // One event that covers several jobs, such as a cumulative acknowledgment.
   Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
 
-  // Sends the Extra of a run's fault, if it has one: before its jobs are delivered, and after they are done.
-  Task<> send_extra_before(Run& run);
-  Task<> send_extra_after(Run& run);
+  // Whether the job's next requests will fail too. A source does not slow down its retries then.
+  [[nodiscard]] bool has_lasting_error(const Job& job) const;
+  void end_errors() { lasting_.clear(); }
 
+  [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
  private:
@@ -31,8 +32,15 @@ class Injector : private TrialContext {
   Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
   Task<bool> at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection);
   Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);
+
+  // These are in moves.cpp. The first two return what at() returns.
   Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
-  [[nodiscard]] bool is_in_outage(MomentKind point, const Job& job) const;
+  Task<bool> make(Move move, TrialFault fault, Job& job, ConnectionPointer connection);
+  void announce(Run& run, std::string_view text);
+  void fail(const TrialFault& fault, Job& job, Connection& connection);
+  [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
+  Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
+  [[nodiscard]] Millis race_window() const;
   Task<> race(Job& job, ConsumerPointer paused);
   Task<> terminate(ConsumerPointer consumer);
   Task<> stall(Run& run, ConnectionPointer connection);
@@ -44,14 +52,18 @@ class Injector : private TrialContext {
   EffectProbe& probe_;
   Source* source_ = nullptr;
   std::weak_ptr<Consumer> last_hit_;
+  Elapsed last_hit_at_{0};
   Elapsed database_free_at_{0};  // in a saturated run
   bool is_database_stalled_ = false;
-  struct Outage {
-    const Job* job = nullptr;
+  struct LastingError {
+    const ServiceError* error = nullptr;
+    Spread spread{};
     MomentKind point{};
+    std::string operation;
     std::uint32_t delivery = 0;
     Elapsed end{0};
-  } outage_;
+  };
+  std::map<JobId, LastingError> lasting_;
 };
 
 }  // namespace ackboard::trial

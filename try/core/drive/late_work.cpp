@@ -112,7 +112,8 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
 Task<> LateWork::until_committed(Run& run) {
   const auto commits = [](const auto& seen) { return count_of(seen, MomentKind::committed); };
   const auto lacks_commit = [&](const Job& job) {
-    return commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
+    return run.owes(job) &&
+           commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
   };
   for (const Elapsed since = loop.now(); !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
     const bool goes_on = co_await tick(run, since);
@@ -131,11 +132,11 @@ Task<> LateWork::until_committed(Run& run) {
   }
 }
 
-Task<bool> LateWork::wait(Run& run) {
+Task<bool> LateWork::wait(Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
   while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
   const ConsumerPointer hit = injector.last_hit();
-  const Elapsed end = loop.now() + time_for_timers(run);
+  const Elapsed end = loop.now() + (follows_fault ? time_for_timers(run) : Millis(0));
   while (hit && !hit->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
   run.absorbed_error = absorbs_error(run);
   const std::size_t missing = co_await count_missing(run);

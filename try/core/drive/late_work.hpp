@@ -14,7 +14,8 @@ class LateWork : private SourceContext {
   explicit LateWork(const SourceContext& context) : SourceContext(context) {}
 
   // Returns false if it gave up. Call record_missed() then, after the last process of the run has ended.
-  Task<bool> wait(Run& run);
+  // `follows_fault` tells that a fault has hit since the last call.
+  Task<bool> wait(Run& run, bool follows_fault);
   Task<> record_missed(Run& run);
   // Infers a relay if a later process has produced an effect that was missed.
   void look_for_relay();

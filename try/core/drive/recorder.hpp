@@ -19,14 +19,16 @@ class Recorder {
     for (std::uint32_t number = 0; Job & job : run.jobs) {
       job.run = run.index;
       job.number = ++number;
+      job.role = run.role_of(number);
+      job.is_withheld = true;
       job.id = ids_.take();
       jobs_[job.id] = &job;
     }
-    if (run.starts_with(FaultAction::related) || run.starts_with(FaultAction::related_race)) {
+    if (run.shares_account) {
       run.account.emplace(Job{}).id = ids_.take();
       run.account->run = run.index;
       accounts_[run.account->id] = &*run.account;
-      for (Job& job : run.jobs) job.account = run.account->id;
+      for (Job& job : run.jobs) job.account = job.role == JobRole::fresh ? 0 : run.account->id;
     }
     return run;
   }

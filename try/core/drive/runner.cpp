@@ -1,4 +1,5 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include "try/core/drive/driver.hpp"
 #include "try/core/drive/stages.hpp"
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
@@ -22,8 +23,15 @@ class Runner {
     const bool has_queue = source_of(options).has_queue;
     if (!events.error.empty()) loop_.refuse(events.error);
     FurtherFaults& further = history_.traits.further;
-    further.relates = has_queue ? can_relate(options.setting("payload"), false)
-                                : can_relate(events.usual, !events.second.empty());
+    const std::string account = options.setting("account"), given = options.setting("payload");
+    const std::string payload = !has_queue      ? events.usual
+                                : given.empty() ? std::string(source_of(options).payload)
+                                                : given;
+    if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
+    further.relates = can_relate(payload, !has_queue && !events.second.empty(), account);
+    // Without a known format, no message is surely unreadable.
+    further.sends_unreadable =
+        further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
     if (has_queue) further.sends_older_event = !options.setting("older").empty();
     for (const ServiceKind* const kind : Services::all()) {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
@@ -42,11 +50,13 @@ class Runner {
     } catch (const std::exception& error) {
       loop_.fail(TrialEnd::harness_fault, std::string("internal error: ") + error.what());
     }
-    TrialAnswer answer = check_history(options_, history_);
-    static_cast<Ending&>(answer) = loop_.ending();
+    const History& judged = judged_ ? *judged_ : history_;
+    TrialAnswer answer = check_history(options_, judged);
+    add_untested(options_, judged, answer);
+    static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     hide_secrets(options_, answer);
-    if (record != nullptr) *record = history_;
+    if (record != nullptr) *record = judged;
     return answer;
   }
 
@@ -104,6 +114,10 @@ class Runner {
     } catch (const LimitExceeded& excess) {
       abort_at_limit(excess);
     }
+    if (loop_.is_ok() && history_.runs.back().target_role == JobRole::declined) {
+      judged_ = history_;
+      co_await driver_.finish_declined();
+    }
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -134,7 +148,7 @@ class Runner {
   }
 
   Task<> run_baseline() {
-    const FaultSchedule no_faults{{}, options_.jobs_per_run()};
+    const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options_.jobs_per_run())};
     co_await run_schedule(no_faults, false);
     const Run& run = history_.fault_free();
     Millis& after_ack = history_.traits.work_after_ack;
@@ -157,7 +171,8 @@ class Runner {
 
   // Another process and another number of payments show which values vary, and what happens only at a start.
   Task<> repeat_baseline() {
-    const FaultSchedule no_faults{{}, history_.runs.back().job_count == 2 ? 3U : 2U};
+    const FaultSchedule no_faults{
+        workload_of(WorkloadKind::plain, history_.runs.back().job_count == 2 ? 3U : 2U)};
     ++history_.fault_free_runs;
     co_await run_schedule(no_faults, false);
     const Run& run = history_.runs.back();
@@ -206,12 +221,12 @@ class Runner {
   }
 
   Task<> run_schedule(const FaultSchedule& schedule, bool may_reuse) {
-    const bool needs_two = schedule.has_two_processes || schedule.starts_with(FaultAction::replica);
     const ConsumerPointer kept = supervisor_.current();
     const bool reuses = may_reuse && kept && !kept->is_dead;
     const std::vector<ConsumerPointer> earlier = supervisor_.all();
     for (const ConsumerPointer& consumer : earlier) {
-      if (!reuses || consumer->is_dead || (consumer != kept && !needs_two)) co_await waiter_.retire(consumer);
+      if (!reuses || consumer->is_dead || (consumer != kept && !schedule.has_two_processes))
+        co_await waiter_.retire(consumer);
     }
     Run& run = recorder_.start_run(schedule);
     run.is_reused = reuses;
@@ -223,25 +238,21 @@ class Runner {
     supervisor_.skip_output();
     co_await set_up(run);
     if (!loop_.is_ok() || run.is_stuck) co_return;
-    co_await injector_.send_extra_before(run);
-    const bool is_delivered = co_await source_->deliver(run);
-    bool is_complete = true;
-    if (is_delivered) is_complete = co_await late_work_.wait(run);
-    if (is_delivered && loop_.is_ok()) co_await injector_.send_extra_after(run);
+    const RunEnd end = co_await driver_.execute(run);
     supervisor_.trace_output(run);
     const ConsumerPointer last = supervisor_.current();
     if (!last) co_return;
     if (!run.is_next_day) supervisor_.skip_shim(*last);
     check_clock(run, *last);
-    if (is_delivered && is_complete && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
+    if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
       co_await waiter_.until_run_has_ended(run);
       const bool is_counted = co_await supervisor_.end_totals(true);
       if (is_counted) co_return;
     }
     supervisor_.set_current(nullptr);
-    if (run.is_stuck) co_await source_->stop_deliveries();
+    if (run.is_stuck || run.is_blocked) co_await source_->stop_deliveries();
     co_await waiter_.retire_all();
-    if (!is_complete) co_await late_work_.record_missed(run);
+    if (end == RunEnd::incomplete) co_await late_work_.record_missed(run);
     co_await supervisor_.end_totals();
     source_->reset();
   }
@@ -261,6 +272,8 @@ class Runner {
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
   std::unique_ptr<Source> source_;
+  Driver driver_{context_, *source_, late_work_};
+  std::optional<History> judged_;  // as it was before the cleanup
   std::vector<std::unique_ptr<Service>> services_;
   Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
                    return run_schedule(schedule, may_reuse);

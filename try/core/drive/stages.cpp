@@ -16,8 +16,7 @@ auto urgency_of(const FaultSchedule& schedule) {
       schedule.faults.size() == 1 && schedule.pace == Pace::serial ? schedule.faults[0] : TrialFault{};
   constexpr std::array kAfterWrite{MomentKind::charged, MomentKind::committed, MomentKind::called,
                                    MomentKind::written, MomentKind::mailed,    MomentKind::acknowledged};
-  return std::tuple(fault.moment.job, fault.action == FaultAction::replica || schedule.has_two_processes,
-                    fault.action != FaultAction::kill,
+  return std::tuple(fault.moment.job, schedule.has_two_processes, fault.action != FaultAction::kill,
                     std::ranges::count(kAfterWrite, fault.moment.kind) == 0);
 }
 
@@ -32,7 +31,8 @@ std::vector<Moment> path_to(const Moment& last, const Run& run) {
 bool went_as_usual(const History& history, const Run& run) {
   const auto [action, moment] = run.faults.front();
   return run.has_hit() && !run.is_stuck &&
-         (is_extra(action) || path_to(moment, run) == path_to(moment, history.fault_free()));
+         (is_extra(action) || path_to(moment, run) == path_to(moment, history.fault_free()) ||
+          path_to(moment, run) == path_to(moment, history.runs[run.reference]));
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ Task<> Stages::run_all() {
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
-  if (planned_ == 0) loop.refuse("--skip leaves no fault to inject");
+  if (planned_ == 0 && options.fault.empty()) loop.refuse("--skip leaves no fault to inject");
   // Stages were left out because of a failure, so another count must not take it back.
   history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
   co_await waiter.retire_all();
@@ -75,8 +75,10 @@ Task<> Stages::run_plan(const Plan& plan) {
     if (loop.is_ok()) co_await execute_(schedule, may_reuse_for(schedule));
     std::size_t run = history.runs.back().index;
     if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
-      if (history.runs[run].is_stuck && !history.runs[run].account) trusts_reuse_ = false;
+      const Run& reused = history.runs[run];
+      if (reused.is_stuck && !reused.account) trusts_reuse_ = false;
       co_await repeat(run);
+      doubt_silence(reused, history.runs[run]);
     }
     if (!loop.is_ok()) co_return;
     const auto later = std::count_if(order.begin(), next, [&](std::size_t each) { return each > *next; });
@@ -121,7 +123,9 @@ Task<> Stages::review(std::size_t& run) {
     const bool awaits_rows = !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
                              !seen.is_stuck && seen.starts_with(FaultAction::kill) &&
                              !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
-    if (!seen.is_reused && !awaits_rows) {
+    const bool is_stuck_burst =
+        fails && seen.is_stuck && !seen.is_serial() && !std::exchange(has_repeated_burst_, true);
+    if (!seen.is_reused && !awaits_rows && !is_stuck_burst) {
       if (fails) causes_.insert(cause);
       if (fails)
         options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
@@ -133,6 +137,16 @@ Task<> Stages::review(std::size_t& run) {
     co_await count();
     if (loop.is_ok()) compare_with_confirmation(*row, history.runs[run]);
   }
+}
+
+// A rejection in a reused process can come from a lease, for which such a run does not wait. Silence cannot.
+void Stages::doubt_silence(const Run& reused, const Run& fresh) {
+  const Job* const job = reused.unsettled();
+  if (!reused.is_stuck || fresh.is_stuck || job == nullptr || job->is_answered) return;
+  traits
+      .doubts["your consumer stopped responding after several runs in one process (" + reused.trouble + ")"] =
+      "Look for a connection or a lock that an error does not release. If your consumer reads the rows of "
+      "--setup only when it starts, add --fresh.";
 }
 
 void Stages::compare_with_confirmation(const TrialRow& reused, const Run& fresh) {
@@ -148,8 +162,8 @@ void Stages::compare_with_confirmation(const TrialRow& reused, const Run& fresh)
   });
   traits.has_relay = traits.has_relay || came_late;
   if (!came_late)
-    traits.doubts["\"" + reused.name + "\" failed once (" + without_secrets(options, reused.found) +
-                  ") and passed in a new process"] =
+    traits.doubts["\"" + (fresh.is_serial() ? reused.name : kCrowdName) + "\" failed once (" +
+                  without_secrets(options, reused.found) + ") and passed in a new process"] =
         "Look for a delayed retry (add --wait 10s), and for state that outlives a payment, such as a counter "
         "or a leaked "
         "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";

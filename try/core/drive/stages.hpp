@@ -29,6 +29,7 @@ class Stages : private SourceContext {
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> end_stage();
+  void doubt_silence(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, const Run& fresh);
   [[nodiscard]] bool has_uneven_results() const;
   [[nodiscard]] bool goes_on() const { return loop.is_ok() && !(options.fails_fast && !causes_.empty()); }
@@ -37,7 +38,7 @@ class Stages : private SourceContext {
   Execute execute_;
   std::size_t planned_ = 0, done_ = 0, counted_runs_ = 0;
   Elapsed next_count_at_{0};
-  bool trusts_reuse_ = true, has_awaited_rows_ = false;
+  bool trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
   std::set<std::size_t> reviewed_;
   std::set<std::uint32_t> fresh_jobs_;  // their most likely fault has run in a new process
   std::set<std::string> causes_;        // of confirmed failures

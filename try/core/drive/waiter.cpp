@@ -6,25 +6,26 @@
 
 namespace ackboard::trial {
 
-Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit, const Condition& is_done) {
-  if (consumer->is_dead) co_return;
+Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
+                              const Condition& is_done) {
+  if (consumer->is_dead) co_return Rest::done;
   const Millis blind = std::max(window, Timeouts::kBlindIdle);
   const Elapsed end = loop.now() + (is_never_idle_ ? blind : limit);
   Elapsed since = loop.now();
   // Idle servers still run their timers, so 0.2 ms and 0.5 % of the window do not count as work.
   const auto noise = static_cast<std::uint64_t>(200'000 + Elapsed(window).count() / 200);
   Activity before = activity_of(consumer->group);
-  if (!before.is_alive && consumer->is_stopping) co_return;
+  if (!before.is_alive && consumer->is_stopping) co_return Rest::done;
   if (!before.is_known || consumer->is_external()) {
     while (!is_done() && loop.since(since) < blind) co_await loop.changed(Timeouts::kFastPoll);
-    co_return;
+    co_return is_done() ? Rest::done : Rest::timed_out;
   }
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
        step = Timeouts::kCpuSample) {
     const auto left = std::chrono::ceil<Millis>(since + window - loop.now());
     const Elapsed due = loop.now() + std::clamp(left, Timeouts::kFirstCpuSample, step);
     while (loop.now() < due) {
-      if (is_done()) co_return;
+      if (is_done()) co_return Rest::done;
       co_await loop.changed(due - loop.now());
     }
     const Activity now = activity_of(consumer->group);
@@ -33,9 +34,10 @@ Task<> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
       since = loop.now();
       before = now;
     }
-    if (loop.now() - since >= window) co_return;
+    if (loop.now() - since >= window) co_return Rest::idle;
   }
   is_never_idle_ = is_never_idle_ || (consumer->run->is_baseline() && !consumer->is_dead);
+  co_return consumer->is_dead ? Rest::done : Rest::timed_out;
 }
 
 Millis Waiter::blocked_window() const {
@@ -142,6 +144,27 @@ Task<> Waiter::until_turn_of(const Job& job, ConsumerPointer consumer) {
   if (run.current() != nullptr && run.current() != &job) co_await between_jobs(*run.current(), job);
 }
 
+Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_rejected,
+                         const Condition& is_busy) {
+  Run& run = history.runs[job.run];
+  paused->is_retired = true;
+  const ConsumerPointer second = supervisor_.start(run);
+  supervisor_.set_current(second);
+  loop.notify();
+  const std::uint32_t attempts = job.attempts;
+  const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
+  const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
+  while (is_pending() && job.attempts == attempts) co_await loop.changed();
+  run.has_lost_replica = !job.is_settled && job.attempts == attempts;
+  const Condition is_settled = [&job] { return job.is_settled; };
+  for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
+    const std::size_t before = run.progress();
+    co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled);
+    if (run.progress() == before && !is_busy() && !holds_for_lease(since, is_rejected())) break;
+  }
+  loop.spawn(retire(paused));
+}
+
 Task<> Waiter::retire(ConsumerPointer consumer) {
   co_await supervisor_.until_stopped(consumer);
   const Run& run = *consumer->run;
@@ -208,6 +231,7 @@ Task<bool> Waiter::tick(Run& run) {
 bool Waiter::may_wait_for_lease(const Job& job) const {
   // These runs have other reasons for a rejection, so they wait only for a lease that is known.
   const Run& run = history.runs[job.run];
+  if (run.has_hopeless_job()) return false;
   if ((run.is_reused || run.is_next_day || run.starts_with(FaultAction::related)) &&
       traits.longest_lease <= Timeouts::kShortestLease)
     return false;
@@ -223,14 +247,17 @@ bool Waiter::holds_for_lease(Elapsed paused_at, bool is_rejected) const {
 }
 
 void Waiter::learn_lease(const Job& job) {
-  if (!job.first_rejected_at || job.run == 0 || history.runs[job.run].has_race()) return;
+  const Run& run = history.runs[job.run];
+  if (!job.first_rejected_at || run.is_baseline() || run.has_race() || run.has_hopeless_job()) return;
+  if (job.is_settled && !measured_.insert(job.id).second) return;  // in an earlier wave
   const Millis waited = loop.since(*job.first_rejected_at);
   if (job.is_settled) {
     // A single rejection at the fault, or one while the first copy was paused, is no sign of a lease.
     if (job.attempts > 2 && job.seen_of_copy.empty())
       traits.longest_lease = std::max(traits.longest_lease, waited);
   } else if (waited >= lease_patience_) {
-    lease_patience_ = Millis(0);  // later runs do not wait for it again
+    // Later runs do not wait so long again, but still outlast a short lease.
+    lease_patience_ = std::clamp(2 * traits.longest_lease, Timeouts::kWorthANote, lease_patience_);
   } else if (is_over_budget()) {
     loop.fail(TrialEnd::budget_ended);  // the lease might still have expired
   }

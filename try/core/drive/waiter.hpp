@@ -9,13 +9,17 @@ namespace ackboard::trial {
 using Condition = std::function<bool()>;
 inline const Condition kNever = [] { return false; };
 
+// Why a wait ended. `done` includes a consumer that has ended.
+enum class Rest : std::uint8_t { done, idle, timed_out };
+
 class Waiter : private TrialContext {
  public:
   Waiter(const TrialContext& context, Supervisor& supervisor)
       : TrialContext(context), supervisor_(supervisor) {}
 
   // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
-  Task<> until_idle(ConsumerPointer consumer, Millis window, Millis limit, const Condition& is_done = kNever);
+  Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
+                        const Condition& is_done = kNever);
   // A consumer that is idle for this long waits for another party, not for its own next step.
   [[nodiscard]] Millis blocked_window() const;
   // Waits for the events that the job had without faults. Returns true if the consumer went idle instead.
@@ -24,6 +28,10 @@ class Waiter : private TrialContext {
   Task<> between_jobs(const Job& job, const Job& next);
   // For queues: holds a job back until the others are done, so that events have one order for any prefetch.
   Task<> until_turn_of(const Job& job, ConsumerPointer consumer);
+  // Replaces a paused worker with a new one, to which its queue redelivers the job. Returns when that copy is
+  // done or blocked. `is_rejected` tells that it may be waiting for a lease, and `is_busy` that the queue is.
+  Task<> hand_over(Job& job, ConsumerPointer paused, const Condition& is_rejected,
+                   const Condition& is_busy = kNever);
   // Lets the consumer finish what it is doing, then kills it.
   Task<> retire(ConsumerPointer consumer);
   Task<> retire_all();
@@ -49,7 +57,8 @@ class Waiter : private TrialContext {
 
   Supervisor& supervisor_;
   bool is_never_idle_ = false;  // for example, because it polls its queue
-  Millis lease_patience_ = Timeouts::kLease;
+  std::set<JobId> measured_;    // by learn_lease()
+  Millis lease_patience_ = std::max(Timeouts::kLease, options.wait);
 };
 
 }  // namespace ackboard::trial

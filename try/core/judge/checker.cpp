@@ -5,6 +5,7 @@
 
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/effects.hpp"
+#include "try/core/judge/progress.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
@@ -181,40 +182,6 @@ void mark_inconclusive(TrialRow& row, Doubt doubt, std::string found) {
   row.found = std::move(found);
 }
 
-void judge_stuck_run(const Run& run, const SourceKind& source, TrialRow& row) {
-  const auto unsettled = std::ranges::find(run.jobs, false, &Job::is_settled);
-  if (row.outcome != Outcome::holds) {
-    row.found += " (your consumer did not recover: " + run.trouble + ")";
-    row.harms.insert(Harm::no_recovery);
-  } else if (unsettled != run.jobs.end()) {
-    row.outcome = Outcome::lost;
-    row.broken_jobs.push_back(unsettled->number);
-    row.harms.insert(Harm::never_accepted);
-    row.found =
-        unsettled->name() + " done, but never " + std::string(source.accepted) + " (" + run.trouble + ")";
-  }
-  const auto may_finish = [](const Job& job) { return job.is_settled || job.is_wanted_later; };
-  if (row.outcome == Outcome::lost && !source.has_queue && std::ranges::all_of(run.jobs, may_finish))
-    mark_inconclusive(
-        row, Doubt::put_off,
-        row.found + "; either a lease has not expired yet, or your consumer will never accept the retry");
-}
-
-void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
-  const auto job = std::ranges::find_if(run.jobs, [](const Job& each) {
-    return !each.put_aside.empty() || (each.is_retry && !each.is_settled);
-  });
-  if (job == run.jobs.end() || row.outcome == Outcome::twice) return;
-  if (run.awaits_retry) {
-    mark_inconclusive(row, Doubt::still_waits, job->name() + " still waits for its retry");
-  } else if (row.outcome == Outcome::lost && !run.is_stuck && !job->put_aside.empty()) {
-    const std::string& place = job->put_aside.back();
-    if (place != kRejected) row.found += " (its message went to " + place + " and was not redelivered)";
-    if (place == kRejected && traits.has_dead_letters)
-      row.found += " (its message was dead-lettered and not redelivered)";
-  }
-}
-
 // The proxied request at which the last fault hit.
 std::string request_at_fault(const Run& run) {
   if (!run.is_serial() || run.faults.empty()) return "";
@@ -256,8 +223,7 @@ TrialRow judge(const History& history, const Run& run, const SourceKind& source)
   row.was_overtaken = run.pace == Pace::overtaken;
   const std::vector<Finding> findings = findings_in(history, run);
   if (!findings.empty()) describe(findings, run.is_serial(), row);
-  if (run.is_stuck && run.is_serial()) judge_stuck_run(run, source, row);
-  judge_retries(run, history.traits, row);
+  judge_progress(history, run, source, row);
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
     return job.attempts > history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
@@ -268,11 +234,9 @@ TrialRow judge(const History& history, const Run& run, const SourceKind& source)
         !(run.account && std::ranges::all_of(unexpected, is_account_operation)))
       mark_inconclusive(row, Doubt::other_call, job.name() + " also sent to " + unexpected.front());
   }
-  if (run.starts_with(FaultAction::related) && row.outcome == Outcome::holds &&
+  if (run.account && run.is_reference() && row.outcome == Outcome::holds &&
       ignores_second_payment(history, run))
     mark_inconclusive(row, Doubt::ignored, "payment 2 changed nothing for its customer");
-  if (!run.has_hit() && !(run.is_one_batch() && is_break(row.outcome)))
-    mark_inconclusive(row, Doubt::not_hit, "your consumer did not reach this injection point again");
   return row;
 }
 
@@ -418,48 +382,11 @@ bool has_failure(const History& history) {
 }
 
 std::string gap_of(const TrialOptions& options, const History& history, const Run& run) {
-  if (run.starts_with(FaultAction::related)) {
-    // A checkout also names a user of yours, and two users may be unable to share a customer.
-    const bool may_be_invalid =
-        run.is_stuck && !run.reused_key &&
-        boost::contains(options.setting("event") + options.setting("payload"), "checkout");
-    if (may_be_invalid || !accepts_account(history, run))
-      return "two payments of one customer (your consumer rejected them, or no counted effect showed them)";
-  }
-  if (run.is_one_batch() && !run.has_hit() && !run.is_stuck && findings_in(history, run).empty())
-    return "a fault at one message of a batch (your consumer sends no request for that message alone)";
-  if (run.hits == 1 && run.faults.back().action == FaultAction::busy && !run.is_stuck &&
-      findings_in(history, run).empty())
-    return "a 409 for the retry after a crash (your consumer retries only after the run has ended)";
-  // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
-  // have expired.
-  if (run.is_next_day && !run.reused_key) {
-    const TrialRow row = judge(history, run, source_of(options));
-    const Outcome outcome = row.outcome;
-    const bool may_come =
-        run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
-    if (outcome == Outcome::twice ||
-        (outcome == Outcome::lost && row.harms.contains(Harm::missing_charge) && !may_come))
-      return "";
-    if (outcome != Outcome::holds)
-      return "a redelivery on the next day (with the shifted clock, your consumer did not finish the "
-             "payment)";
-  }
-  return run.has_race() && (run.is_stuck || !findings_in(history, run).empty()) ? "" : run.gap;
+  return gap_in(options, history, run, judge(history, run, source_of(options)));
 }
 
 std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {
-  TrialRow row = judge(history, run, source_of(options));
-  const std::string gap = gap_of(options, history, run);
-  if (!options.fault.empty()) {
-    if (!gap.empty()) mark_inconclusive(row, Doubt::not_hit, "not tested: " + gap);
-    const bool is_preparation = run.starts_with(FaultAction::related) && row.name != options.fault;
-    return is_preparation ? std::nullopt : std::optional(row);
-  }
-  // A consumer that looks stuck in a concurrent run may only be slow.
-  const bool is_lost = row.outcome == Outcome::lost && !run.is_stuck && history.traits.charges_name_jobs;
-  if (!gap.empty() || (!run.is_serial() && row.outcome != Outcome::twice && !is_lost)) return std::nullopt;
-  return row;
+  return reported_row(options, history, run, judge(history, run, source_of(options)));
 }
 
 bool has_counted_failure(const TrialOptions& options, const History& history) {
@@ -506,7 +433,8 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
     }
     if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
       continue;  // no news
-    if (!answer.crowd) answer.crowd = std::move(row);
+    if (!answer.crowd || (is_break(row.outcome) && !is_break(answer.crowd->outcome)))
+      answer.crowd = std::move(row);
   }
   add_notes(options, history, answer);
   return answer;

@@ -4,6 +4,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/progress.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -46,7 +47,7 @@ bool repeats_mail(const History& history, const Run& run) {
 }
 
 bool stopped_duplicate(const Run& run) {
-  return run.is_serial() && makes_copy(run.faults.front().action) &&
+  return run.is_serial() && kind_of(run.faults.front().action).makes(Move::redeliver) &&
          !run.jobs[run.faults.front().moment.job - 1].seen_of_copy.contains(MomentKind::charged);
 }
 
@@ -118,6 +119,12 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const Traits& traits = history.traits;
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
   const bool passes = std::ranges::none_of(answer.rows, is_break, &TrialRow::outcome);
+  const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
+  if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
+    answer.notes.emplace_back(
+        "An unreadable message holds up good ones: your consumer stops at it, or keeps retrying its batch. "
+        "If that is not your policy, reject or dead-letter that message alone. --strict makes this warning a "
+        "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
@@ -147,10 +154,6 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       "crashes around requests to " + listed(answer.other_servers) + " (add --proxy)");
   gap(true, "crashes around file writes or calls to services without --proxy");
   gap(!options.setting("skip").empty(), "the faults in --skip: " + options.setting("skip"));
-  gap(true, answer.is_one_fault       ? "all other faults (remove --fault)"
-            : options.most_faults > 1 ? "more than two faults in one run"
-            : answer.pairs.empty()    ? "two faults in one run (add --faults 2)"
-                                      : "most pairs of faults (add --faults 2)");
   gap(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
   gap(true,
       "records that expire after more than a day or by a server's own timer, retry limits and long outages");
@@ -158,27 +161,6 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   std::set<std::string> gaps = traits.gaps;
   for (const Run& run : finished_runs(history)) gaps.insert(gap_of(options, history, run));
   for (const std::string& each : gaps) gap(!each.empty(), each);
-  const auto has_tried = [&](FaultAction action) {
-    return std::ranges::any_of(finished_runs(history),
-                               [&](const Run& run) { return run.starts_with(action); });
-  };
-  const bool is_whole = !answer.is_one_fault && first_failure(answer) == nullptr;
-  gap(!is_whole && !answer.is_one_fault && !has_tried(FaultAction::next_day),
-      "further kinds of fault, which follow when these failures are fixed");
-  gap(is_whole && traits.further.shifts_clock && !has_tried(FaultAction::next_day),
-      "a redelivery on the next day");
-  gap(is_whole, has_tried(FaultAction::race) || has_tried(FaultAction::cross_race)
-                    ? "races that need three payments, or a pause where Ackboard sees no request"
-                    : "races between payments, except by chance");
-  gap(is_whole && !traits.further.relates,
-      "two payments of one customer (that needs a payload with {id} both in a payment's field and in a "
-      "customer's)");
-  gap(answer.source->has_queue && !traits.further.sends_older_event,
-      "messages that arrive out of order (add --older)");
-  gap(!answer.source->has_queue && !traits.further.sends_second_event,
-      "a second event for one payment (the payload has no event ID to change)");
-  gap(!answer.source->has_queue && !traits.further.sends_older_event,
-      "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)");
   gap(commits, "dates that come from column defaults, triggers or database functions");
   gap(commits, "refused database connections of a background task or a prefilled pool");
   gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");

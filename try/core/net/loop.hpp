@@ -26,7 +26,7 @@ inline constexpr asio::use_awaitable_t<> kAwait{};
 class Loop {
  public:
   asio::io_context& io() { return io_; }
-  [[nodiscard]] Elapsed now() const { return LoopClock::now() - start_; }
+  [[nodiscard]] Elapsed now() const { return fake_now_ ? *fake_now_ : LoopClock::now() - start_; }
   [[nodiscard]] Millis since(Elapsed time) const { return std::chrono::duration_cast<Millis>(now() - time); }
 
   // Ends the trial early. Only the first reason is kept, because it causes the others.
@@ -46,27 +46,46 @@ class Loop {
 
   // Wakes every task in changed(), so that it checks its condition again.
   void notify() {
-    for (asio::steady_timer* timer : waiting_) timer->cancel();
+    for (const Sleeper* const each : sleepers_) {
+      if (each->wakes_on_change) each->timer->cancel();
+    }
   }
 
-  Task<> changed(Elapsed at_most = Timeouts::kPoll) {
-    asio::steady_timer timer(io_, at_most);
-    waiting_.push_back(&timer);
-    ErrorCode notified;
-    co_await timer.async_wait(asio::redirect_error(kAwait, notified));
-    std::erase(waiting_, &timer);
-  }
+  Task<> changed(Elapsed at_most = Timeouts::kPoll) { return pause(at_most, true); }
+  Task<> sleep(Millis time) { return pause(time, false); }
 
-  Task<> sleep(Millis time) {
-    asio::steady_timer timer(io_, time);
-    co_await timer.async_wait(kAwait);
+  // Like io().run(), for tests: whenever all tasks wait, the clock jumps to the end of the shortest wait.
+  void run_with_fake_clock() {
+    fake_now_ = fake_now_.value_or(Elapsed(0));
+    io_.restart();
+    for (io_.poll(); !sleepers_.empty() && !io_.stopped(); io_.poll()) {
+      const Sleeper* const next = std::ranges::min(sleepers_, {}, &Sleeper::due);
+      fake_now_ = std::max(*fake_now_, next->due);
+      next->timer->cancel();
+    }
   }
 
  private:
+  struct Sleeper {
+    asio::steady_timer* timer;
+    Elapsed due;
+    bool wakes_on_change;
+  };
+
+  Task<> pause(Elapsed time, bool wakes_on_change) {
+    asio::steady_timer timer(io_, fake_now_ ? Elapsed(std::chrono::hours(24)) : time);
+    const Sleeper sleeper{&timer, now() + time, wakes_on_change};
+    sleepers_.push_back(&sleeper);
+    ErrorCode woken;
+    co_await timer.async_wait(asio::redirect_error(kAwait, woken));
+    std::erase(sleepers_, &sleeper);
+  }
+
+  std::optional<Elapsed> fake_now_;
   LoopClock::time_point start_ = LoopClock::now();
   Ending ending_;
   asio::io_context io_{1};
-  std::vector<asio::steady_timer*> waiting_;
+  std::vector<const Sleeper*> sleepers_;
 };
 
 }  // namespace ackboard::trial

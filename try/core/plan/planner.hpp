@@ -7,33 +7,19 @@
 
 namespace ackboard::trial {
 
-// Each stage is planned from the results of the stages before it.
-enum class Stage : std::uint8_t {
-  singles,
-  late_errors,
-  extras,
-  races,
-  batches,
-  deployments,
-  pairs,
-  concurrent,
-  concurrent_faults,
-  next_day
-};
-// The next day comes last, because its runs leave timestamps of the future in the consumer's stores.
-inline constexpr std::array kStages{Stage::singles, Stage::late_errors, Stage::extras,
-                                    Stage::races,   Stage::batches,     Stage::deployments,
-                                    Stage::pairs,   Stage::concurrent,  Stage::concurrent_faults,
-                                    Stage::next_day};
+inline constexpr std::array kStages{Stage::singles,    Stage::late_errors, Stage::extras,
+                                    Stage::races,      Stage::batches,     Stage::deployments,
+                                    Stage::pairs,      Stage::concurrent,  Stage::concurrent_faults,
+                                    Stage::unreadable, Stage::next_day,    Stage::declined};
 
 struct Plan {
   std::vector<FaultSchedule> schedules;
-  std::string error{}, nearest{};  // --fault names no fault that this consumer has
+  std::string error{}, nearest{};  // from the last stage, if --fault names no fault that this consumer has
 };
 
-// Whether --skip names this fault.
-bool is_skipped(const TrialOptions& options, const std::string& fault);
-
 Plan plan_stage(Stage stage, const TrialOptions& options, const History& history);
+
+// Adds to "Not tested" the workloads that could not be sent, and the possible schedules that were not run.
+void add_untested(const TrialOptions& options, const History& history, TrialAnswer& answer);
 
 }  // namespace ackboard::trial

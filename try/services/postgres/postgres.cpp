@@ -11,17 +11,24 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr std::array kConnectionErrors{
+    ServiceError{.trace = "The database refuses the connection: too many clients (53300)."}};
+constexpr std::array kQueryErrors{
+    ServiceError{.trace = "The database returns an error: statement timeout (57014).", .can_last = true}};
+constexpr std::array kCommitErrors{
+    ServiceError{.trace = "The database rolls back: serialization failure (40001)."}};
+
 constexpr std::array kPostgresPoints{
     InjectionPoint{MomentKind::connecting, PointFaults::none, "at the connection",
                    "when it connected to the database for {}",
                    "Your consumer connects to the database for {}", "connect for {}", false,
-                   "The database refuses the connection: too many clients (53300)."},
+                   kConnectionErrors},
     InjectionPoint{MomentKind::queried, PointFaults::none, "at the query",
                    "when it sent a database query for {}", "Your consumer sends a database query for {}",
-                   "query for {}", false, "The database returns an error: statement timeout (57014)."},
+                   "query for {}", false, kQueryErrors},
     InjectionPoint{MomentKind::committing, PointFaults::kill_child, "before the commit",
                    "while its commit for {} was in flight", "Your consumer asks the database to commit {}",
-                   "commit {}", false, "The database rolls back: serialization failure (40001)."},
+                   "commit {}", false, kCommitErrors},
     InjectionPoint{MomentKind::committed, PointFaults::kill_child, "after the commit",
                    "after the database committed {} but before the confirmation arrived",
                    "The database commits {}", "committed {}", true}};

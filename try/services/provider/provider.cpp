@@ -7,6 +7,7 @@
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/provider/provider_book.hpp"
+#include "try/services/provider/provider_errors.hpp"
 #include "try/services/provider/sdk_redirect.hpp"
 #include "try/services/service.hpp"
 
@@ -16,17 +17,21 @@ namespace {
 constexpr std::array kProviderPoints{
     InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
                    "when it looked up {} at the provider", "Your consumer looks up {} at the provider",
-                   "look up {}", false, "The provider returns an error (503)."},
+                   "look up {}", false, kLookupErrors},
     InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the charge",
                    "after it requested the charge for {} but before the provider made it",
-                   "Your consumer asks the provider to charge {}", "charge {}", false,
-                   "The provider returns an error (503) and charges nothing.",
+                   "Your consumer asks the provider to charge {}", "charge {}", false, kChargeErrors,
                    "when it requested the charge for {}"},
     InjectionPoint{MomentKind::charged, PointFaults::kill_child, "after the charge",
                    "after the provider charged {} but before the response arrived",
-                   "The provider sends its response for {}", "response for {}", true,
-                   "A gateway replaces the provider's response with an error (504).",
+                   "The provider sends its response for {}", "response for {}", true, kGatewayErrors,
                    "after the provider charged {}"}};
+
+ProviderAnswer response_for(const ServiceError& error) {
+  Fields details{{"type", error.type}};
+  if (!error.code.empty()) details["code"] = error.code;
+  return provider_error(error.status, std::string(error.message), details);
+}
 
 // A request for an OAuth token moves no money, so it is neither an effect nor an injection point.
 constexpr const char* kAccessToken =
@@ -153,7 +158,8 @@ class MockProvider : public Service, private ServiceContext {
     if (!introduced_.insert(job.id).second) return;
     book.objects.add_given([this, &job, id = job.id] {
       const auto parse = [&](const std::string& text) {
-        return Fields::parse(with_account(fill_template(text, id), job), nullptr, false);
+        return Fields::parse(with_account(fill_template(text, id), job, options.setting("account")), nullptr,
+                             false);
       };
       if (source_of(options).has_queue)
         return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
@@ -210,8 +216,8 @@ class MockProvider : public Service, private ServiceContext {
     // A relay may send a payment of an earlier run, whose book knows its key.
     Run& run = job != nullptr ? recorder.run_of(*job) : *connection->consumer->run;
     ProviderBook& book = books_.try_emplace(run.index, empty_book_).first->second;
-    if (const auto error = std::exchange(connection->error, {}))
-      co_return error == FaultAction::busy ? ProviderBook::busy() : book.fail(request);
+    if (const ServiceError* const error = std::exchange(connection->error, {}))
+      co_return error->kind == ErrorKind::unavailable ? book.fail(request) : response_for(*error);
     // A consumer may fetch a price before it has any job.
     introduce(job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front(), book);
     ProviderAnswer answer = book.answer(request);
@@ -223,7 +229,8 @@ class MockProvider : public Service, private ServiceContext {
     if (job == nullptr || !writes) co_return answer;
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
-    co_return std::exchange(connection->error, {}) ? ProviderBook::gateway_error() : answer;
+    const ServiceError* const error = std::exchange(connection->error, {});
+    co_return error != nullptr ? response_for(*error) : answer;
   }
 
   Product product_ = options.provider.product;

@@ -77,11 +77,4 @@ ProviderAnswer ProviderBook::fail(const ProviderRequest& request) {
   return error;
 }
 
-ProviderAnswer ProviderBook::busy() {
-  return provider_error(409, "Another request with this key is in progress. Try again later.",
-                        {{"code", "idempotency_key_in_use"}});
-}
-
-ProviderAnswer ProviderBook::gateway_error() { return provider_error(504, "No response came in time."); }
-
 }  // namespace ackboard::trial

@@ -16,10 +16,6 @@ class ProviderBook {
   ProviderAnswer answer(const ProviderRequest& request);
   // Charges nothing and returns 503. With `replays_errors`, a retry with the same key gets that error again.
   ProviderAnswer fail(const ProviderRequest& request);
-  // 409: the first request with this key is still in progress.
-  static ProviderAnswer busy();
-  // 504: a gateway's error replaces the provider's response, which stays stored under its key.
-  static ProviderAnswer gateway_error();
 
   ObjectStore objects;
 

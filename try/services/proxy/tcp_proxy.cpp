@@ -12,6 +12,9 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr std::array kHttpErrors{
+    ServiceError{.trace = "The service returns an error (503) and does nothing.", .can_last = true}};
+
 constexpr std::array kProxyPoints{
     InjectionPoint{MomentKind::calling, PointFaults::kill_child, "before the request",
                    "while its request for {} was in flight", "Your consumer sends a request for {}",
@@ -21,7 +24,7 @@ constexpr std::array kProxyPoints{
                    "The server sends its response for {}", "response for {}", true},
     InjectionPoint{MomentKind::http_requested, PointFaults::none, "at the HTTP request",
                    "when it sent an HTTP request for {}", "Your consumer calls an HTTP service for {}",
-                   "call for {}", false, "The service returns an error (503) and does nothing."}};
+                   "call for {}", false, kHttpErrors}};
 
 bool is_http_request(std::string_view bytes) {
   const std::string_view line = bytes.substr(0, bytes.find("\r\n"));

@@ -12,11 +12,13 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr std::array kMailErrors{ServiceError{
+    .trace = "The mail server returns a temporary error (451) and drops the mail.", .can_last = true}};
+
 constexpr std::array kSmtpPoints{
     InjectionPoint{MomentKind::mailing, PointFaults::kill_child, "before the mail",
                    "while its mail for {} was in flight", "Your consumer sends a mail for {}", "mail for {}",
-                   false, "The mail server returns a temporary error (451) and drops the mail.",
-                   "when it sent the mail for {}"},
+                   false, kMailErrors, "when it sent the mail for {}"},
     InjectionPoint{MomentKind::mailed, PointFaults::cut, "after the mail",
                    "after the mail for {} was accepted but before the confirmation arrived",
                    "The mail server accepts the mail for {}", "accepted mail for {}", true}};

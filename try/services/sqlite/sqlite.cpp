@@ -11,9 +11,16 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::array kSqlitePoints{
-    InjectionPoint{MomentKind::writing, PointFaults::duplicate, "before the SQLite write",
-                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
-                   "write {}", false, "", "", false},
+    InjectionPoint{MomentKind::writing,
+                   PointFaults::duplicate,
+                   "before the SQLite write",
+                   "before it wrote to SQLite for {}",
+                   "Your consumer starts to write to SQLite for {}",
+                   "write {}",
+                   false,
+                   {},
+                   "",
+                   false},
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
                    "right after SQLite committed {}", "SQLite commits {}", "committed {}", true}};
 

@@ -24,34 +24,39 @@ class EnqueueSource : public Source, private SourceContext {
 
   Task<> start() override { return queue_.check_empty(); }
 
+  // A declined job may still be waiting for its retry, and the next trial needs an empty queue.
+  Task<> finish() override {
+    if (history.runs.empty() || !history.runs.back().is_blocked) co_return;
+    Run& run = history.runs.back();
+    const std::vector<Job*> jobs = jobs_of(run, run.waves.front().messages);
+    co_await until_finished(run, jobs);
+    co_await waiter.retire_all();
+  }
+
   void attach(const ConsumerPointer& /*consumer*/) override {}
 
-  Task<bool> deliver(Run& run) override {
+  Task<> open(Run& run) override {
     // The worker may have to create the queue first.
     const ConsumerPointer first = co_await supervisor.running(run);
     if (first) co_await waiter.until_idle(first, waiter.blocked_window(), Timeouts::kSubscribe);
     if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
       co_await loop.sleep(Timeouts::kQueueWarmUp);
-    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
-    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
-      if (next > 0) co_await waiter.between_jobs(*groups[next - 1].back(), *groups[next].front());
-      co_await process(run, groups[next]);
-    }
-    if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
-    co_return true;
   }
 
-  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    const std::vector<Job*> jobs(1, &job);
-    co_await process(recorder.run_of(job), jobs);
-    co_await waiter.until_processed(job);
-    co_return loop.is_ok();
+  Task<> send(Run& run, const Wave& wave) override {
+    const std::vector<std::vector<Message>> groups = groups_of(wave);
+    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
+      if (next > 0)
+        co_await waiter.between_jobs(run.job_of(groups[next - 1].back()), run.job_of(groups[next].front()));
+      co_await process(run, groups[next]);
+    }
+    if (!loop.is_ok() || run.is_stuck) co_return;
+    if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
   }
 
   // The first process is frozen, as in a long garbage collection, so that it cannot renew its lock on the
   // job.
-  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
+  Task<> redeliver(Job& job, ConsumerPointer paused) override {
     Run& run = recorder.run_of(job);
     paused->is_retired = true;
     supervisor.send_signal(*paused, SIGSTOP);
@@ -90,7 +95,7 @@ class EnqueueSource : public Source, private SourceContext {
     if (!receiver) co_return nullptr;
     co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kSubscribe);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
-    co_await enqueue(job);
+    co_await enqueue(job, Form::usual);
     const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
     while (job.seen.empty() && !receiver->is_dead && !receiver->is_reaped && loop.now() < end)
       co_await loop.changed();
@@ -99,8 +104,8 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
  private:
-  Task<> enqueue(Job& job) {
-    const std::string payload = shell_word(payload_of(options, job));
+  Task<> enqueue(Job& job, Form form) {
+    const std::string payload = shell_word(payload_of(options, job, form));
     ++job.attempts;
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
@@ -111,13 +116,15 @@ class EnqueueSource : public Source, private SourceContext {
 
   // The worker is frozen while a concurrent run is added, so that it finds all jobs at once. It is also
   // frozen for the trial's first job, which shows where the queue is.
-  Task<> process(Run& run, std::vector<Job*> jobs) {
+  Task<> process(Run& run, std::vector<Message> group) {
+    const std::vector<Job*> jobs = jobs_of(run, group);
     const ConsumerPointer consumer = co_await supervisor.running(run);
     const bool is_first = run.is_baseline() && jobs.front()->number == 1;
     const bool freezes = consumer && (is_first || jobs.size() > 1);
     if (freezes) supervisor.send_signal(*consumer, SIGSTOP);
-    for (Job* const job : jobs) {
-      if (loop.is_ok() && !job->is_sent_early) co_await enqueue(*job);
+    for (const Message& message : group) {
+      Job& job = run.job_of(message);
+      if (loop.is_ok() && !job.is_sent_early) co_await enqueue(job, message.form);
     }
     if (is_first && loop.is_ok()) co_await queue_.find(*jobs.front());
     if (freezes && !consumer->is_dead) supervisor.send_signal(*consumer, SIGCONT);
@@ -150,7 +157,7 @@ class EnqueueSource : public Source, private SourceContext {
     const Elapsed start = loop.now();
     const std::size_t hits_before = run.hits;
     std::size_t events = 0;
-    for (Elapsed since = start, last_event = start; loop.is_ok() && !jobs.empty();) {
+    for (Elapsed since = start, last_event = start; loop.is_ok() && !run.is_stuck && !jobs.empty();) {
       co_await loop.sleep(Timeouts::kPoll);
       if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
       if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
@@ -171,7 +178,7 @@ class EnqueueSource : public Source, private SourceContext {
       if (!jobs.empty() && (!consumer || loop.since(since) > patience_))
         co_return give_up(run, jobs, consumer != nullptr);
     }
-    if (run.is_serial() && run.hits > hits_before && run.faults.back().action == FaultAction::kill)
+    if (run.is_serial() && run.hits > hits_before && run.makes(Move::kill))
       longest_recovery_ = std::max(longest_recovery_, loop.since(start));
   }
 

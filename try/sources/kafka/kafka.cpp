@@ -17,13 +17,15 @@ constexpr Millis kCommitTimer{6'000};  // outlasts auto.commit.interval.ms, whic
 
 constexpr Millis kFirstProduce{2'000};  // librdkafka sends its first record for a topic after up to 1 s
 
+constexpr std::array kProduceErrors{ServiceError{"Kafka returns an error that producers do not retry."}};
+
 constexpr std::array kKafkaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the fetch", "while it was fetching {}",
                    "Your consumer fetches {}", "{}", true},
     InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
                    "after it produced a record for {} but before Kafka received it",
-                   "Your consumer produces a record for {}", "record for {}", false,
-                   "Kafka returns an error that producers do not retry.", "when it produced a record for {}"},
+                   "Your consumer produces a record for {}", "record for {}", false, kProduceErrors,
+                   "when it produced a record for {}"},
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the offset commit",
                    "after it committed the offset of {} but before Kafka received the commit",
                    "Your consumer commits the offset of {}", "commit {}"},
@@ -42,7 +44,7 @@ class KafkaSource : public Source, private SourceContext {
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
     traits.further.republishes = traits.further.commits_on_timer = true;
-    traits.further.overtakes = traits.further.batches = true;
+    traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
     if (!is_topic_name(proxy_.input.first))
       loop.refuse(
           "--kafka takes the name of one topic, such as payments. Give an address with --broker "
@@ -66,48 +68,23 @@ class KafkaSource : public Source, private SourceContext {
         "127.0.0.1:" + port;
   }
 
-  Task<bool> deliver(Run& run) override {
+  Task<> open(Run& run) override {
     second_ = nullptr;
     if (run.has_two_processes && can_share_) co_await share_partitions(run);
     co_await until_fetching(run);
-    if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
-    for (const std::vector<Job*>& jobs : groups) {
-      if (run.starts_with(FaultAction::batch)) co_await until_consumed(run);
-      co_await produce(run, jobs);
-    }
-    co_await until_consumed(run);
-    if (run.is_baseline() && !run.is_stuck) co_await loop.sleep(kFirstProduce);
-    co_return loop.is_ok() && !run.is_stuck;
   }
 
-  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    const std::vector<Job*> jobs(1, &job);
-    co_await produce(recorder.run_of(job), jobs);
-    co_await until_consumed(recorder.run_of(job));
-    co_return loop.is_ok();
+  Task<> send(Run& run, const Wave& wave) override {
+    const std::vector<std::vector<Message>> groups = groups_of(wave);
+    for (const std::vector<Message>& group : groups) co_await produce(run, group);
+    co_await until_consumed(run);
+    if (run.is_baseline() && !run.is_stuck) co_await loop.sleep(kFirstProduce);
   }
 
   // The first process loses its membership and keeps working, as when it exceeds max.poll.interval.ms.
-  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
-    Run& run = recorder.run_of(job);
-    paused->is_retired = true;
-    const ConsumerPointer second = supervisor.start(run);
-    supervisor.set_current(second);
-    loop.notify();
-    const std::uint32_t attempts = job.attempts;
-    const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
-    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
-    while (is_pending() && job.attempts == attempts) co_await loop.changed();
-    run.has_lost_replica = !job.is_settled && job.attempts == attempts;
-    const Condition is_settled = [&job] { return job.is_settled; };
-    for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
-      const std::size_t before = run.progress();
-      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
-      if (run.progress() == before && !waiter.holds_for_lease(since, job.attempts > attempts + 1)) break;
-    }
-    loop.spawn(waiter.retire(paused));
+  Task<> redeliver(Job& job, ConsumerPointer paused) override {
+    const Condition is_rejected = [&job, before = job.attempts] { return job.attempts > before + 1; };
+    co_await waiter.hand_over(job, paused, is_rejected);
   }
 
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
@@ -140,10 +117,11 @@ class KafkaSource : public Source, private SourceContext {
   }
 
  private:
-  [[nodiscard]] std::string batch_of(const std::vector<Job*>& jobs) const {
+  [[nodiscard]] std::string batch_of(Run& run, const std::vector<Message>& messages) const {
     std::vector<kafka::Record> records;
-    for (const Job* const job : jobs) {
-      records.push_back({id_text(job->id), payload_of(options, *job)});
+    for (const Message& message : messages) {
+      const Job* const job = &run.job_of(message);
+      records.push_back({id_text(job->id), payload_of(options, *job, message.form)});
       for (const auto& header : headers_.items())
         records.back().headers[header.key()] = fill_template(plain_text(header.value()), job->id);
     }
@@ -151,8 +129,9 @@ class KafkaSource : public Source, private SourceContext {
         records, std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch()));
   }
 
-  Task<> produce(Run& run, std::vector<Job*> jobs) {
-    const std::string batch = batch_of(jobs);
+  Task<> produce(Run& run, std::vector<Message> messages) {
+    const std::vector<Job*> jobs = jobs_of(run, messages);
+    const std::string batch = batch_of(run, messages);
     const kafka::PartitionName target =
         second_ && jobs.front()->number == 2 ? second_partition_ : proxy_.input;
     const Fields result = co_await proxy_.log_of(run).append(target, batch, jobs, false);
@@ -215,9 +194,9 @@ class KafkaSource : public Source, private SourceContext {
     if (run.trouble.empty()) run.trouble = trouble;
   }
 
-  [[nodiscard]] bool commits_late() const { return proxy_.commit_delay > Timeouts::kSlowPoll; }
+  [[nodiscard]] bool commits_late() const { return traits.commit_delay > Timeouts::kSlowPoll; }
   [[nodiscard]] Millis commit_patience() const {
-    return std::max({kCommitTimer, proxy_.commit_delay + Timeouts::kSlowPoll, options.wait});
+    return std::max({kCommitTimer, traits.commit_delay + Timeouts::kSlowPoll, options.wait});
   }
 
   // How long the consumer may be silent about its uncommitted records before it gets the next one.

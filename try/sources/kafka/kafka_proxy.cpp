@@ -240,7 +240,10 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
   }
   std::erase_if(entries, [](const LogEntry* entry) { return entry->job == nullptr; });
   for (LogEntry* const entry : entries) {
-    if (++entry->job->attempts > kQuickDeliveries) entry->due = loop.now() + Timeouts::kSlowAttempt;
+    Job& job = *entry->job;
+    if (entry->holder == consumer) ++job.seeks;
+    const bool is_awaited = injector.has_lasting_error(job) || recorder.run_of(job).has_hopeless_job();
+    if (++job.attempts > kQuickDeliveries && !is_awaited) entry->due = loop.now() + Timeouts::kSlowAttempt;
     recorder.run_of(*entry->job).last_delivered = entry->job->number;
     const bool may_pass = co_await injector.at(MomentKind::delivered, entry->job, connection);
     if (!may_pass) co_return Fields();
@@ -273,7 +276,7 @@ Task<Fields> Proxy::commit(Fields request, ConnectionPointer connection) {
     }
   }
   for (Job* const job : jobs) {  // the wait for a commit timer is no step of the handler
-    if (run.is_baseline()) commit_delay = std::max(commit_delay, loop.since(job->last_seen_at));
+    if (run.is_baseline()) traits.commit_delay = std::max(traits.commit_delay, loop.since(job->last_seen_at));
     job->last_seen_at = loop.now();
   }
   bool may_pass = co_await injector.at_each(MomentKind::acknowledged, jobs, connection);

@@ -16,7 +16,6 @@ class Proxy : private SourceContext {
 
   const PartitionName input{options.setting("kafka"), 0};
   std::string other_topic;  // one that the consumer reads, but that --kafka does not name
-  Millis commit_delay{0};   // the longest time from a job's last event to its commit, without faults
 
  private:
   // Returns false if the connection must end.

@@ -29,6 +29,7 @@ class LambdaSource : public Source, private SourceContext {
  public:
   explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
     traits.further.republishes = traits.further.overtakes = true;
+    traits.further.sends_rivals = traits.further.renames_duplicates = traits.further.sends_unreadable = true;
     traits.further.batches = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
     traits.further.races_within = traits.further.gets_sigterm = false;
@@ -64,30 +65,29 @@ class LambdaSource : public Source, private SourceContext {
     variables["LAMBDA_RUNTIME_DIR"] = folder;
   }
 
-  Task<bool> deliver(Run& run) override {
+  // The second environment starts ahead, because the timeout of a paused invocation keeps running.
+  Task<> open(Run& run) override {
     queue_.clear();
-    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
-    for (const std::vector<Job*>& jobs : groups) {
-      if (run.starts_with(FaultAction::batch)) co_await drain(run);
-      for (Job* const job : jobs) send(*job);
-    }
-    // The second environment starts ahead, because the timeout of a paused invocation keeps running.
-    if (run.has_two_processes || std::ranges::any_of(run.faults, makes_copy, &TrialFault::action)) {
-      co_await ready_environment(run);
-      spare_ = supervisor.start(run);
-      if (spare_) co_await api_.until_ready(spare_);
-    }
-    co_await drain(run);
-    co_return loop.is_ok() && !run.is_stuck;
+    if (!run.has_two_processes && !run.makes(Move::redeliver)) co_return;
+    co_await ready_environment(run);
+    spare_ = supervisor.start(run);
+    if (spare_) co_await api_.until_ready(spare_);
   }
 
-  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    send(job);
-    co_await drain(recorder.run_of(job));
-    co_return loop.is_ok();
+  Task<> send(Run& run, const Wave& wave) override {
+    for (const Message& message : wave.messages) enqueue(run, message);
+    co_await drain(run, wave.is_batch);
   }
 
-  Task<> deliver_duplicate(Job& job, ConsumerPointer /*paused*/, FaultAction /*action*/) override {
+  Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer /*paused*/) override {
+    enqueue(run, message);
+    if (!spare_ || spare_->is_dead) co_return nullptr;
+    const LambdaBatch batch(1, queue_.back());
+    loop.spawn(api_.invoke(spare_, batch));
+    co_return spare_;
+  }
+
+  Task<> redeliver(Job& job, ConsumerPointer /*paused*/) override {
     Run& run = recorder.run_of(job);
     if (!spare_ || spare_->is_dead || api_.is_busy(spare_)) spare_ = supervisor.start(run);
     const ConsumerPointer second = spare_;
@@ -134,23 +134,25 @@ class LambdaSource : public Source, private SourceContext {
 
   // A publisher's duplicate has a new message ID. Each ID ends with the job's, so a key that holds it names
   // the job.
-  void send(Job& job) {
+  void enqueue(Run& run, const Message& message) {
+    Job& job = run.job_of(message);
     constexpr std::size_t kRandomPart = 24;
     job.is_settled = false;
     messages_.push_back({&job, random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id),
-                         payload_of(options, job)});
+                         payload_of(options, job, message.form)});
     queue_.push_back(&messages_.back());
   }
 
   // A batch can merge the injection points of its jobs, for example into one commit. So messages come singly
   // until the fault, except that later ones accompany a message that is about to meet an error.
   [[nodiscard]] bool fills_batch(const Run& run) const {
-    if (run.is_baseline() || run.account || !traits.charges_name_jobs) return false;
-    if (!run.is_serial() || run.is_one_batch() || run.hits == run.faults.size()) return true;
+    if (run.faults.empty() || run.account || run.makes(Move::send_rival) || !traits.charges_name_jobs)
+      return false;
+    if (run.hits == run.faults.size()) return true;
     const TrialFault& fault = run.faults[run.hits];
     const MomentKind point = fault.moment.kind;
     return run.faults.size() == 1 && fault.moment.job == queue_.front()->job->number &&
-           fault.moment.count == 1 && (is_error(fault.action) || fault.action == FaultAction::cut) &&
+           fault.moment.count == 1 && (run.makes(Move::fail) || run.makes(Move::cut)) &&
            point != MomentKind::committing && point != MomentKind::committed;
   }
 
@@ -168,21 +170,23 @@ class LambdaSource : public Source, private SourceContext {
     }
   }
 
-  Task<> drain(Run& run) {
+  Task<> drain(Run& run, bool is_batch) {
     constexpr std::uint32_t kQuickReceives = 3, kMostReceives = 6;
     while (!queue_.empty() && loop.is_ok() && !run.is_stuck) {
       const LambdaMessage& first = *queue_.front();
-      if (first.receives >= kQuickReceives) co_await loop.sleep(Timeouts::kSlowAttempt);
+      if (first.receives >= kQuickReceives && !run.has_hopeless_job())
+        co_await loop.sleep(Timeouts::kSlowAttempt);
       const ConsumerPointer environment = co_await ready_environment(run);
       if (!environment) co_return;
       LambdaBatch batch = queue_;
-      batch.resize(fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
+      batch.resize(
+          is_batch || fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
       co_await api_.invoke(environment, batch);
       while (run.is_duplicating || api_.is_busy(spare_)) co_await loop.changed(Timeouts::kFastPoll);
       std::erase_if(queue_, [](const LambdaMessage* each) { return each->is_deleted; });
-      run.is_stuck =
-          !first.is_deleted &&
-          (run.is_baseline() || (first.receives > kMostReceives && !waiter.may_wait_for_lease(*first.job)));
+      if (!first.is_deleted &&
+          (run.is_baseline() || (first.receives > kMostReceives && !waiter.may_wait_for_lease(*first.job))))
+        run.is_stuck = true;
       if (first.is_deleted || run.is_stuck) waiter.learn_lease(*first.job);
       if (first.is_deleted && run.is_serial()) co_await waiter.until_processed(*batch.back()->job);
     }

@@ -157,7 +157,7 @@ Task<bool> AmqpClient::claim(std::string name) {
 }
 
 // All at once, and then their confirmations, several of which may come as one.
-Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages) {
+Task<bool> AmqpClient::publish(std::string queue, std::vector<OutgoingMessage> messages) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return false;
   FieldWriter select(methods::kSelect);
@@ -165,7 +165,7 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<Message> messages)
   const Frame confirms = method_frame(channel_, select);
   co_await send(confirms);
   std::set<std::uint64_t> unconfirmed;
-  for (const Message& message : messages) {
+  for (const OutgoingMessage& message : messages) {
     unconfirmed.insert(unconfirmed.size() + 1);
     FieldWriter fields(methods::kPublish);
     fields.number(0, 2).short_text("").short_text(queue).number(0, 1);

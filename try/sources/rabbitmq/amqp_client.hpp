@@ -12,7 +12,7 @@
 
 namespace ackboard::trial {
 
-struct Message {
+struct OutgoingMessage {
   std::string id, body;
 };
 
@@ -35,7 +35,7 @@ class AmqpClient {
   // Takes a name that one client at a time can have, until it is gone. False: somebody else has it.
   Task<bool> claim(std::string name);
   // True once the broker has confirmed them all.
-  Task<bool> publish(std::string queue, std::vector<Message> messages);
+  Task<bool> publish(std::string queue, std::vector<OutgoingMessage> messages);
   Task<> purge(std::string queue);
   // The same if Ackboard is killed while this client lives.
   void purge_if_killed(const std::string& queue);

@@ -200,7 +200,8 @@ Task<bool> AmqpProxy::settle(AmqpLinkPointer link, const AmqpWork& work, const F
     Job& job = *settlement.job;  // a copy that the consumer published to its own queue may be out already
     job.is_out =
         std::ranges::any_of(link->unacknowledged, [&](const auto& each) { return each.second == &job; });
-    job.is_settled = !settlement.requeues && !job.is_out;
+    const bool has_other = !settlement.requeues && with_second_message_.erase(&job) > 0;
+    job.is_settled = !settlement.requeues && !job.is_out && !has_other;
     job.settled_at = loop.now();
   }
   loop.notify();

@@ -18,6 +18,8 @@ class AmqpProxy : private SourceContext {
   // No job of a run is delivered until all of them are in the queue.
   void hold() { released_ = nullptr; }
   void release(const Run& run) { released_ = &run; }
+  // The job is settled only when both of its messages are.
+  void expect_second_message(const Job& job) { with_second_message_.insert(&job); }
   // Closes the broker's side of its connections, so that its unacknowledged jobs are redelivered.
   void disconnect(const Consumer& consumer, bool resets_consumer_side);
   // Closes a connection that holds jobs although the consumer has opened a newer one. False if there is none.
@@ -50,6 +52,7 @@ class AmqpProxy : private SourceContext {
 
   TestQueue& queue_;
   std::vector<std::weak_ptr<AmqpLink>> links_;
+  std::set<const Job*> with_second_message_;
   const Run* released_ = nullptr;
   int closing_ = 0;  // connections whose end the broker has not confirmed yet
   bool is_purging_ = false;

@@ -22,7 +22,7 @@ constexpr std::array kRabbitMqPoints{
 
 constexpr std::uint32_t kMostDeliveries = 20, kMostRetries = 6;  // for each job
 
-bool are_all_settled(const Run& run) { return std::ranges::all_of(run.jobs, &Job::is_settled); }
+bool are_all_settled(const Run& run) { return run.unsettled() == nullptr; }
 
 // Grows with each event and with each settled job.
 std::size_t progress_of(const Run& run) {
@@ -42,7 +42,7 @@ bool is_held_back(const Run& run) {
 
 void give_up(Run& run) {
   run.is_stuck = true;
-  const Job& job = *std::ranges::find(run.jobs, false, &Job::is_settled);
+  const Job& job = *run.unsettled();
   if (run.trouble.empty())
     run.trouble = job.attempts == 0 ? job.name() + " was never delivered"
                                     : "the worker neither acknowledged nor requeued " + job.name();
@@ -53,10 +53,14 @@ class RabbitMqSource : public Source, private SourceContext {
   explicit RabbitMqSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
+    traits.further.sends_rivals = traits.further.sends_unreadable = true;
   }
 
   Task<> start() override { return queue_.open(); }
-  Task<> finish() override { return proxy_.until_quiet(); }
+  Task<> finish() override {
+    co_await remove_hopeless_retries();
+    co_await proxy_.until_quiet();
+  }
   void reset() override { proxy_.start_purge(); }
 
   void attach(const ConsumerPointer& consumer) override {
@@ -67,29 +71,29 @@ class RabbitMqSource : public Source, private SourceContext {
     consumer->placeholders["{queue_port}"] = std::to_string(port);
   }
 
-  Task<bool> deliver(Run& run) override {
+  Task<> open(Run& run) override {
+    co_await remove_hopeless_retries();
+    last_run_ = &run;
     co_await until_subscribed(run);
-    if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    if (run.has_two_processes) co_await start_second(run);
-    // The proxy makes each job wait for its turn, so the queue gets all of them at once.
-    std::vector<std::vector<Job*>> groups = delivery_groups(run);
-    if (run.starts_with(FaultAction::batch)) {
-      for (Job& job : run.jobs) job.is_settled = true;  // until it is sent
-    } else {
-      groups.assign(1, {});
-      for (Job& job : run.jobs) groups.front().push_back(&job);
-    }
-    for (const std::vector<Job*>& jobs : groups) {
-      if (loop.is_ok() && !run.is_stuck) co_await process(run, jobs);
-    }
-    co_return loop.is_ok();
+    if (loop.is_ok() && !run.is_stuck && run.has_two_processes) co_await start_second(run);
   }
 
-  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    const std::vector<Job*> jobs(1, &job);
-    co_await process(recorder.run_of(job), jobs);
-    co_return loop.is_ok();
+  // The proxy makes each job wait for its turn, so the queue gets all of them at once.
+  Task<> send(Run& run, const Wave& wave) override {
+    for (Job* const job : jobs_of(run, wave.messages)) job->is_settled = job->is_out = false;
+    proxy_.hold();
+    const bool is_published = co_await publish(run, wave.messages);
+    proxy_.release(run);
+    loop.notify();
+    if (is_published) co_await until_no_retry_is_left(run);
+  }
+
+  Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
+    Job& job = run.job_of(message);
+    if (!std::exchange(job.is_settled, false)) proxy_.expect_second_message(job);
+    const std::vector<Message> messages(1, message);
+    co_await publish(run, messages);
+    co_return co_await overtake(job, paused);
   }
 
   // The job is in the queue already, and the broker deals jobs out to its consumers in turn.
@@ -99,24 +103,11 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
   // The first process loses its broker connection and keeps working, as in a network partition.
-  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
-    Run& run = recorder.run_of(job);
-    paused->is_retired = true;
+  Task<> redeliver(Job& job, ConsumerPointer paused) override {
     proxy_.disconnect(*paused, true);
     job.is_out = false;
-    const ConsumerPointer second = supervisor.start(run);
-    supervisor.set_current(second);
-    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
-    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
-    while (is_pending() && !job.is_out) co_await loop.changed(end - loop.now());
-    const Condition is_settled = [&job] { return job.is_settled; };
-    for (const Elapsed since = loop.now(); is_pending();) {
-      const std::size_t before = run.story.size();
-      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
-      if (run.story.size() == before && !waiter.holds_for_lease(since, job.first_rejected_at.has_value()))
-        break;
-    }
-    loop.spawn(waiter.retire(paused));
+    const Condition is_rejected = [&job] { return job.first_rejected_at.has_value(); };
+    co_await waiter.hand_over(job, paused, is_rejected);
   }
 
   Task<> stop_deliveries() override {
@@ -135,8 +126,17 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
  private:
-  [[nodiscard]] Message message_of(const Job& job) const {
-    return {(job.is_older ? "older-" : "") + fill_template(kMessageId, job.id), payload_of(options, job)};
+  // A declined or unreadable message would return from its retry queue in every later run.
+  Task<> remove_hopeless_retries() {
+    if (last_run_ == nullptr || !last_run_->has_hopeless_job() || queue_.retry_queues.empty()) co_return;
+    const Elapsed end = loop.now() + 2 * traits.longest_retry + Timeouts::kQueueHop;
+    co_await proxy_.until_quiet();
+    for (bool is_filled = true; is_filled && loop.is_ok() && loop.now() < end;) {
+      traits.filled_retry_queue = co_await queue_.filled_retry_queue();
+      is_filled = !traits.filled_retry_queue.empty();
+      co_await loop.sleep(Timeouts::kPoll);
+    }
+    proxy_.start_purge();
   }
 
   Task<> start_second(Run& run) {
@@ -149,21 +149,14 @@ class RabbitMqSource : public Source, private SourceContext {
     if (!traits.replica_fails) co_await waiter.until_idle(second_, Timeouts::kAfterJob, Timeouts::kIdleLimit);
   }
 
-  Task<> process(Run& run, std::vector<Job*> jobs) {
-    std::vector<Message> messages;
-    for (Job* const job : jobs) {
-      job->is_settled = job->is_out = false;
-      messages.push_back(message_of(*job));
+  Task<bool> publish(Run& run, std::vector<Message> messages) {
+    std::vector<OutgoingMessage> outgoing;
+    for (const Message& message : messages) {
+      const Job& job = run.job_of(message);
+      outgoing.push_back({(message.form == Form::older ? "older-" : "") + fill_template(kMessageId, job.id),
+                          payload_of(options, job, message.form)});
     }
-    proxy_.hold();
-    const bool is_published = co_await publish(messages);
-    proxy_.release(run);
-    loop.notify();
-    if (is_published) co_await until_no_retry_is_left(run);
-  }
-
-  Task<bool> publish(std::vector<Message> messages) {
-    const bool is_published = co_await queue_.client.publish(queue_.name, messages);
+    const bool is_published = co_await queue_.client.publish(queue_.name, outgoing);
     if (!is_published)
       loop.fail(TrialEnd::harness_fault,
                 "cannot publish to the queue " + queue_.name + ": " + queue_.client.trouble());
@@ -198,7 +191,7 @@ class RabbitMqSource : public Source, private SourceContext {
 
   Task<> until_settled(Run& run) {
     const Millis patience = run.is_baseline() ? Timeouts::kBaselineProgress : Timeouts::kProgress;
-    const bool kills_child = std::ranges::count(run.faults, FaultAction::kill_child, &TrialFault::action) > 0;
+    const bool kills_child = run.makes(Move::kill_child);
     const Millis ack_timeout = kills_child ? Timeouts::kAcknowledgmentOfChild : Timeouts::kAcknowledgment;
     const auto is_endless = [this](const Job& job) {
       return job.attempts > kMostDeliveries && !waiter.may_wait_for_lease(job);
@@ -214,7 +207,7 @@ class RabbitMqSource : public Source, private SourceContext {
       if (consumer && idle > std::max(Timeouts::kHeartbeat, 2 * waiter.blocked_window()) &&
           proxy_.close_abandoned(*consumer))
         continue;
-      if (are_all_settled(run)) break;
+      if (are_all_settled(run) || run.is_stuck) break;
       // A worker that has not subscribed yet gets longer, because a busy machine starts it slowly.
       const bool is_subscribed = consumer && consumer->is_subscribed,
                  is_overdue = idle > (is_subscribed ? 1 : 4) * patience;
@@ -240,14 +233,16 @@ class RabbitMqSource : public Source, private SourceContext {
   // whether a declared retry queue holds a message. Any other destination is waited for once.
   Task<bool> until_one_returns(Run& run) {
     std::set<std::string> places;
-    for (const Job& job : run.jobs) places.insert(job.put_aside.begin(), job.put_aside.end());
+    for (const Job& job : run.jobs) {
+      if (job.can_succeed()) places.insert(job.put_aside.begin(), job.put_aside.end());
+    }
     if (places.empty() || (queue_.retry_queues.empty() && std::ranges::includes(queue_.dead_ends, places)))
       co_return false;
     const std::uint32_t before = deliveries_in(run);
     const Elapsed since = loop.now();
     for (Elapsed filled_at = since;;) {
       const bool goes_on = co_await waiter.tick(run);
-      if (!goes_on) co_return false;
+      if (!goes_on || run.is_stuck) co_return false;
       const std::string filled = co_await queue_.filled_retry_queue();
       if (!filled.empty()) filled_at = loop.now();
       if (deliveries_in(run) != before) break;
@@ -283,6 +278,7 @@ class RabbitMqSource : public Source, private SourceContext {
   TestQueue queue_;
   AmqpProxy proxy_;
   ConsumerPointer second_;  // in a race between two processes
+  const Run* last_run_ = nullptr;
   Millis retry_patience_ = Timeouts::kLease;
 };
 

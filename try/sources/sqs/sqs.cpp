@@ -25,8 +25,10 @@ class SqsSource : public Source, private SourceContext {
  public:
   explicit SqsSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
-    traits.further.overtakes = traits.further.batches = true;
-    traits.further.republishes = !queue_.is_fifo();  // a FIFO queue drops a publisher's duplicate
+    traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
+    // A FIFO queue drops a publisher's duplicate, and delivers the messages of one payment in turn.
+    traits.further.republishes = traits.further.renames_duplicates = traits.further.sends_rivals =
+        !queue_.is_fifo();
   }
 
   Task<> start() override { return queue_.open(); }
@@ -41,59 +43,46 @@ class SqsSource : public Source, private SourceContext {
     add_aws_variables(*consumer, port, queue_.region);
   }
 
-  Task<bool> deliver(Run& run) override {
+  Task<> open(Run& run) override {
     co_await clear();
     co_await until_polling(run);
     if (run.is_baseline() && loop.is_ok())
       co_await queue_.check_attributes(false);  // the consumer may set them
-    if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (traits.has_store() && run.is_baseline()) co_await loop.sleep(Timeouts::kWarmUp);
-    const std::vector<std::vector<Job*>> groups = delivery_groups(run);
-    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
-      if (next > 0) co_await waiter.between_jobs(*groups[next - 1].back(), *groups[next].front());
-      co_await process(run, groups[next]);
-    }
-    if (!loop.is_ok() || run.is_stuck) co_return false;
-    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
-    co_await until_deleted(run);  // the consumer may have sent itself a retry
-    co_return true;
   }
 
-  Task<bool> send_extra(Job& job, Extra /*extra*/) override {
-    const std::vector<Job*> jobs(1, &job);
-    co_await process(recorder.run_of(job), jobs);
-    co_await waiter.until_processed(job);
-    co_return loop.is_ok();
+  Task<> send(Run& run, const Wave& wave) override {
+    const std::vector<std::vector<Message>> groups = groups_of(wave);
+    for (std::size_t next = 0; next < groups.size() && loop.is_ok() && !run.is_stuck; ++next) {
+      if (next > 0)
+        co_await waiter.between_jobs(run.job_of(groups[next - 1].back()), run.job_of(groups[next].front()));
+      co_await process(run, groups[next]);
+    }
+    if (!loop.is_ok() || run.is_stuck) co_return;
+    if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
+    co_await until_deleted(run);  // the consumer may have sent itself a retry
+  }
+
+  Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer /*paused*/) override {
+    const std::vector<Message> group(1, message);
+    co_await queue_.send(run, group);
+    co_return supervisor.start(run);
   }
 
   // The first process keeps working, but gets no more messages, and until_deleted() ends its timeouts.
-  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction /*action*/) override {
-    Run& run = recorder.run_of(job);
-    paused->is_retired = true;
-    const ConsumerPointer second = supervisor.start(run);
-    supervisor.set_current(second);
-    const std::uint32_t attempts = job.attempts;
-    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
-    const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
-    while (is_pending() && job.attempts == attempts) co_await loop.changed(end - loop.now());
-    run.has_lost_replica = !job.is_settled && job.attempts == attempts;
-    const Condition is_settled = [&job] { return job.is_settled; };
-    for (const Elapsed since = loop.now(); is_pending();) {
-      const std::size_t before = run.story.size();
-      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
-      const bool is_rejected = job.first_rejected_at || proxy_.is_polled_by(*second);
-      if (run.story.size() == before && !queue_.is_busy() && !waiter.holds_for_lease(since, is_rejected))
-        break;
-    }
-    loop.spawn(waiter.retire(paused));
+  Task<> redeliver(Job& job, ConsumerPointer paused) override {
+    const Condition is_rejected = [&] {
+      return job.first_rejected_at || (supervisor.current() && proxy_.is_polled_by(*supervisor.current()));
+    };
+    const Condition is_busy = [this] { return queue_.is_busy(); };
+    co_await waiter.hand_over(job, paused, is_rejected, is_busy);
   }
 
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
     Run& run = recorder.run_of(job);
     if (job.attempts > 0) co_return paused;
     job.is_sent_early = true;
-    const std::vector<Job*> jobs(1, &job);
-    co_await queue_.send(jobs);
+    const std::vector<Message> group(1, Message{job.number});
+    co_await queue_.send(run, group);
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
     const Elapsed end = loop.now() + Timeouts::kSecondWorker;
     while (receiver && !receiver->is_dead && job.attempts == 0 && loop.now() < end &&
@@ -122,9 +111,10 @@ class SqsSource : public Source, private SourceContext {
                                         " (try --sqs " + other + ")";
   }
 
-  Task<> process(Run& run, std::vector<Job*> jobs) {
+  Task<> process(Run& run, std::vector<Message> group) {
+    const std::vector<Job*> jobs = jobs_of(run, group);
     bool is_sent = jobs.front()->is_sent_early;
-    if (!is_sent) is_sent = co_await queue_.send(jobs);
+    if (!is_sent) is_sent = co_await queue_.send(run, group);
     if (is_sent) co_await until_deleted(run);
     for (const Job* const job : jobs) waiter.learn_lease(*job);
   }
@@ -164,7 +154,7 @@ class SqsSource : public Source, private SourceContext {
       return job.attempts > kQuickDeliveries && !waiter.may_wait_for_lease(job);
     };
     std::size_t progress = 0;
-    for (Elapsed since = loop.now(); loop.is_ok() && !queue_.messages.empty();) {
+    for (Elapsed since = loop.now(); loop.is_ok() && !run.is_stuck && !queue_.messages.empty();) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
       if (std::exchange(progress, run.progress()) != run.progress() || run.is_stalled) since = loop.now();
       if (queue_.messages.empty()) break;

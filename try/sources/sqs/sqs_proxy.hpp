@@ -6,6 +6,13 @@
 
 namespace ackboard::trial {
 
+inline constexpr std::array kSqsSendErrors{
+    ServiceError{.trace = "SQS returns an error that SDKs do not retry (403)."}};
+inline constexpr std::array kSqsEntryErrors{
+    ServiceError{.trace = "SQS responds with status 200, and lists the entries under Failed."}};
+inline constexpr std::array kAwsErrors{
+    ServiceError{.trace = "The service returns an error that SDKs do not retry (403).", .can_last = true}};
+
 inline constexpr InjectionPoint kSqsPublishPoint{MomentKind::published,
                                                  PointFaults::duplicate,
                                                  "at the publish",
@@ -13,28 +20,26 @@ inline constexpr InjectionPoint kSqsPublishPoint{MomentKind::published,
                                                  "Your consumer sends a message for {}",
                                                  "message for {}",
                                                  false,
-                                                 "SQS returns an error that SDKs do not retry (403).",
+                                                 kSqsSendErrors,
                                                  "when it sent a message for {}"};
-inline constexpr InjectionPoint kSqsEntryPoint{
-    MomentKind::batch_entry,
-    PointFaults::none,
-    "at the batch entry",
-    "when it sent a batch with a message for {}",
-    "The batch has an entry for {}",
-    "entry for {}",
-    false,
-    "SQS responds with status 200, and lists the entries under Failed."};
+inline constexpr InjectionPoint kSqsEntryPoint{MomentKind::batch_entry,
+                                               PointFaults::none,
+                                               "at the batch entry",
+                                               "when it sent a batch with a message for {}",
+                                               "The batch has an entry for {}",
+                                               "entry for {}",
+                                               false,
+                                               kSqsEntryErrors};
 inline constexpr std::string_view kSqsRetryWindow =
     "SQS can redeliver a message for 4 days by default, and for at most 14.";
-inline constexpr InjectionPoint kAwsRequestPoint{
-    MomentKind::aws_requested,
-    PointFaults::none,
-    "at the AWS request",
-    "when it called an AWS service for {}",
-    "Your consumer calls an AWS service for {}",
-    "call for {}",
-    false,
-    "The service returns an error that SDKs do not retry (403)."};
+inline constexpr InjectionPoint kAwsRequestPoint{MomentKind::aws_requested,
+                                                 PointFaults::none,
+                                                 "at the AWS request",
+                                                 "when it called an AWS service for {}",
+                                                 "Your consumer calls an AWS service for {}",
+                                                 "call for {}",
+                                                 false,
+                                                 kAwsErrors};
 
 // Points AWS SDKs to the port. The made-up credentials keep them from looking for real ones.
 void add_aws_variables(Consumer& consumer, std::uint16_t port, const std::string& region);

@@ -115,14 +115,16 @@ Task<> SqsQueue::check_attributes(bool must_be_empty) {
                 "payments would reach the dead-letter queue too early: use a queue without one");
 }
 
-Task<bool> SqsQueue::send(std::vector<Job*> jobs) {
+Task<bool> SqsQueue::send(Run& run, std::vector<Message> group) {
+  const std::vector<Job*> jobs = jobs_of(run, group);
   std::vector<std::pair<std::string, Job*>> sent;
   for (std::size_t start = 0; start < jobs.size(); start += kLargestBatch) {
     Fields parameters;
     for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
-      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, *jobs[i])}};
+      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, *jobs[i], group[i].form)}};
       if (is_fifo()) entry["MessageGroupId"] = entry["MessageDeduplicationId"] = id_text(jobs[i]->id);
-      if (is_fifo() && jobs[i]->is_older) entry["MessageDeduplicationId"] = "older-" + id_text(jobs[i]->id);
+      if (is_fifo() && group[i].form == Form::older)
+        entry["MessageDeduplicationId"] = "older-" + id_text(jobs[i]->id);
       parameters["Entries"].push_back(std::move(entry));
     }
     const Fields response = co_await call("SendMessageBatch", parameters);

@@ -24,7 +24,7 @@ class SqsQueue : private SourceContext {
   // Creates the queue if it is missing. Fails the trial if it has messages or a dead-letter queue.
   Task<> open();
   Task<> check_attributes(bool must_be_empty);
-  Task<bool> send(std::vector<Job*> jobs);
+  Task<bool> send(Run& run, std::vector<Message> group);
   // Ends the visibility timeout of a message now.
   Task<> expire(std::string id);
   Task<> delete_all();

@@ -45,6 +45,13 @@ bool is_in_use(asio::io_context& io, std::uint16_t port) {
   return error.failed();
 }
 
+struct SentEvent {
+  Job* job = nullptr;
+  Form form = Form::usual;
+  std::uint32_t attempts = 0;
+  bool is_answered = false, is_done = false;
+};
+
 class WebhookSender : public Source, private SourceContext {
  public:
   explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
@@ -59,7 +66,7 @@ class WebhookSender : public Source, private SourceContext {
     }
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_older_event = !events_.older.empty();
-    traits.further.overtakes = true;
+    traits.further.overtakes = traits.further.sends_rivals = true;
     if (boost::icontains(options.setting("headers"), "X-Hub-Signature"))
       traits.notes.insert(
           "Ackboard redelivers each failed event, but GitHub does not. There, a crash or a 5xx loses the "
@@ -85,84 +92,62 @@ class WebhookSender : public Source, private SourceContext {
     if (fixed_port_ != 0) consumer->port = fixed_port_;
   }
 
-  Task<bool> deliver(Run& run) override {
+  Task<> open(Run& run) override {
     if (replica_ && replica_->is_dead) replica_ = nullptr;
-    if (run.pace == Pace::concurrent) {
-      co_await send_bursts(run);
-      co_return traits.charges_name_jobs;
-    }
-    if (traits.has_store() && run.is_baseline()) {
-      const bool is_up = co_await start_first(run);
-      if (is_up) co_await loop.sleep(Timeouts::kWarmUp);
-    }
-    if (run.needs_replica()) co_await start_replica(run);
-    if (run.needs_replica() && !replica_ && !run.has_race()) co_return false;
-    for (Job& job : run.jobs) {
-      if (run.current() != nullptr && run.is_serial()) co_await waiter.between_jobs(*run.current(), job);
+    if (traits.has_store() && run.is_baseline()) co_await start_first(run);
+    if (run.has_two_processes || (run.pace == Pace::concurrent && traits.further.has_replica))
+      co_await start_replica(run);
+  }
+
+  Task<> send(Run& run, const Wave& wave) override {
+    wave_.clear();
+    rival_ = nullptr;
+    for (const Message& message : wave.messages) wave_.push_back(&add_event(run, message));
+    if (run.pace == Pace::concurrent && wave.is_batch) co_return co_await send_bursts(run);
+    for (SentEvent* const event : wave_) {
+      if (event != wave_.front() && run.is_serial())
+        co_await waiter.between_jobs(*run.current(), *event->job);
       while (overtakers_ > 0 || (run.has_race() && run.is_stalled)) co_await loop.changed();
-      co_await send_until_accepted(run, job);
+      co_await send_until_accepted(run, *event);
       // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
-      if (!job.is_answered || (run.is_stuck && run.is_baseline())) co_return false;
-      job.settled_at = loop.now();
+      if (!event->is_answered || (run.is_stuck && run.is_baseline())) co_return;
+      event->job->settled_at = loop.now();
     }
-    if (run.is_serial()) co_await waiter.until_processed(run.jobs.back());
-    co_return true;
+    if (run.is_serial()) co_await waiter.until_processed(*wave_.back()->job);
+    if (rival_ == nullptr) co_return;
+    while (overtakers_ > 0 || run.is_stalled) co_await loop.changed();
+    co_await send_until_accepted(run, *rival_);
+    co_await waiter.until_processed(*rival_->job);
   }
 
   // Once the duplicate is accepted, the event is never sent again, whatever happens to the first copy.
-  Task<> deliver_duplicate(Job& job, ConsumerPointer paused, FaultAction action) override {
-    ConsumerPointer receiver = paused;  // which can be the replica, if its relay took the job
-    if (action == FaultAction::replica) receiver = paused == replica_ ? supervisor.current() : replica_;
+  Task<> redeliver(Job& job, ConsumerPointer paused) override {
+    const ConsumerPointer receiver = receiver_beside(paused);
     for (const Elapsed since = loop.now(); receiver;) {
       const auto pending = std::make_shared<int>(1);
-      loop.spawn(send_once(job, receiver, pending));
+      loop.spawn(send_once(event_for(job), receiver, pending));
       const Condition is_answered = [&] { return *pending == 0; };
       co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kIdleLimit, is_answered);
       if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
       co_await loop.sleep(Timeouts::kSlowAttempt);
     }
-    if (action == FaultAction::replica && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
+    if (receiver != paused && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
       recorder.run_of(job).has_lost_replica = traits.replica_fails = true;
   }
 
+  Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
+    rival_ = &add_event(run, message);
+    co_return send_beside(*rival_, paused);
+  }
+
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
-    ConsumerPointer receiver = paused;
-    if (recorder.run_of(job).has_two_processes)
-      receiver = paused == replica_ ? supervisor.current() : replica_;
-    if (!receiver || job.attempts > 0) co_return receiver;
-    ++overtakers_;
-    loop.spawn(send_early(job, receiver));
-    co_return receiver;
+    co_return send_beside(event_for(job), paused);
   }
 
   void deliver_others(Job& job, const ConsumerPointer& consumer) override {
-    for (Job& other : recorder.run_of(job).jobs) {
-      if (&other != &job) loop.spawn(send_once(other, consumer, std::make_shared<int>(1)));
+    for (SentEvent* const other : wave_) {
+      if (other->job != &job) loop.spawn(send_once(*other, consumer, std::make_shared<int>(1)));
     }
-  }
-
-  // An extra event has no injection points. If the endpoint keeps rejecting it, it has no effect either.
-  Task<bool> send_extra(Job& job, Extra extra) override {
-    Run& run = recorder.run_of(job);
-    run.last_delivered = job.number;
-    const Millis window = std::max(Timeouts::kAfterJob, 2 * traits.work_after_ack);
-    bool is_answered = false;
-    for (std::uint32_t attempt = 0; attempt < kExtraAttempts; ++attempt) {
-      const ConsumerPointer consumer = co_await supervisor.running(run);
-      ConnectionPointer connection;
-      if (consumer) connection = co_await connect(consumer);
-      if (!connection) continue;
-      consumer->last_job = &job;
-      const std::optional<HttpAnswer> response = co_await post(job, connection, extra);
-      connection->close();
-      is_answered = is_answered || response;
-      recorder.trace(run, response
-                              ? "Your consumer responds with status " + std::to_string(response->status) + "."
-                              : "Your consumer does not respond.");
-      co_await waiter.until_idle(consumer, window, Timeouts::kIdleLimit + window);
-      if (response && response->status / 100 == 2) break;
-    }
-    co_return is_answered;
   }
 
   [[nodiscard]] std::string hint() const override {
@@ -174,6 +159,33 @@ class WebhookSender : public Source, private SourceContext {
   }
 
  private:
+  SentEvent& add_event(Run& run, const Message& message) {
+    Job& job = run.job_of(message);
+    job.is_settled = false;
+    return sent_[job.id].emplace_back(SentEvent{&job, message.form});
+  }
+
+  SentEvent& event_for(const Job& job) { return sent_.at(job.id).back(); }
+
+  void finish_event(SentEvent& event) {
+    event.is_done = true;
+    event.job->is_settled = std::ranges::all_of(sent_.at(event.job->id), &SentEvent::is_done);
+  }
+
+  // The paused process can be the replica, if its relay took the job.
+  [[nodiscard]] ConsumerPointer receiver_beside(const ConsumerPointer& paused) const {
+    if (!paused->run->has_two_processes) return paused;
+    return paused == replica_ ? supervisor.current() : replica_;
+  }
+
+  ConsumerPointer send_beside(SentEvent& event, const ConsumerPointer& paused) {
+    ConsumerPointer receiver = receiver_beside(paused);
+    if (!receiver || event.attempts > 0) return receiver;
+    ++overtakers_;
+    loop.spawn(send_early(event, receiver));
+    return receiver;
+  }
+
   Task<ConnectionPointer> connect(ConsumerPointer consumer) {
     const Elapsed end = loop.now() + Timeouts::kListen;
     while (!consumer->is_dead && loop.now() < end) {
@@ -224,18 +236,18 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   // Each attempt is signed again, because endpoints reject old signatures.
-  [[nodiscard]] HttpRequest event_of(const Job& job, std::optional<Extra> extra) const {
-    const bool is_older = extra == Extra::older_event;
-    const std::string& text = !extra ? events_.usual : is_older ? events_.older : events_.second;
-    const std::string body = with_account(fill_template(text, job.id), job);
+  [[nodiscard]] HttpRequest request_for(const SentEvent& event) const {
+    const Job& job = *event.job;
+    const bool is_usual = event.form == Form::usual, is_older = event.form == Form::older;
+    const std::string& text = is_usual ? events_.usual : is_older ? events_.older : events_.second;
+    const std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
     const std::time_t now = std::time(nullptr) + (history.runs[job.run].is_next_day ? kClockShift : 0);
-    const std::string message_id = (!extra ? "msg_" : is_older ? "msg_0_" : "msg_2_") + id_text(job.id);
+    const std::string message_id = (is_usual ? "msg_" : is_older ? "msg_0_" : "msg_2_") + id_text(job.id);
     return {"POST", path_, body, headers_.of({job.id, message_id, body, now}), false};
   }
 
-  Task<std::optional<HttpAnswer>> post(const Job& job, ConnectionPointer connection,
-                                       std::optional<Extra> extra = {}) {
-    const HttpRequest request = event_of(job, extra);
+  Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
+    const HttpRequest request = request_for(event);
     asio::steady_timer timeout(loop.io(), Timeouts::kResponse);
     timeout.async_wait([connection](const ErrorCode& cancelled) {
       if (!cancelled) connection->close();
@@ -257,12 +269,13 @@ class WebhookSender : public Source, private SourceContext {
     if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
   }
 
-  Task<> attempt(Run& run, Job& job, ConnectionPointer connection) {
+  Task<> attempt(Run& run, SentEvent& event, ConnectionPointer connection) {
+    Job& job = *event.job;
     const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
     if (!may_arrive) co_return;
-    const std::optional<HttpAnswer> response = co_await post(job, connection);
+    const std::optional<HttpAnswer> response = co_await post(event, connection);
     if (connection->consumer->is_dead) co_return;
-    job.is_answered = job.is_answered || response;
+    if (response) job.is_answered = event.is_answered = true;
     if (!response) {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
@@ -270,58 +283,82 @@ class WebhookSender : public Source, private SourceContext {
       record_rejection(run, job, *response);
     } else {
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
-      job.is_settled = job.is_settled || is_received;
+      if (is_received) finish_event(event);
       if (is_received) co_await injector.at(MomentKind::settled, &job, connection);
     }
     connection->close();
   }
 
-  Task<> send_until_accepted(Run& run, Job& job) {
+  // The first attempt of an additional event is no redelivery of its payment.
+  static void count_attempt(SentEvent& event) {
+    if (++event.attempts > 1 || event.form == Form::usual) ++event.job->attempts;
+  }
+
+  // Before a redelivery, the rival gets its chance to take over the payment.
+  Task<> retry_rival(Run& run, ConsumerPointer consumer) {
+    while (overtakers_ > 0) co_await loop.changed();
+    if (rival_->is_done) co_return;
+    const ConnectionPointer connection = co_await connect(consumer);
+    if (connection) co_await attempt(run, *rival_, connection);
+  }
+
+  // An endpoint may keep rejecting an additional event, which then has no effect either.
+  Task<> send_until_accepted(Run& run, SentEvent& event) {
+    Job& job = *event.job;
+    const bool is_optional = event.form != Form::usual;
     run.last_delivered = job.number;
     Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
-    const auto has_attempts = [&] { return job.attempts < kQuickAttempts && loop.now() < end; };
-    while (!job.is_settled && loop.is_ok() && (has_attempts() || waiter.may_wait_for_lease(job))) {
+    const auto has_attempts = [&] {
+      return event.attempts < (is_optional ? kExtraAttempts : kQuickAttempts) && loop.now() < end;
+    };
+    while (!event.is_done && loop.is_ok() &&
+           (has_attempts() || (!is_optional && waiter.may_wait_for_lease(job)))) {
       if (!has_attempts()) co_await loop.sleep(Timeouts::kSlowAttempt);
       const ConsumerPointer previous = supervisor.current();
       // A process is reused only if its work ends with its response.
-      const bool is_prompt = run.is_reused && job.attempts == 1;
+      const bool is_prompt = run.is_reused && event.attempts == 1;
       const Millis window = is_prompt ? Timeouts::kBetweenJobs
                                       : std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
-      if (job.attempts++ > 0 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
+      count_attempt(event);
+      if (event.attempts > 1 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
       const ConsumerPointer consumer = co_await supervisor.running(run);
       if (!consumer) break;
+      if (rival_ != nullptr && rival_ != &event) co_await retry_rival(run, consumer);
       const ConnectionPointer connection = co_await connect(consumer);
       if (!connection) continue;
       end += loop.now() - before;  // a slow start on a busy machine is not the consumer's fault
-      co_await attempt(run, job, connection);
+      co_await attempt(run, event, connection);
     }
-    if (!job.is_settled) run.is_stuck = true;
-    waiter.learn_lease(job);
+    if (!(is_optional ? event.is_answered : event.is_done)) run.is_stuck = true;
+    if (is_optional) finish_event(event);
+    if (!is_optional) waiter.learn_lease(job);
   }
 
-  Task<> send_early(Job& job, ConsumerPointer consumer) {
-    Run& run = recorder.run_of(job);
-    run.last_delivered = job.number;
-    ++job.attempts;
+  Task<> send_early(SentEvent& event, ConsumerPointer consumer) {
+    Run& run = recorder.run_of(*event.job);
+    run.last_delivered = event.job->number;
+    count_attempt(event);
     const ConnectionPointer connection = co_await connect(consumer);
-    if (connection) co_await attempt(run, job, connection);
+    if (connection) co_await attempt(run, event, connection);
     --overtakers_;
     loop.notify();
   }
 
   // Sends a concurrent copy, without redelivery, and then decrements `pending`.
-  Task<> send_once(Job& job, ConsumerPointer consumer, std::shared_ptr<int> pending) {
+  Task<> send_once(SentEvent& event, ConsumerPointer consumer, std::shared_ptr<int> pending) {
+    Job& job = *event.job;
     const Run& run = recorder.run_of(job);
     const ConnectionPointer connection = co_await connect(consumer);
     if (connection) {
       if (run.is_duplicating) co_await injector.at(MomentKind::delivered, &job, connection);
-      const std::optional<HttpAnswer> response = co_await post(job, connection);
+      const std::optional<HttpAnswer> response = co_await post(event, connection);
       const bool is_accepted = response && response->status / 100 == 2;
       // The duplicate may have waited for the first copy, and respond only after that has continued.
       if (is_accepted && run.is_duplicating) co_await injector.at(MomentKind::acknowledged, &job, connection);
-      if (is_accepted) job.is_settled = job.is_answered = true;
+      if (is_accepted) job.is_answered = event.is_answered = true;
+      if (is_accepted) finish_event(event);
       connection->close();
     }
     --*pending;
@@ -329,41 +366,44 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   // Sends bursts of different events and of copies of one event. The longer they contend for a lock, the
-  // fewer
-  // jobs are sent.
+  // fewer jobs are sent.
   Task<> send_bursts(Run& run) {
     constexpr int kCopies = 5;  // fits the smallest common listen backlog
-    if (traits.further.has_replica) co_await start_replica(run);
     const Elapsed end = loop.now() + Timeouts::kAllBursts;
     const ConsumerPointer first = co_await supervisor.running(run);
     const ConsumerPointer second = replica_ ? replica_ : first;
-    for (std::size_t next = 0, burst = 0; next < run.jobs.size(); ++burst) {
-      if (!first || loop.now() > end) co_return;
+    for (std::size_t next = 0, burst = 0; next < wave_.size(); ++burst) {
+      if (!first || first->is_dead || run.is_stuck || loop.now() > end) {
+        for (const SentEvent* const left : std::span(wave_).subspan(next)) left->job->is_withheld = true;
+        co_return;
+      }
       const bool mixes = traits.charges_name_jobs && (burst == 1 || burst == 3);
-      const std::span<Job> jobs = std::span(run.jobs).subspan(
-          next, std::min<std::size_t>(mixes ? kCopies : 1, run.jobs.size() - next));
-      next += jobs.size();
+      const std::span<SentEvent*> events =
+          std::span(wave_).subspan(next, std::min<std::size_t>(mixes ? kCopies : 1, wave_.size() - next));
+      next += events.size();
       const auto pending = std::make_shared<int>(kCopies);
       // The processes are stopped until all copies have arrived, so that none finishes before the next
       // begins.
       const std::array groups{first->group, second->group};
       for (const pid_t group : groups) ::kill(-group, SIGSTOP);
       for (std::size_t copy = 0; copy < kCopies; ++copy)
-        loop.spawn(send_once(jobs[copy % jobs.size()], copy % 2 == 0 ? first : second, pending));
+        loop.spawn(send_once(*events[copy % events.size()], copy % 2 == 0 ? first : second, pending));
       co_await loop.sleep(Timeouts::kBurstArrival);
       for (const pid_t group : groups) ::kill(-group, SIGCONT);
       while (*pending > 0) co_await loop.changed(Timeouts::kSlowPoll);
-      for (Job& job : jobs) {
-        if (!job.is_settled) co_await send_until_accepted(run, job);
+      for (SentEvent* const event : events) {
+        if (!event->is_done && !run.is_stuck) co_await send_until_accepted(run, *event);
       }
-      if (first->is_dead) co_return;
     }
   }
 
   Events events_ = events_of(options);
   EventHeaders headers_{options};
-  int last_status_ = 0;  // of a rejection
-  int overtakers_ = 0;   // requests of overtake() that have no response yet
+  std::map<JobId, std::list<SentEvent>> sent_;
+  std::vector<SentEvent*> wave_;
+  SentEvent* rival_ = nullptr;  // of this wave
+  int last_status_ = 0;         // of a rejection
+  int overtakers_ = 0;          // requests of send_beside() that have no response yet
   std::string path_;
   // An endpoint that listens on "localhost" may use either address.
   std::vector<asio::ip::address> hosts_{asio::ip::address_v4::loopback(), asio::ip::address_v6::loopback()};

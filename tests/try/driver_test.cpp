@@ -1,0 +1,151 @@
+// Tests the planner, the driver and the judging of progress together, with scripts and a fake clock.
+#include "tests/support/catch.hpp"
+#include "tests/try/scripted_trial.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::driver_test {
+
+using namespace std::chrono_literals;
+
+Task<bool> correct(ScriptedTrial& trial, Job& job, Form form) {
+  if (form == Form::unreadable) co_return true;
+  const int status = co_await trial.post(job);
+  co_return status == 200 || status == 402;
+}
+
+Task<bool> retries_everything(ScriptedTrial& trial, Job& job, Form form) {
+  if (form == Form::unreadable) co_return false;
+  const int status = co_await trial.post(job);
+  co_return status == 200;
+}
+
+Task<bool> drops_client_errors(ScriptedTrial& trial, Job& job, Form /*form*/) {
+  const int status = co_await trial.post(job);
+  co_return status != 0 && status < 500;
+}
+
+Task<bool> drops_all_after_unreadable(ScriptedTrial& trial, Job& job, Form form) {
+  trial.memory = trial.memory || form == Form::unreadable;
+  if (trial.memory) co_return true;
+  co_return co_await correct(trial, job, form);
+}
+
+// A duplicate leaves a lock behind, which only the next payment shows.
+Task<bool> leaks_lock(ScriptedTrial& trial, Job& job, Form form) {
+  if (trial.memory) co_return false;
+  trial.memory = job.seen.contains(MomentKind::settled);
+  co_return co_await correct(trial, job, form);
+}
+
+// After an error it publishes a retry, for which a redelivery stands here, and ignores a failed publish.
+Task<bool> loses_retry(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_done = co_await correct(trial, job, form);
+  if (is_done) co_return true;
+  const bool is_published = co_await trial.reach(MomentKind::published, job);
+  co_return !is_published;
+}
+
+Task<bool> has_long_lease(ScriptedTrial& trial, Job& job, Form form) {
+  if (job.attempts > 1) co_return false;
+  co_return co_await correct(trial, job, form);
+}
+
+Task<> pay_out_later(ScriptedTrial& trial, Job& job, ConsumerPointer process) {
+  co_await trial.loop.sleep(2s);
+  if (process == trial.process()) co_await trial.post(job, "/v1/payouts");
+}
+
+Task<bool> pays_out_on_timer(ScriptedTrial& trial, Job& job, Form form) {
+  trial.loop.spawn(pay_out_later(trial, job, trial.process()));
+  co_return co_await correct(trial, job, form);
+}
+
+std::string result_of(ScriptedTrial::Script script, const std::string& fault = "") {
+  ScriptedTrial trial(script);
+  trial.options.fault = fault;
+  const TrialAnswer answer = trial.run();
+  const TrialRow* const row = decisive_run(answer);
+  if (row == nullptr) return "passes " + std::to_string(answer.faults);
+  return (is_break(row->outcome) ? "fails " : "inconclusive ") + row->name + ": " + row->found;
+}
+
+bool has_start(const std::vector<std::string>& texts, const std::string& start) {
+  return std::ranges::any_of(texts, [&](const std::string& each) { return each.starts_with(start); });
+}
+
+TEST_CASE("driver: only the fault-free run is watched, and each run ends with a payment without faults") {
+  ScriptedTrial trial(correct);
+  CHECK(decisive_run(trial.run()) == nullptr);
+  const std::deque<Run>& runs = trial.history.runs;
+  CHECK(runs.at(1).start == 3s);
+  for (std::size_t index = 1; index + 1 < runs.size(); ++index) {
+    const Run& run = runs[index];
+    INFO(fault_name(run.faults, source_of(trial.options)));
+    CHECK(runs[index + 1].start - run.start < 3s);
+    CHECK((run.has_hit() && run.jobs.back().attempts == 1 && run.faults.back().moment.job < run.job_count));
+  }
+}
+
+TEST_CASE("driver: faults that were thinned out are counted, and can be selected") {
+  ScriptedTrial thinned(correct), whole(correct);
+  whole.options.settings["exhaustive"] = "true";
+  CHECK(has_start(thinned.run().not_tested, "16 faults on payments that repeat"));  // of 10 for each
+  CHECK_FALSE(has_start(whole.run().not_tested, "16 faults"));
+  CHECK(whole.history.finished.size() >= thinned.history.finished.size() + 16);
+  CHECK(result_of(correct, "cut before the charge of job 2") == "passes 1");
+}
+
+TEST_CASE("driver: --fault repeats each run of a whole trial") {
+  ScriptedTrial whole(correct);
+  const TrialAnswer answer = whole.run();
+  for (const TrialRow* const row : runs_of(answer)) {
+    ScriptedTrial one(correct);
+    one.options.fault = row->name;
+    CHECK(runs_of(one.run()).size() == row->faults.size());
+    CHECK(one.history.runs.back().faults == row->faults);
+  }
+}
+
+TEST_CASE("driver: work on a timer is found, and lost in a crash") {
+  CHECK(result_of(pays_out_on_timer, "kill after the acknowledgment of job 1") ==
+        "fails kill after the acknowledgment of job 1: payment 1 never sent to /v1/payouts");
+}
+
+TEST_CASE("driver: the fresh payment shows a consumer that has stopped") {
+  CHECK(result_of(leaks_lock) ==
+        "fails republish after the acknowledgment of job 1: payment 4 never charged (your consumer did not "
+        "recover: it rejected payment 4)");
+}
+
+TEST_CASE("driver: a lease that outlasts the wait is inconclusive") {
+  const std::string result = result_of(has_long_lease, "kill before the charge of job 1");
+  INFO(result);
+  CHECK((result.starts_with("inconclusive") && result.find("Ackboard waited 35 s") != result.npos));
+  CHECK(result_of(has_long_lease, "kill before the acknowledgment of job 1").starts_with("fails"));
+}
+
+TEST_CASE("driver: a payment must survive a 429") {
+  CHECK(result_of(drops_client_errors) ==
+        "fails rate limit before the charge of job 1: payment 1 never charged");
+}
+
+TEST_CASE("driver: a point that only an error reveals gets faults too") {
+  CHECK(result_of(loses_retry) ==
+        "fails fail before the charge of job 1, then cut at the publish of job 1: payment 1 never charged");
+}
+
+TEST_CASE("driver: retrying a declined or unreadable message is a policy, but losing its neighbors is not") {
+  ScriptedTrial lenient(retries_everything), strict(retries_everything);
+  const TrialAnswer answer = lenient.run();
+  CHECK(decisive_run(answer) == nullptr);
+  CHECK(has_start(answer.notes, "An unreadable message holds up good ones"));
+  const Run& declined = lenient.history.runs.back();
+  CHECK((declined.is_blocked && declined.jobs.front().charges.empty()));
+  CHECK(lenient.loop.since(declined.start) < 3s);
+  strict.options.settings["strict"] = "true";
+  CHECK(strict.run().rows.back().found == "payment 3 is held up by the unreadable message");
+  CHECK(result_of(drops_all_after_unreadable) ==
+        "fails unreadable at the delivery of job 2: payment 3 never charged");
+}
+
+}  // namespace ackboard::trial::driver_test

@@ -1,0 +1,131 @@
+// A trial with the real planner, driver and checker, whose consumer is a script and whose clock is fake.
+#pragma once
+
+#include <limits>
+
+#include "try/core/drive/driver.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/planner.hpp"
+
+namespace ackboard::trial {
+
+// It is its own source: a queue that delivers one message at a time, and retries it every 500 ms.
+class ScriptedTrial : public Source {
+ public:
+  // Returns whether the consumer acknowledges the message.
+  using Script = Task<bool> (*)(ScriptedTrial&, Job&, Form);
+
+  explicit ScriptedTrial(Script script) : script_(script) {
+    injector_.set_source(*this);
+    FurtherFaults& can = history.traits.further;
+    can.republishes = can.batches = can.sends_unreadable = true;
+    can.redelivers = can.gets_sigterm = false;
+  }
+
+  TrialAnswer run() {
+    loop.spawn(run_all());
+    loop.run_with_fake_clock();
+    history.is_counted = true;
+    TrialAnswer answer = check_history(options, history);
+    answer.faults = answer.rows.size() + answer.pairs.size();
+    add_untested(options, history, answer);
+    return answer;
+  }
+
+  // Sends a request with an idempotency key. Returns the status, or 0 if there is no response.
+  Task<int> post(Job& job, const char* path = "/v1/charges") {
+    const auto connection = std::make_shared<Connection>(loop, process());
+    const Sight sight{MomentKind::requested, path, "{id}"};
+    bool may_pass = co_await injector_.at(sight.kind, &job, connection, &sight);
+    if (may_pass && connection->error == nullptr) {
+      job.charges[path].resize(1);
+      may_pass = co_await injector_.at(MomentKind::charged, &job, connection);
+    }
+    co_return !may_pass ? 0 : connection->error != nullptr ? connection->error->status : 200;
+  }
+
+  Task<bool> reach(MomentKind point, Job& job) {
+    return injector_.at(point, &job, std::make_shared<Connection>(loop, process()));
+  }
+  [[nodiscard]] ConsumerPointer process() const { return supervisor_.current(); }
+
+  TrialOptions options = queue_options();
+  Loop loop;
+  Recorder recorder{loop};
+  History& history = recorder.history;
+  bool memory = false;  // for the script; a new process clears it
+
+ private:
+  static TrialOptions queue_options() {
+    TrialOptions queue;
+    queue.settings["queue"] = "payments";
+    queue.tries_many_at_once = false;
+    queue.watch = Timeouts::kWatch;
+    return queue;
+  }
+
+  void attach(const ConsumerPointer& /*consumer*/) override {}
+  Task<> redeliver(Job& /*job*/, ConsumerPointer /*paused*/) override { co_return; }
+
+  Task<> open(Run& run) override {
+    const auto consumer = std::make_shared<Consumer>();
+    consumer->run = &run;
+    consumer->group = std::numeric_limits<pid_t>::max();  // above any real process ID
+    supervisor_.set_current(consumer);
+    memory = false;
+    co_return;
+  }
+
+  Task<> attempt(Job& job, Form form) {
+    ++job.attempts;
+    bool goes_on = co_await reach(MomentKind::delivered, job);
+    if (goes_on) goes_on = co_await script_(*this, job, form);
+    if (goes_on) goes_on = co_await reach(MomentKind::acknowledged, job);
+    job.is_settled = goes_on;
+    job.settled_at = loop.now();
+    if (goes_on) co_await reach(MomentKind::settled, job);
+    if (!goes_on) co_await loop.sleep(Timeouts::kSlowAttempt);
+  }
+
+  Task<> send(Run& run, const Wave& wave) override {
+    for (const Message& message : wave.messages) {
+      Job& job = run.job_of(message);
+      job.is_settled = false;
+      for (const Elapsed start = loop.now(); !job.is_settled && !run.is_stuck;) {
+        co_await attempt(job, message.form);
+        if (process()->is_dead) co_await open(run);
+        if (loop.since(start) < Timeouts::kLease) continue;
+        run.is_stuck = true;
+        run.trouble = "it rejected " + job.name();
+      }
+    }
+  }
+
+  Task<> run_all() {
+    const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options.jobs_per_run())};
+    co_await driver_.execute(recorder.start_run(no_faults));
+    history.baseline = baseline_of(options, history);
+    for (const Stage stage : kStages) {
+      const Plan plan = plan_stage(stage, options, history);
+      for (const FaultSchedule& schedule : plan.schedules) {
+        co_await driver_.execute(recorder.start_run(schedule));
+        history.finished.push_back(history.runs.back().index);
+      }
+    }
+  }
+
+  Script script_;
+  ProcessGuard guard_;
+  TrialContext shared_{options, loop, recorder};
+  Supervisor supervisor_{shared_, guard_,
+                         [](const ConsumerPointer&) { throw std::logic_error("a script needs no process"); }};
+  Waiter waiter_{shared_, supervisor_};
+  EffectProbe probe_{shared_, supervisor_};
+  Injector injector_{shared_, supervisor_, waiter_, probe_};
+  Ports ports_{shared_};
+  SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
+  LateWork late_work_{context_};
+  Driver driver_{context_, *this, late_work_};
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,36 @@
+// Sends the workload of one run through a source, wave by wave, and decides when the run is over.
+#pragma once
+
+#include "try/core/drive/late_work.hpp"
+
+namespace ackboard::trial {
+
+enum class RunEnd : std::uint8_t {
+  finished,
+  incomplete,  // an effect did not come; call LateWork::record_missed() when the processes have ended
+  stopped,     // the consumer did not take or settle all messages
+};
+
+class Driver : private SourceContext {
+ public:
+  Driver(const SourceContext& context, Source& source, LateWork& late_work)
+      : SourceContext(context), source_(source), late_work_(late_work) {}
+
+  Task<RunEnd> execute(Run& run);
+  // Accepts the charges that were declined, and lets a relay make them, so that none is left for the next
+  // trial. This changes the history, so the trial must have been judged.
+  Task<> finish_declined();
+
+ private:
+  Task<RunEnd> send_waves(Run& run);
+  void begin_wave(Run& run, std::size_t index);
+  Task<> send(Run& run, const Wave& wave);
+  Task<> stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending);
+  Task<> watch(Run& run);
+  Task<> record_wait(Run& run);
+
+  Source& source_;
+  LateWork& late_work_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,73 @@
+// The table of fault names. Each name stands for a workload and the moves that are made at one of its points.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <span>
+
+#include "try/core/kind.hpp"
+#include "try/core/workload.hpp"
+
+namespace ackboard::trial {
+
+// What the driver can do while the consumer is paused at an injection point.
+enum class Move : std::uint8_t {
+  none,
+  kill,
+  kill_child,  // only the process that does the work ends; the one that reads the queue lives
+  cut,
+  fail,
+  delay,
+  redeliver,   // the paused message arrives a second time
+  send_rival,  // another message for the paused payment arrives
+  overtake,    // the next payment arrives
+  terminate,
+  outlast_commit_timer,
+  shift_clock,
+};
+
+// The requests that get an error besides the one at the injection point.
+enum class Spread : std::uint8_t { none, retries, next_payment, all_attempts };
+
+enum class Processes : std::uint8_t { one, two, two_if_possible };
+
+// Each stage is planned from the results of the stages before it. The last two leave the most behind in the
+// consumer's stores: timestamps of the future, and a payment that a relay may retry forever.
+enum class Stage : std::uint8_t {
+  singles,
+  late_errors,
+  extras,
+  races,
+  batches,
+  deployments,
+  pairs,
+  concurrent,
+  concurrent_faults,
+  unreadable,
+  next_day,
+  declined,
+};
+
+struct FaultKind {
+  FaultAction action;
+  ActionWords words;
+  Stage stage = Stage::singles;
+  WorkloadKind workload = WorkloadKind::plain;
+  std::array<Move, 2> moves{};                // none if the workload itself is the fault
+  MomentKind named_at = MomentKind::settled;  // the point in the name of a fault without moves
+  ErrorKind error = ErrorKind::unavailable;
+  Spread spread = Spread::none;
+  Form rival = Form::usual;
+  Processes processes = Processes::one;
+  bool hits_first_point_only = false;
+  std::optional<FaultAction> reference{};     // its run shows the right end state
+  std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
+
+  [[nodiscard]] constexpr bool makes(Move move) const { return moves[0] == move || moves[1] == move; }
+  [[nodiscard]] constexpr bool has_moves() const { return moves[0] != Move::none; }
+};
+
+std::span<const FaultKind> fault_kinds();
+const FaultKind& kind_of(FaultAction action);
+
+}  // namespace ackboard::trial

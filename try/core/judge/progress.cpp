@@ -1,0 +1,179 @@
+#include "try/core/judge/progress.hpp"
+
+#include "try/core/judge/account.hpp"
+#include "try/core/judge/checker.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+void leave_open(TrialRow& row, Doubt doubt, std::string found) {
+  row.outcome = Outcome::inconclusive;
+  row.doubt = doubt;
+  row.found = std::move(found);
+}
+
+std::string wait_text(const Run& run) {
+  return "Ackboard waited " + std::to_string(std::chrono::ceil<std::chrono::seconds>(run.waited).count()) +
+         " s";
+}
+
+bool has_written(const Job& job) {
+  return job.seen.contains(MomentKind::committed) || job.seen.contains(MomentKind::written) ||
+         job.seen.contains(MomentKind::called);
+}
+
+// Whether the consumer may be right to put the job off: a fault interrupted it after it could take a lease.
+bool may_await_lease(const History& history, const Run& run, const Job& job) {
+  if (job.is_wanted_later) return true;
+  if (run.hits == 0 || run.reused_key || job.attempts < 2 || job.seen.contains(MomentKind::acknowledged))
+    return false;
+  // A lease keeps back only the payments that were in flight.
+  if (job.role == JobRole::fresh || (!run.has_batch() && job.number != run.faults[run.hits - 1].moment.job))
+    return false;
+  return has_written(job) || (!has_written(history.fault_free().jobs.back()) && run.makes(Move::kill));
+}
+
+bool awaits_leases(const History& history, const Run& run, const SourceKind& source) {
+  const auto waits = [&](const Job& job) { return !job.is_settled && may_await_lease(history, run, job); };
+  const auto is_excused = [&](const Job& job) {
+    if (!run.has_sent(job)) return true;
+    return job.is_settled || waits(job) || source.has_queue;  // a queue keeps later messages behind it
+  };
+  return std::ranges::any_of(run.jobs, waits) && std::ranges::all_of(run.jobs, is_excused);
+}
+
+// A consumer that sheds load, or is still at work, may finish a burst later. One that is silent will not.
+bool may_be_overloaded(const Run& run) {
+  const auto is_rejected = [](const Job& job) { return !job.is_settled && job.first_rejected_at; };
+  return !run.is_serial() && (run.is_busy || run.exits > 0 || std::ranges::any_of(run.jobs, is_rejected));
+}
+
+void judge_stuck_run(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
+  const Job* const unsettled = run.unsettled();
+  if (is_break(row.outcome)) {
+    row.found += " (your consumer did not recover: " + run.trouble + ")";
+    row.harms.insert(Harm::no_recovery);
+  } else if (unsettled != nullptr && run.has_sent(*unsettled)) {
+    row.outcome = Outcome::lost;
+    row.broken_jobs.push_back(unsettled->number);
+    row.harms.insert(Harm::never_accepted);
+    row.found =
+        unsettled->name() + " done, but never " + std::string(source.accepted) + " (" + run.trouble + ")";
+  } else {
+    return leave_open(row, Doubt::still_waits, run.trouble + "; " + wait_text(run));
+  }
+  if (row.outcome != Outcome::lost) return;
+  if (awaits_leases(history, run, source)) {
+    leave_open(row, Doubt::put_off,
+               row.found + "; " + wait_text(run) +
+                   ", so either a lease has not expired yet, or your consumer will never accept the retry");
+  } else if (may_be_overloaded(run)) {
+    leave_open(row, Doubt::still_waits,
+               row.found + "; " + wait_text(run) + ", and your consumer may only be slow");
+  }
+}
+
+void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
+  const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
+    return run.owes(each) && (!each.put_aside.empty() || (each.is_retry && !each.is_settled));
+  });
+  if (job == run.jobs.end() || row.outcome == Outcome::twice) return;
+  if (run.awaits_retry) {
+    leave_open(row, Doubt::still_waits, job->name() + " still waits for its retry; " + wait_text(run));
+  } else if (row.outcome == Outcome::lost && !run.is_stuck && !job->put_aside.empty()) {
+    const std::string& place = job->put_aside.back();
+    if (place != kRejected) row.found += " (its message went to " + place + " and was not redelivered)";
+    if (place == kRejected && traits.has_dead_letters)
+      row.found += " (its message was dead-lettered and not redelivered)";
+  }
+}
+
+std::string gap_in_reference(const TrialOptions& options, const History& history, const Run& run,
+                             const TrialRow& row) {
+  if (!run.account)
+    return row.outcome == Outcome::holds || row.outcome == Outcome::lost || run.is_stuck
+               ? ""
+               : "races with an older event (it has effects of its own when it comes first)";
+  // A checkout also names a user of yours, and two users may be unable to share a customer.
+  const bool may_be_invalid =
+      run.is_stuck && !run.reused_key && run.jobs.at(1).is_answered &&
+      (options.setting("event") + options.setting("payload")).find("checkout") != std::string::npos;
+  return may_be_invalid || !accepts_account(history, run)
+             ? "two payments of one customer (your consumer rejected them, or no counted effect showed them)"
+             : "";
+}
+
+// Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
+// have expired.
+std::string gap_on_next_day(const History& history, const Run& run, const TrialRow& row) {
+  const bool may_come =
+      run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+  if (run.reused_key || row.outcome == Outcome::twice ||
+      (row.harms.contains(Harm::missing_charge) && !may_come))
+    return "";
+  return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
+}
+
+// The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
+std::string gap_of_missed_point(const Run& run) {
+  if (!run.is_serial())
+    return "some faults among many payments at once (your consumer did not reach their points)";
+  if (run.hits == 1 && run.faults.back().action == FaultAction::busy)
+    return "a 409 for the retry after a crash (your consumer retries only after the run has ended)";
+  if (run.has_batch())
+    return "a fault at one message of a batch (your consumer sends no request for that message alone)";
+  if (run.faults.size() > 1)
+    return "some pairs of faults (your consumer did not reach the second point again)";
+  if (run.makes(Move::send_rival))
+    return "some races between two messages for one payment (your consumer did not reach their points)";
+  return "";
+}
+
+}  // namespace
+
+void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
+  if (run.is_stuck) judge_stuck_run(history, run, source, row);
+  judge_retries(run, history.traits, row);
+}
+
+const Job* blocked_job(const Run& run) {
+  const auto job = std::ranges::find_if(
+      run.jobs, [](const Job& each) { return each.role == JobRole::usual && !each.is_settled; });
+  return run.is_blocked && job != run.jobs.end() ? &*job : nullptr;
+}
+
+std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {
+  if (run.is_reference()) return gap_in_reference(options, history, run, row);
+  if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
+    return "a declined charge (your consumer did not request the charge in time)";
+  if (row.outcome != Outcome::holds) return run.is_next_day ? gap_on_next_day(history, run, row) : "";
+  return run.has_hit() ? run.gap : gap_of_missed_point(run);
+}
+
+std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
+                                     TrialRow row) {
+  if (const std::string gap = gap_in(options, history, run, row); !gap.empty()) {
+    if (options.fault.empty()) return std::nullopt;
+    leave_open(row, Doubt::not_hit, "not tested: " + gap);
+  } else if (!run.has_hit() && !run.has_batch() && (run.hits == 0 || run.has_lost_replica)) {
+    leave_open(row, Doubt::not_hit, "your consumer did not reach this injection point again");
+  }
+  const Job* const blocked = blocked_job(run);
+  if (blocked != nullptr && !is_break(row.outcome) && !options.setting("strict").empty()) {
+    row.outcome = Outcome::lost;
+    row.harms = {Harm::never_accepted};
+    row.broken_jobs = {blocked->number};
+    row.found = blocked->name() + " is held up by the unreadable message";
+  }
+  if (!options.fault.empty()) {
+    const std::string start = row.name.substr(0, row.name.find(" the "));
+    return run.is_reference() && !options.fault.starts_with(start) ? std::nullopt : std::optional(row);
+  }
+  // In a burst, a charge that names no payment may have been counted for another one.
+  const bool is_miscounted =
+      row.outcome != Outcome::twice && !run.is_stuck && !history.traits.charges_name_jobs;
+  if (!run.is_serial() && (row.outcome == Outcome::holds || is_miscounted)) return std::nullopt;
+  return row;
+}
+
+}  // namespace ackboard::trial

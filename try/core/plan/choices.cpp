@@ -1,0 +1,175 @@
+#include "try/core/plan/choices.hpp"
+
+#include <sstream>
+
+#include "try/core/judge/checker.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A pause elsewhere shows nothing new, or blocks the connection that the other message needs.
+bool can_pause_at(const InjectionPoint& point) {
+  return point.faults >= PointFaults::duplicate || point.kind == MomentKind::queried ||
+         point.kind == MomentKind::looked_up;
+}
+
+bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
+  std::istringstream list(options.setting("skip"));
+  for (std::string start; std::getline(list >> std::ws, start, ',');) {
+    if (!start.empty() && fault.starts_with(start)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+Choices::Choices(const TrialOptions& trial_options, const History& so_far)
+    : options(trial_options),
+      history(so_far),
+      source(source_of(options)),
+      can_(history.traits.further),
+      runs_twice_((source.has_queue ? options.replicas != 1 : can_.has_replica) &&
+                  !history.traits.replica_fails) {}
+
+bool Choices::can_send(WorkloadKind workload) const {
+  const bool batches = can_.batches && history.traits.charges_name_jobs;
+  switch (workload) {
+    case WorkloadKind::plain:
+    case WorkloadKind::single:
+    case WorkloadKind::pair:
+    case WorkloadKind::declined:
+      return true;
+    case WorkloadKind::related:
+      return can_.relates;
+    case WorkloadKind::related_batch:
+      return can_.relates && batches;
+    case WorkloadKind::second_event:
+      return can_.sends_second_event;
+    case WorkloadKind::republished:
+      return can_.republishes;
+    case WorkloadKind::older_alone:
+    case WorkloadKind::in_order:
+    case WorkloadKind::swapped:
+      return can_.sends_older_event;
+    case WorkloadKind::replayed:
+      return can_.sends_older_event && !source.has_queue;
+    case WorkloadKind::batch:
+      return batches;
+    case WorkloadKind::duplicate_in_batch:
+      return batches && can_.republishes;
+    case WorkloadKind::unreadable:
+      return batches && can_.sends_unreadable;
+  }
+  return false;
+}
+
+bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
+  const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);
+  return error != nullptr && (kind.spread == Spread::none || error->can_last) &&
+         (error->fits == nullptr || error->fits(point.operation, history.baseline.operations)) &&
+         (point.moment.kind != MomentKind::committing || can_.commits_fail);
+}
+
+// A rival that equals the paused message in everything is only a redelivery.
+bool Choices::can_send_rival(const FaultKind& kind) const {
+  if (!can_.sends_rivals || !can_.redelivers || (source.has_queue && !runs_twice_)) return false;
+  if (kind.rival == Form::second_event) return can_.sends_second_event;
+  if (kind.rival == Form::older) return can_.sends_older_event;
+  return kind.workload == WorkloadKind::older_alone || can_.renames_duplicates;
+}
+
+bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) const {
+  const InjectionPoint& at = point_of(point.moment.kind, source);
+  switch (move) {
+    case Move::none:
+      return true;
+    case Move::kill:
+      return at.faults >= PointFaults::kill;
+    case Move::kill_child:
+      return at.faults >= PointFaults::kill_child && can_.works_in_child;
+    case Move::cut:
+      return at.faults >= PointFaults::cut && at.has_connection;
+    case Move::fail:
+      return can_fail(kind, point);
+    case Move::delay:
+      return at.kind == MomentKind::charged && options.wait > Millis(0);
+    case Move::redeliver:  // a queue always redelivers to a second process
+      return at.faults >= PointFaults::duplicate && can_.redelivers &&
+             (kind.processes == Processes::one || can_.has_replica);
+    case Move::send_rival:
+      return can_pause_at(at) && can_send_rival(kind);
+    case Move::overtake:
+      return can_pause_at(at) && can_.overtakes && history.traits.charges_name_jobs &&
+             (kind.processes != Processes::one || can_.races_within) &&
+             (kind.processes != Processes::two || runs_twice_);
+    case Move::terminate:
+      // Only a request shows that the work on one message of a batch has begun.
+      if (kind.workload == WorkloadKind::batch)
+        return can_.gets_sigterm && std::ranges::any_of(at.errors, &ServiceError::can_last);
+      // After a SQLite commit, the signal would make the paused system call fail.
+      return can_.gets_sigterm &&
+             (can_pause_at(at) || (at.faults >= PointFaults::kill && at.kind != MomentKind::written));
+    case Move::outlast_commit_timer:
+      return at.faults >= PointFaults::duplicate && can_.commits_on_timer;
+    case Move::shift_clock:
+      return (at.kind == MomentKind::charged || at.kind == MomentKind::acknowledged) && can_.shifts_clock &&
+             can_.redelivers;
+  }
+  return false;
+}
+
+bool Choices::allows(const FaultKind& kind, const Point& point) const {
+  return can_send(kind.workload) &&
+         std::ranges::all_of(kind.moves, [&](Move move) { return can_make(move, kind, point); });
+}
+
+FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
+  const FaultKind& kind = kind_of(faults.front().action);
+  FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run()), std::move(faults)};
+  schedule.has_two_processes =
+      kind.processes == Processes::two || (kind.processes == Processes::two_if_possible && runs_twice_);
+  const auto spares_last = [&](const TrialFault& each) { return each.moment.job < schedule.job_count; };
+  const bool ends_fresh =
+      kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
+  if (!ends_fresh && options.adds_second_job && schedule.target_role != JobRole::declined)
+    add_fresh_payment(schedule);
+  return schedule;
+}
+
+std::string Choices::name_of(const FaultSchedule& schedule) const {
+  return schedule.pace == Pace::saturated ? std::string(kPoolFault) : fault_name(schedule.faults, source);
+}
+
+bool Choices::is_skipped(const FaultSchedule& schedule) const {
+  if (options.setting("skip").empty()) return false;
+  if (is_in_skip_list(options, name_of(schedule))) return true;
+  return schedule.pace != Pace::saturated &&
+         std::ranges::any_of(schedule.faults, [&](const TrialFault& fault) {
+           const TrialFault alias{kind_of(fault.action).skipped_with.value_or(fault.action), fault.moment};
+           return is_in_skip_list(options, fault_name({fault}, source)) ||
+                  is_in_skip_list(options, fault_name({alias}, source));
+         });
+}
+
+const Run* Choices::run_of(const TrialFault& fault) const {
+  for (const Run& run : finished_runs(history)) {
+    if (run.is_serial() && run.faults.size() == 1 && run.faults.front() == fault) return &run;
+  }
+  return nullptr;
+}
+
+bool Choices::has_passed(const Run& run) const {
+  return run.has_hit() && !run.is_stuck && (run.account || !has_wrong_effects(history, run)) &&
+         gap_of(options, history, run).empty();
+}
+
+std::vector<Candidate> candidates_of(const Choices& choices, Stage stage) {
+  const bool is_burst = stage == Stage::concurrent || stage == Stage::concurrent_faults;
+  std::vector<Candidate> all = is_burst                ? bursts(choices, stage)
+                               : stage == Stage::pairs ? fault_pairs(choices)
+                                                       : single_faults(choices, stage);
+  std::erase_if(all, [&](const Candidate& each) { return choices.is_skipped(each.schedule); });
+  return all;
+}
+
+}  // namespace ackboard::trial

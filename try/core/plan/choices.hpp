@@ -1,0 +1,50 @@
+// Which workloads a trial can send, and which moves it can make at a point. A fault is possible if its
+// workload and all its moves are.
+#pragma once
+
+#include "try/core/plan/points.hpp"
+
+namespace ackboard::trial {
+
+// A schedule that --fault can select. A trial without that option runs it only if it is a default.
+struct Candidate {
+  FaultSchedule schedule;
+  bool is_default = true;
+};
+
+class Choices {
+ public:
+  Choices(const TrialOptions& trial_options, const History& so_far);
+
+  [[nodiscard]] bool can_send(WorkloadKind workload) const;
+  [[nodiscard]] bool allows(const FaultKind& kind, const Point& point) const;
+  // The first fault chooses the workload. A fresh payment follows the last one.
+  [[nodiscard]] FaultSchedule schedule_of(std::vector<TrialFault> faults) const;
+  [[nodiscard]] std::string name_of(const FaultSchedule& schedule) const;
+  [[nodiscard]] bool is_skipped(const FaultSchedule& schedule) const;
+  // The finished run of this fault alone, or null.
+  [[nodiscard]] const Run* run_of(const TrialFault& fault) const;
+  [[nodiscard]] bool has_passed(const Run& run) const;
+
+  const TrialOptions& options;
+  const History& history;
+  const SourceKind& source;
+
+ private:
+  [[nodiscard]] bool can_make(Move move, const FaultKind& kind, const Point& point) const;
+  [[nodiscard]] bool can_fail(const FaultKind& kind, const Point& point) const;
+  [[nodiscard]] bool can_send_rival(const FaultKind& kind) const;
+
+  const FurtherFaults& can_;
+  bool runs_twice_;
+};
+
+// The three sources of candidates.
+std::vector<Candidate> single_faults(const Choices& choices, Stage stage);
+std::vector<Candidate> fault_pairs(const Choices& choices);
+std::vector<Candidate> bursts(const Choices& choices, Stage stage);
+
+// All candidates of a stage that --skip leaves.
+std::vector<Candidate> candidates_of(const Choices& choices, Stage stage);
+
+}  // namespace ackboard::trial

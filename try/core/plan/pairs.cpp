@@ -1,0 +1,170 @@
+// Extends each run that passed with each move at each later point. There are too many such pairs for a
+// default trial, which takes those that reach code where no single fault could hit.
+#include <tuple>
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/choices.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Shares a number of runs evenly between groups of candidates.
+class Allowance {
+ public:
+  void request(std::size_t candidate, const std::string& group) {
+    requests_.emplace(sizes_[group]++, candidate);
+  }
+
+  void grant(std::size_t runs, std::vector<Candidate>& candidates) const {
+    for (auto each = requests_.begin(); each != requests_.end() && runs > 0; ++each, --runs)
+      candidates.at(each->second).is_default = true;
+  }
+
+ private:
+  std::map<std::string, std::size_t> sizes_;
+  std::set<std::pair<std::size_t, std::size_t>> requests_;  // the rank in its group, and the candidate
+};
+
+// The duplicate was acknowledged without the work that the paused first copy was about to do.
+bool relies_on_first_copy(const Run& run) {
+  const Moment& paused = run.faults.front().moment;
+  const auto& copy = run.jobs[paused.job - 1].seen_of_copy;
+  const MomentKind work = paused.kind == MomentKind::committing ? MomentKind::committed : paused.kind;
+  const bool is_before_work = paused.kind == MomentKind::requested || paused.kind == MomentKind::committing ||
+                              paused.kind == MomentKind::published;
+  return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
+}
+
+// Pairs with one cause in production: a process hangs and is killed, or dies while the provider works.
+bool has_common_cause(const Run& run, const TrialFault& second) {
+  const auto& [action, moment] = run.faults.front();
+  if (second.action == FaultAction::busy) return action == FaultAction::kill && moment.job == 1;
+  if (second != TrialFault{FaultAction::kill, moment}) return false;
+  if (run.makes(Move::redeliver)) return relies_on_first_copy(run);
+  // The rival takes over a payment that was charged for another message.
+  return run.makes(Move::send_rival) && !kind_of(action).reference && moment.kind == MomentKind::charged;
+}
+
+class Pairs {
+ public:
+  explicit Pairs(const Choices& choices) : choices_(choices) {
+    for (const Point& point : points_of(choices.history.fault_free())) usual_.insert(point.identity);
+  }
+
+  std::vector<Candidate> list() {
+    std::vector<std::reference_wrapper<const Run>> runs = finished_runs(choices_.history);
+    // An error is the most direct way to a point that several faults reveal.
+    if (choices_.options.most_faults == 1)
+      std::ranges::stable_partition(runs, [](const Run& run) { return run.makes(Move::fail); });
+    for (const Run& run : runs) {
+      if (can_extend(run)) extend(run);
+    }
+    revealed_.grant(allowed_runs(), found_);
+    workloads_.grant(allowed_runs(), found_);
+    std::ranges::stable_partition(found_, [](const Candidate& each) {
+      return each.schedule.faults.front().moment.job == each.schedule.faults.back().moment.job;
+    });
+    return std::move(found_);
+  }
+
+ private:
+  // The allowance grows with the handler, and costs about what thinning the later payments saves.
+  [[nodiscard]] std::size_t allowed_runs() const {
+    constexpr std::size_t kFewest = 8;
+    if (!choices_.options.adds_second_job) return 0;
+    if (!choices_.options.setting("exhaustive").empty()) return found_.size();
+    return std::max(kFewest, choices_.history.baseline.sights.size() * 3 / 2);
+  }
+
+  [[nodiscard]] bool can_extend(const Run& run) const {
+    return run.is_serial() && run.faults.size() == 1 &&
+           kind_of(run.faults.front().action).stage < Stage::pairs &&
+           (choices_.options.fault.empty() ? choices_.has_passed(run) : run.has_hit());
+  }
+
+  void extend(const Run& run) {
+    const std::vector<Point> points = points_of(run);
+    const bool is_still_paused = makes_copy(run.faults.front().action) || run.has_race();
+    for (const Point& point : std::span(points).subspan(run.moments_at_hit - (is_still_paused ? 1 : 0))) {
+      for (const FaultKind& kind : fault_kinds()) {
+        if (can_follow(run, kind, point)) add(run, kind, point, points);
+      }
+    }
+  }
+
+  [[nodiscard]] bool can_follow(const Run& run, const FaultKind& kind, const Point& point) const {
+    const TrialFault& first = run.faults.front();
+    const bool is_plain = kind_of(first.action).workload == WorkloadKind::plain;
+    if (run.role_of(point.moment.job) == JobRole::fresh ||
+        (is_plain && point.moment.job > choices_.options.jobs) ||
+        first == TrialFault{kind.action, point.moment} || !choices_.allows(kind, point))
+      return false;
+    // The consumer missed the provider's response, so its retry may find the first request still in progress.
+    if (kind.error == ErrorKind::in_progress)
+      return is_plain && choices_.options.provider.knows_keys && first.moment.kind == MomentKind::charged &&
+             !makes_copy(first.action) && retry_with_same_key(run) == point.moment;
+    // A second process must start before the first fault, and a redelivery needs one message in flight.
+    return kind.stage == Stage::singles && kind.processes == Processes::one &&
+           (is_plain || !kind.makes(Move::redeliver));
+  }
+
+  void add(const Run& run, const FaultKind& kind, const Point& point, const std::vector<Point>& points) {
+    const TrialFault &first = run.faults.front(), second{kind.action, point.moment};
+    FaultSchedule schedule = choices_.schedule_of({first, second});
+    if (choices_.is_skipped(schedule)) return;
+    const std::size_t index = found_.size();
+    const bool is_slow = kind.makes(Move::outlast_commit_timer) && !slowed_.insert(run.index).second;
+    found_.push_back({std::move(schedule),
+                      (choices_.options.most_faults > 1 && !is_slow) || has_common_cause(run, second)});
+    const FaultKind& cause = kind_of(first.action);
+    if (!cause.has_moves()) {
+      // The first related payment is an ordinary one, and the natural order is the reference for the others.
+      const bool is_ordinary = run.is_reference() && point.moment.job == 1;
+      if (!is_ordinary && is_telling(second, false) && is_first(cause.workload, point, kind))
+        workloads_.request(index, std::string(cause.words.name));
+    } else if (cause.workload == WorkloadKind::plain && !makes_copy(first.action) &&
+               point.moment.job == first.moment.job) {
+      if (!usual_.contains(point.identity) && is_telling(second, true) &&
+          is_first(cause.workload, point, kind))
+        revealed_.request(
+            index, std::string(kind.words.name).append(point_of(point.moment.kind, choices_.source).name) +
+                       point.operation);
+      if (fails_redelivery(run, second) && point.identity == points.at(run.moments_at_hit - 1).identity &&
+          !std::exchange(has_second_error_, true))
+        revealed_.request(index, "");
+    }
+  }
+
+  // A request can fail, and a crash can follow a write. A new request can also be lost in a crash.
+  [[nodiscard]] bool is_telling(const TrialFault& fault, bool is_new_point) const {
+    const InjectionPoint& at = point_of(fault.moment.kind, choices_.source);
+    const bool is_request = !at.is_inbound && at.faults >= PointFaults::duplicate;
+    if (fault.action == FaultAction::kill) return follows_write(at) || (is_new_point && is_request);
+    if (fault.action == FaultAction::cut) return is_request && at.errors.empty();
+    return fault.action == FaultAction::fail && !at.is_inbound && at.kind != MomentKind::connecting;
+  }
+
+  // What a consumer does with an error can depend on whether the message was redelivered.
+  [[nodiscard]] bool fails_redelivery(const Run& run, const TrialFault& second) const {
+    return run.starts_with(FaultAction::fail) && second.action == FaultAction::fail &&
+           is_telling(second, false) && run.jobs.at(second.moment.job - 1).attempts > 1;
+  }
+
+  bool is_first(WorkloadKind workload, const Point& point, const FaultKind& kind) {
+    return taken_.emplace(workload, point.identity, kind.action).second;
+  }
+
+  const Choices& choices_;
+  std::set<std::string> usual_;  // the points of the fault-free run
+  std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
+  std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
+  bool has_second_error_ = false;
+  Allowance revealed_, workloads_;
+  std::vector<Candidate> found_;
+};
+
+}  // namespace
+
+std::vector<Candidate> fault_pairs(const Choices& choices) { return Pairs(choices).list(); }
+
+}  // namespace ackboard::trial

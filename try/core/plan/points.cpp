@@ -1,0 +1,65 @@
+#include "try/core/plan/points.hpp"
+
+#include <tuple>
+
+namespace ackboard::trial {
+namespace {
+
+std::string operation_at(const Run& run, const Moment& moment) {
+  std::uint32_t count = 0;
+  for (const Sight& sight : run.jobs.at(moment.job - 1).sights) {
+    if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;
+  }
+  return "";
+}
+
+// A relay can change the order of the steps, a pool their connections, and chance their keys.
+auto steps_taken_by(const Job& job) {
+  std::multiset<std::tuple<MomentKind, std::string, bool, bool>> steps;
+  for (const Sight& sight : job.sights) {
+    if (sight.kind != MomentKind::connecting)
+      steps.emplace(sight.kind, sight.operation, sight.key.empty(), sight.key.find('{') == std::string::npos);
+  }
+  return steps;
+}
+
+}  // namespace
+
+std::vector<Point> points_of(const Run& run) {
+  std::vector<Point> points;
+  std::map<std::uint32_t, std::string> paths;  // by job
+  for (const Moment& moment : run.moments) {
+    const std::string operation = operation_at(run, moment);
+    const std::string step = std::to_string(static_cast<int>(moment.kind)) + " " + operation + "\n";
+    std::string& path = paths[moment.job];
+    if (!operation.empty() || moment.kind == MomentKind::delivered) path.clear();
+    if (moment.kind != MomentKind::connecting && path != step && !path.ends_with("\n" + step)) path += step;
+    points.push_back({moment, operation, moment.kind == MomentKind::connecting ? step : path});
+  }
+  return points;
+}
+
+bool repeats_earlier_payment(const Run& run, std::uint32_t payment) {
+  const auto steps = steps_taken_by(run.jobs.at(payment - 1));
+  return std::ranges::any_of(
+      run.jobs, [&](const Job& each) { return each.number < payment && steps_taken_by(each) == steps; });
+}
+
+bool follows_write(const InjectionPoint& point) {
+  return point.is_inbound && point.kind != MomentKind::delivered;
+}
+
+std::optional<Moment> retry_with_same_key(const Run& run) {
+  const Moment& first = run.faults.front().moment;
+  std::vector<Sight> requests = run.jobs[first.job - 1].sights;
+  std::erase_if(requests, [](const Sight& sight) { return sight.kind != MomentKind::requested; });
+  for (std::uint32_t next = first.count; next < requests.size(); ++next) {
+    const Sight& original = requests[first.count - 1];
+    if (requests[next].operation != original.operation) continue;
+    if (original.key.empty() || requests[next].key != original.key) break;
+    return Moment{MomentKind::requested, first.job, next + 1};
+  }
+  return std::nullopt;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,25 @@
+// The injection points that a run reached, identified by what the consumer did there.
+#pragma once
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+struct Point {
+  Moment moment;
+  std::string operation{};  // a path, a command, or SQL without values
+  // Equal for the same step in another payment, delivery or run. A step without an operation, such as a
+  // commit, is identified by the steps that lead to it.
+  std::string identity{};
+};
+
+// One point for each of the run's moments.
+std::vector<Point> points_of(const Run& run);
+// Whether an earlier payment of the run took the same steps as this one.
+bool repeats_earlier_payment(const Run& run, std::uint32_t payment);
+// Whether a service has executed a request at this point, and the consumer does not know that yet.
+bool follows_write(const InjectionPoint& point);
+// After a first fault at a charge: the job's next request for the same operation, if it has the same key.
+std::optional<Moment> retry_with_same_key(const Run& run);
+
+}  // namespace ackboard::trial

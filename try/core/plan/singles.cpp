@@ -1,0 +1,114 @@
+// Sends each workload, and makes each possible move at each point that the workload reaches without faults.
+#include "try/core/plan/choices.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The faults whose names have no injection point of their own.
+TrialFault workload_fault(const FaultKind& kind) {
+  return {kind.action, {kind.named_at, workload_of(kind.workload, 1).target}};
+}
+
+class Singles {
+ public:
+  Singles(const Choices& choices, Stage stage) : choices_(choices), stage_(stage) {}
+
+  std::vector<Candidate> list() {
+    for (const FaultKind& kind : fault_kinds()) {
+      if (!kind.has_moves() && kind.stage == stage_ && choices_.can_send(kind.workload))
+        add(workload_fault(kind));
+    }
+    std::ranges::stable_partition(found_, [](const Candidate& each) { return each.schedule.is_reference(); });
+    std::vector<Point> usual = points_of(choices_.history.fault_free());
+    std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
+    for (const Point& point : usual) add_moves_at(point, Form::usual);
+    for (const Point& point : older_points_) add_moves_at(point, Form::older);
+    return std::move(found_);
+  }
+
+ private:
+  [[nodiscard]] std::vector<Point> points_of_older_event() const {
+    const Run* const run = choices_.run_of(workload_fault(kind_of(FaultAction::early_event)));
+    if (run == nullptr) return {};
+    std::vector<Point> points = points_of(*run);
+    points.resize(run->moments_of_first_wave);
+    std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
+    return points;
+  }
+
+  void add_moves_at(const Point& point, Form form) {
+    for (const FaultKind& kind : fault_kinds()) {
+      const std::uint32_t last_job = kind.workload == WorkloadKind::plain ? choices_.options.jobs : 1;
+      TrialFault fault{kind.action, point.moment};
+      if (!kind.has_moves() || (is_error_after_write(fault) ? Stage::late_errors : kind.stage) != stage_ ||
+          point.moment.job > last_job ||
+          workload_of(kind.workload, 1).waves.front().messages.front().form != form ||
+          !choices_.allows(kind, point))
+        continue;
+      if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
+      if (placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
+    }
+  }
+
+  void add(const TrialFault& fault) {
+    found_.push_back({choices_.schedule_of({fault}),
+                      has_reference(kind_of(fault.action)) && is_new_case(fault) && !is_thinned(fault)});
+  }
+
+  [[nodiscard]] bool is_error_after_write(const TrialFault& fault) const {
+    return fault.action == FaultAction::fail && follows_write(point_of(fault.moment.kind, choices_.source));
+  }
+
+  [[nodiscard]] bool has_reference(const FaultKind& kind) const {
+    if (!kind.reference || kind_of(*kind.reference).stage == kind.stage) return true;
+    const Run* const run = choices_.run_of(workload_fault(kind_of(*kind.reference)));
+    return run != nullptr && choices_.has_passed(*run);
+  }
+
+  // Earlier runs can show that a fault would only repeat one of them.
+  [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
+    const FaultKind& kind = kind_of(fault.action);
+    if (kind.rival == Form::older) return !older_points_.empty();
+    if (kind.spread == Spread::retries) return retries_within_delivery(fault.moment);
+    if (!is_error_after_write(fault)) return true;
+    const Run* const run =
+        choices_.run_of({FaultAction::fail, {MomentKind::requested, fault.moment.job, fault.moment.count}});
+    return run != nullptr && (!choices_.options.provider.knows_keys || !retry_with_same_key(*run));
+  }
+
+  // Such a retry hides what the consumer does with an error, so the retries must fail too.
+  [[nodiscard]] bool retries_within_delivery(const Moment& moment) const {
+    const Run* const run = choices_.run_of({FaultAction::fail, moment});
+    if (run == nullptr || moment.job != 1) return false;
+    const Job &job = run->jobs.front(), &usual = choices_.history.fault_free().jobs.front();
+    return job.attempts - job.seeks == usual.attempts - usual.seeks &&
+           count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind);
+  }
+
+  // A payment that repeats an earlier one's steps keeps the crashes that can harm its predecessors. The last
+  // one also keeps its errors, because no later message can set off the work that they leave undone.
+  [[nodiscard]] bool is_thinned(const TrialFault& fault) const {
+    const auto& [action, moment] = fault;
+    if (kind_of(action).workload != WorkloadKind::plain || !choices_.options.setting("exhaustive").empty() ||
+        !repeats_earlier_payment(choices_.history.fault_free(), moment.job))
+      return false;
+    const bool is_last = moment.job == choices_.options.jobs;
+    if (action == FaultAction::fail) return !is_last;
+    return action != FaultAction::kill || !(follows_write(point_of(moment.kind, choices_.source)) ||
+                                            (is_last && moment.kind == MomentKind::settled));
+  }
+
+  const Choices& choices_;
+  Stage stage_;
+  std::vector<Point> older_points_ = points_of_older_event();
+  std::set<FaultAction> placed_;
+  std::vector<Candidate> found_;
+};
+
+}  // namespace
+
+std::vector<Candidate> single_faults(const Choices& choices, Stage stage) {
+  return Singles(choices, stage).list();
+}
+
+}  // namespace ackboard::trial

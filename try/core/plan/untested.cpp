@@ -1,0 +1,109 @@
+// Compares the runs of a trial with everything that the planner could have asked for.
+#include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/choices.hpp"
+#include "try/core/plan/planner.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// What a workload that cannot be sent leaves untested. A text is empty if the source has no such messages.
+struct MissingWorkload {
+  WorkloadKind workload;
+  std::string_view of_endpoint, of_queue;
+};
+
+constexpr std::string_view kNoAccount =
+    "two payments of one customer (that needs a payload with {id} both in a payment's field and in a "
+    "customer's; --account names the latter)";
+constexpr std::array kMissingWorkloads{
+    MissingWorkload{WorkloadKind::related, kNoAccount, kNoAccount},
+    MissingWorkload{WorkloadKind::second_event,
+                    "a second event for one payment (the payload has no event ID to change)", ""},
+    MissingWorkload{
+        WorkloadKind::swapped,
+        "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)",
+        "messages that arrive out of order (add --older)"},
+    MissingWorkload{WorkloadKind::batch, "", "several messages in one batch"},
+    MissingWorkload{WorkloadKind::unreadable, "", "an unreadable message between good ones"}};
+
+struct Omissions {
+  std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0;
+  std::vector<std::string> kinds;  // that were due and got no run
+};
+
+Omissions omissions_of(const Choices& choices) {
+  std::set<std::vector<TrialFault>> done;
+  std::set<FaultAction> actions;
+  for (const Run& run : finished_runs(choices.history)) {
+    if (!run.is_serial()) continue;
+    done.insert(run.faults);
+    actions.insert(run.faults.front().action);
+  }
+  Omissions omitted;
+  for (const Stage stage : kStages) {
+    for (const auto& [schedule, is_default] : candidates_of(choices, stage)) {
+      if (stage == Stage::pairs) ++omitted.all_pairs;
+      if (schedule.pace != Pace::serial || done.contains(schedule.faults)) continue;
+      const FaultKind& kind = kind_of(schedule.faults.front().action);
+      if (stage == Stage::pairs) ++omitted.pairs;
+      if (stage == Stage::singles && !is_default) ++omitted.on_later_payments;
+      if (is_default && actions.insert(kind.action).second) omitted.kinds.emplace_back(kind.words.name);
+    }
+  }
+  return omitted;
+}
+
+std::vector<std::string> omitted_runs(const Choices& choices) {
+  const Omissions omitted = omissions_of(choices);
+  const auto has_made = [&](Move move) {
+    return std::ranges::any_of(finished_runs(choices.history),
+                               [&](const Run& run) { return run.makes(move); });
+  };
+  std::vector<std::string> gaps;
+  if (omitted.on_later_payments > 0)
+    gaps.push_back(counted(omitted.on_later_payments, "fault") +
+                   " on payments that repeat the steps of an earlier one (add --exhaustive)");
+  if (omitted.pairs > 0)
+    gaps.push_back(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
+                   " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
+  if (choices.options.most_faults > 1)
+    gaps.emplace_back(
+        "more than two faults in one run, and a second fault after a declined charge, an unreadable message "
+        "or a day");
+  const bool has_failed = has_counted_failure(choices.options, choices.history);
+  if (!omitted.kinds.empty())
+    gaps.push_back(std::string("further kinds of fault") +
+                   (has_failed ? ", which follow when these failures are fixed: " : ": ") +
+                   listed(omitted.kinds));
+  if (has_failed) return gaps;
+  gaps.emplace_back(has_made(Move::overtake)
+                        ? "races that need three payments, or a pause where Ackboard sees no request"
+                        : "races between payments, except by chance");
+  if (!has_made(Move::send_rival))
+    gaps.emplace_back("two different messages for one payment at the same time");
+  if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
+    gaps.emplace_back("a redelivery on the next day");
+  if (!has_concurrent_run(choices.history)) gaps.emplace_back("many payments at once");
+  return gaps;
+}
+
+}  // namespace
+
+void add_untested(const TrialOptions& options, const History& history, TrialAnswer& answer) {
+  if (!history.is_counted) return;
+  const Choices choices(options, history);
+  std::vector<std::string>& gaps = answer.not_tested;
+  if (!options.fault.empty()) {
+    gaps.emplace_back("all other faults (remove --fault)");
+    return;
+  }
+  std::ranges::move(omitted_runs(choices), std::back_inserter(gaps));
+  for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
+    const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;
+    if (!text.empty() && !choices.can_send(workload)) gaps.emplace_back(text);
+  }
+}
+
+}  // namespace ackboard::trial

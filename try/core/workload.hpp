@@ -1,0 +1,83 @@
+// What a run sends. A workload says nothing about what breaks, and any source can send any workload.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace ackboard::trial {
+
+enum class Form : std::uint8_t {
+  usual,
+  second_event,  // the same news about the same payment, with another event ID
+  older,         // the same payment in an earlier state
+  unreadable,
+};
+
+struct Message {
+  std::uint32_t payment = 1;  // the number of its job
+  Form form = Form::usual;
+
+  friend bool operator==(const Message&, const Message&) = default;
+};
+
+// A wave is sent when the consumer has finished the wave before it. It has each payment at most once.
+struct Wave {
+  std::vector<Message> messages;
+  bool is_batch = false;  // the messages arrive together; otherwise each waits for its turn
+
+  friend bool operator==(const Wave&, const Wave&) = default;
+};
+
+enum class JobRole : std::uint8_t {
+  usual,
+  fresh,       // it follows the last fault, and shows whether the consumer still works
+  declined,    // the provider declines its charge every time
+  unreadable,  // its message is malformed
+};
+
+// All but `serial` are bursts, whose events have no fixed order. In a concurrent run, a fault's `job` counts
+// events across all jobs. In an overtaken run the first job pauses at the fault until the others have
+// finished. In a saturated run the database is slow, and the fault hits as soon as one job is settled.
+enum class Pace : std::uint8_t { serial, concurrent, overtaken, saturated };
+
+struct Workload {
+  std::vector<Wave> waves{};
+  std::uint32_t job_count = 1;
+  std::size_t unusual_wave = 0;  // the wave that sets this workload apart from the plain one
+  std::uint32_t target = 1;      // the payment that the workload's fault names
+  JobRole target_role = JobRole::usual;
+  bool shares_account = false;  // all payments do, except the fresh one
+  bool has_fresh_payment = false;
+  Pace pace = Pace::serial;
+
+  [[nodiscard]] JobRole role_of(std::uint32_t payment) const {
+    if (has_fresh_payment && payment == job_count) return JobRole::fresh;
+    return payment == target ? target_role : JobRole::usual;
+  }
+};
+
+enum class WorkloadKind : std::uint8_t {
+  plain,  // the payments of the fault-free run
+  single,
+  pair,
+  related,
+  related_batch,
+  second_event,
+  republished,
+  older_alone,
+  in_order,
+  swapped,
+  replayed,
+  batch,
+  duplicate_in_batch,
+  unreadable,
+  declined,
+};
+
+// `payments` is the number of payments in the fault-free run.
+Workload workload_of(WorkloadKind kind, std::uint32_t payments);
+Workload burst_of(Pace pace, std::uint32_t payments);
+void add_fresh_payment(Workload& workload);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,54 @@
+// The errors that the mock provider can be made to return, in Stripe's format.
+#pragma once
+
+#include "try/core/kind.hpp"
+#include "try/services/provider/provider_rules.hpp"
+
+namespace ackboard::trial {
+
+// Only a request that takes money from a card can be declined.
+inline bool can_be_declined(const std::string& operation, const std::vector<std::string>& operations) {
+  constexpr std::array kEndings{"/charges",  "/charge", "/payment_intents", "/payment_intents/*/confirm",
+                                "/payments", "/pay",    "/capture"};
+  return !is_preparation(operation, operations) &&
+         std::ranges::any_of(kEndings, [&](const char* ending) { return operation.ends_with(ending); });
+}
+
+inline constexpr ServiceError kRateLimit{
+    .trace = "The provider responds that it gets too many requests (429), and does nothing.",
+    .kind = ErrorKind::rate_limited,
+    .status = 429,
+    .type = "invalid_request_error",
+    .code = "rate_limit",
+    .message = "Too many requests. Try again later."};
+
+inline constexpr std::array kLookupErrors{
+    ServiceError{.trace = "The provider returns an error (503).", .can_last = true, .status = 503},
+    kRateLimit};
+
+inline constexpr std::array kChargeErrors{
+    ServiceError{
+        .trace = "The provider returns an error (503) and charges nothing.", .can_last = true, .status = 503},
+    ServiceError{.trace = "The provider responds that the first request is still in progress (409).",
+                 .kind = ErrorKind::in_progress,
+                 .status = 409,
+                 .type = "invalid_request_error",
+                 .code = "idempotency_key_in_use",
+                 .message = "Another request with this key is in progress. Try again later."},
+    kRateLimit,
+    ServiceError{.trace = "The provider declines the card (402).",
+                 .kind = ErrorKind::declined,
+                 .can_last = true,
+                 .status = 402,
+                 .type = "card_error",
+                 .code = "card_declined",
+                 .message = "Your card was declined.",
+                 .fits = can_be_declined}};
+
+inline constexpr std::array kGatewayErrors{
+    ServiceError{.trace = "A gateway replaces the provider's response with an error (504).",
+                 .status = 504,
+                 .type = "api_error",
+                 .message = "No response came in time."}};
+
+}  // namespace ackboard::trial
