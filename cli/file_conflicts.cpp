@@ -18,18 +18,18 @@ std::filesystem::path resolved_target(const std::string& file) {
   return error ? path.lexically_normal() : resolved;
 }
 
+std::string report_option_text(const ReportTarget& target) {
+  return "--report " + std::string(target.format->name) + "=" + target.file;
+}
+
+}  // namespace
+
 bool name_one_regular_file(const std::string& one, const std::string& other) {
   if (one == "-" || other == "-") return false;
   std::error_code error;
   if (!std::filesystem::exists(one, error)) return resolved_target(one) == resolved_target(other);
   return std::filesystem::is_regular_file(one, error) && std::filesystem::equivalent(one, other, error);
 }
-
-std::string report_option_text(const ReportTarget& target) {
-  return "--report " + std::string(target.format->name) + "=" + target.file;
-}
-
-}  // namespace
 
 std::string report_file_conflict(const std::vector<ReportTarget>& targets,
                                  const std::vector<std::string>& inputs) {

@@ -9,6 +9,9 @@
 
 namespace ackboard {
 
+// Whether both paths lead to the same file, which need not exist yet.
+bool name_one_regular_file(const std::string& one, const std::string& other);
+
 // An error message if two targets, or a target and one of `inputs`, are the same file by any spelling or
 // link. Empty if there is no conflict. Standard output and devices can take several reports.
 std::string report_file_conflict(const std::vector<ReportTarget>& targets,

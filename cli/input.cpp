@@ -12,6 +12,7 @@
 #include <iostream>
 #include <utility>
 
+#include "io/document/try_settings.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 #include "report/json/problems_json.hpp"
@@ -45,7 +46,11 @@ void read_stream(std::istream& stream, Input& input) {
   }
 }
 
+bool may_have_try_member(std::string_view text) { return text.find("\"try\"") != std::string_view::npos; }
+
 }  // namespace
+
+std::string_view quotable_text(std::string_view text) { return may_have_try_member(text) ? "" : text; }
 
 Input read_input(const std::string& file, Console& console) {
   if (file == "-") {
@@ -75,7 +80,13 @@ Input read_input(const std::string& file, Console& console) {
 
 ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console) {
   Input input = read_input(file, console);
-  if (input.text) return scenario_of_text(file, std::move(*input.text), options);
+  if (input.text) {
+    ScenarioFile read = scenario_of_text(file, std::move(*input.text), options);
+    if (!read.scenario && may_have_try_member(read.text) && is_settings_file(read.text))
+      read.problems = {
+          {{}, "", "This is a settings file, which has no board. Give it to `ackboard try`.", ""}};
+    return read;
+  }
   ScenarioFile result{file, input.name, {}, {}, {}};
   result.problems.push_back(unreadable(input));
   return result;
@@ -85,7 +96,8 @@ ExitStatus report_error(const InputError& error, Format format, Console& console
   if (format == Format::json) {
     write_json(console.out, problems_json(error.file, error.problems));
   } else if (error.file) {
-    console.error << problems_text(error.name, error.problems, error.text, console.error_style);
+    console.error << problems_text(error.name, error.problems, quotable_text(error.text),
+                                   console.error_style);
   } else {
     const Problem& problem = error.problems.front();
     console.error << "ackboard: " << printable(problem.message);

@@ -1,5 +1,6 @@
 #include "cli/progress.hpp"
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -7,6 +8,8 @@
 #include <string_view>
 #include <system_error>
 #include <utility>
+
+#include "verdict/exit_status.hpp"
 
 namespace ackboard {
 namespace {
@@ -149,10 +152,13 @@ namespace {
 
 // Set by a signal handler and read by all threads of a search.
 std::atomic<bool> interrupt_seen{false};
+std::atomic<unsigned> seconds_to_stop{0};
 static_assert(std::atomic<bool>::is_always_lock_free);
 
-// Only what is allowed in a signal handler: a flag, write() and raise().
+// Async-signal-safe. It says nothing if a full pipe would block the handler.
 void say_from_handler(std::string_view notice) {
+  pollfd error{STDERR_FILENO, POLLOUT, 0};
+  if (poll(&error, 1, 0) == 0) return;
   [[maybe_unused]] const auto written = write(STDERR_FILENO, notice.data(), notice.size());
 }
 
@@ -162,11 +168,19 @@ extern "C" void on_interrupt(int signal) {
     std::raise(signal);
     return;
   }
+  alarm(seconds_to_stop);
   say_from_handler("\nackboard: stopping as soon as possible; press Ctrl-C again to quit now\n");
 }
 
 extern "C" void on_termination(int) {
-  if (!interrupt_seen.exchange(true)) say_from_handler("ackboard: stopping as soon as possible\n");
+  if (interrupt_seen.exchange(true)) return;
+  alarm(seconds_to_stop);
+  say_from_handler("ackboard: stopping as soon as possible\n");
+}
+
+extern "C" void on_stop_time(int) {
+  say_from_handler("ackboard: stopped before the results were complete\n");
+  _exit(static_cast<int>(ExitStatus::interrupted));
 }
 
 void watch_signal(int signal, void (*handler)(int), int flags, struct sigaction& before) {
@@ -183,8 +197,10 @@ void watch_signal(int signal, void (*handler)(int), int flags, struct sigaction&
 
 bool interrupted() { return interrupt_seen; }
 
-InterruptWatch::InterruptWatch() {
+InterruptWatch::InterruptWatch(std::chrono::seconds stop_time) {
   interrupt_seen = false;
+  seconds_to_stop = static_cast<unsigned>(stop_time.count());
+  watch_signal(SIGALRM, on_stop_time, 0, before_alarm_);
   watch_signal(SIGINT, on_interrupt, static_cast<int>(SA_RESETHAND | SA_RESTART), before_interrupt_);
   watch_signal(SIGTERM, on_termination, SA_RESTART, before_termination_);
   watch_signal(SIGHUP, on_termination, SA_RESTART, before_hangup_);  // its terminal is closed
@@ -194,6 +210,8 @@ InterruptWatch::~InterruptWatch() {
   sigaction(SIGINT, &before_interrupt_, nullptr);
   sigaction(SIGTERM, &before_termination_, nullptr);
   sigaction(SIGHUP, &before_hangup_, nullptr);
+  if (interrupt_seen) alarm(0);
+  sigaction(SIGALRM, &before_alarm_, nullptr);
 }
 
 }  // namespace ackboard

@@ -94,17 +94,20 @@ std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::
 std::string bar_text(std::size_t done, std::size_t all);
 
 // Ctrl-C, SIGTERM and SIGHUP while runs go on: the first one asks to stop as soon as possible, so that what
-// is known can be printed. Ctrl-C once more ends the process at once. SIGTERM never does, nor does a terminal
-// that is closed: `timeout` sends it twice, to the process and to its group, and whoever must not wait has
-// SIGKILL.
+// is known can be printed. Ctrl-C once more ends the process at once. A second SIGTERM does not,
+// because `timeout` sends one to the process and one to its group.
 //
 // True once one of them has come while a watch stood.
 bool interrupted();
 
-// Watches these signals while it lives. At most one at a time.
+// A trial first cleans up its queue. Both times are below the 10 s after which `docker stop` sends SIGKILL.
+inline constexpr std::chrono::seconds kStopTime{4}, kTrialStopTime{8};
+
+// Watches these signals while it lives. At most one at a time. If it still lives `stop_time` after a signal,
+// the process exits without its results.
 class InterruptWatch {
  public:
-  InterruptWatch();
+  explicit InterruptWatch(std::chrono::seconds stop_time = kStopTime);
   ~InterruptWatch();
   InterruptWatch(const InterruptWatch&) = delete;
   InterruptWatch& operator=(const InterruptWatch&) = delete;
@@ -113,6 +116,7 @@ class InterruptWatch {
   struct sigaction before_interrupt_ {};
   struct sigaction before_termination_ {};
   struct sigaction before_hangup_ {};
+  struct sigaction before_alarm_ {};
 };
 
 }  // namespace ackboard

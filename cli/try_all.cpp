@@ -11,7 +11,6 @@
 #include "io/json/json.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/trial/try_text.hpp"
-#include "try/core/url.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"
 #include "try/process/own_broker.hpp"
@@ -87,8 +86,7 @@ class BoardTrials {
       if (answer.end == trial::TrialEnd::interrupted) return;
       ++differ_;
       const std::string why = answer.trouble.empty() ? trial::why_incomplete(answer) : answer.trouble;
-      failures_ +=
-          printable(name + ": " + trial::without_passwords(why)) + "\n" + quoted_output(answer.output);
+      failures_ += printable(name + ": " + why) + "\n" + quoted_output(answer.output);
       return;
     }
     if (!trial::does_each_job_once({document, own.part}, answer)) {
@@ -180,7 +178,7 @@ struct RowsOfTrials {
 
 ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialOptions& given,
                       const std::string& record, Console& console) {
-  const InterruptWatch watch;
+  const InterruptWatch watch(kTrialStopTime);
   trial::TrialOptions options = given;
   options.interrupted = [] { return interrupted(); };
   if (trial::python_with_pika().empty())

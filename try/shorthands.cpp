@@ -1,7 +1,6 @@
 #include "try/shorthands.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 #include <sstream>
 
 #include "io/files/whole_file.hpp"
@@ -10,17 +9,10 @@
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-bool is_plain_sql(const std::string& script) {
-  std::string first;
-  std::istringstream(script) >> first;
-  return std::ranges::any_of(std::array{"select", "with", "insert", "update", "delete", "create", "call",
-                                        "do", "begin", "begin;", "--"},
-                             [&](const char* keyword) { return boost::iequals(first, keyword); });
-}
 
 // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
 std::string url_for_psql(const std::string& given) {

@@ -5,6 +5,8 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
+#include "cli/settings_check.hpp"
+#include "io/document/try_settings.hpp"
 #include "io/json/json.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/text/layout.hpp"
@@ -21,11 +23,16 @@ struct CheckArguments {
   Format format = Format::text;
 };
 
-void write_text(const ScenarioFile& file, Console& console) {
+void write_text(const ScenarioFile& file, bool is_settings, Console& console) {
+  if (is_settings && file.problems.empty()) {
+    console.out << "PASS: " << printable(file.name) << " is a valid settings file for `ackboard try`.\n";
+    return;
+  }
   if (!file.scenario) {
-    console.out << "ERROR: " << printable(file.name) << " is not a valid scenario.\n";
+    console.out << "ERROR: " << printable(file.name) << " is not a valid "
+                << (is_settings ? "settings file" : "scenario") << ".\n";
     console.out.flush();  // so that on a terminal both streams come in order
-    console.error << problems_text(file.name, file.problems, file.text, console.error_style);
+    console.error << problems_text(file.name, file.problems, quotable_text(file.text), console.error_style);
     return;
   }
   constexpr std::size_t kMostNames = 20;
@@ -73,15 +80,19 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
   }
   std::vector<std::string> simplified;
   std::string simplification;
+  bool has_scenario = false;
   for (const std::string& path : given.files) {
-    const ScenarioFile file = read_scenario_file(path, {}, console);
-    if (!file.scenario) status = ExitStatus::bad_input;
+    ScenarioFile file = read_scenario_file(path, {}, console);
+    const bool is_settings = !file.scenario && is_settings_file(file.text);
+    if (is_settings) file.problems = problems_of_settings(file.text);
+    if (!file.problems.empty()) status = ExitStatus::bad_input;
+    has_scenario = has_scenario || file.scenario.has_value();
     simplification = file.scenario ? hosted_provider_line(*file.scenario) : "";
     if (!simplification.empty()) simplified.push_back(file.name);
     if (arguments.format == Format::json) {
       documents.push_back(file_json(file));
     } else {
-      write_text(file, console);
+      write_text(file, is_settings, console);
       console.out.flush();  // the next file may keep its reader waiting
     }
   }
@@ -90,7 +101,7 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
     return status;
   }
   std::vector<std::string> limits;
-  if (status == ExitStatus::all_met)
+  if (status == ExitStatus::all_met && has_scenario)
     limits.emplace_back("Nothing was simulated. `ackboard run` and `ackboard search` test the goals.");
   add_once(limits, given.files.size() == 1 ? simplification : hosted_provider_line(simplified));
   console.out << titled_list("Limits:", limits, console.out_style);

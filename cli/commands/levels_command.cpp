@@ -215,7 +215,7 @@ std::string census_words(std::size_t place, const Level& level, const Census& ce
 // Those of levels that are not in the list any more go.
 std::string write_censuses(Censuses& censuses) {
   std::erase_if(censuses, [](const auto& each) { return !find_level(each.first); });
-  return write_whole_file(kCensusFile, census_text(censuses), FileKind::own);
+  return write_whole_file(kCensusFile, census_text(censuses), FileKind::own, Authorship::edited);
 }
 
 ExitStatus take_censuses(const CensusArguments& arguments, Console& console) {

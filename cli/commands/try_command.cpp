@@ -13,7 +13,11 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
+#include "cli/settings_check.hpp"
 #include "cli/try_all.hpp"
+#include "cli/try_console.hpp"
+#include "cli/try_option_files.hpp"
+#include "io/document/try_settings.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
@@ -22,7 +26,6 @@
 #include "report/trial/try_text.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/core/timeouts.hpp"
-#include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/settings_file.hpp"
@@ -43,7 +46,9 @@ std::string try_footer() {
                    "consumer must send its charges to $PAYMENTS_URL, a mock payment provider. An endpoint "
                    "listens on $PORT; a worker connects to $AMQP_URL.",
                    kColumns) +
-         "\nWords in fault names such as \"kill after the charge of job 1\":\n" + fault_legend(kColumns) +
+         "\nEach JSON option can also name a file: --payload @event.json\n"
+         "\nWords in fault names such as \"kill after the charge of job 1\":\n" +
+         fault_legend(kColumns) +
          "\nExample:\n"
          "  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py";
 }
@@ -112,7 +117,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
   if (!may_be_scenario || is_program(path)) return std::nullopt;
   options.command.erase(options.command.begin());
   ScenarioFile file = read_scenario_file(path, {}, console);
-  if (!file.scenario && !trial::is_settings_file(file.text)) {
+  if (!file.scenario && !is_settings_file(file.text)) {
     const ExitStatus status = report_problems(file, file.problems, Format::text, console);
     if (file.text.empty())
       console.error << "Specify how your consumer receives payments: " << source_choices()
@@ -156,11 +161,24 @@ std::string fault_of_address(const std::string& name, const std::string& value,
   return "";
 }
 
+std::string output_conflict(const TryArguments& arguments) {
+  const std::string &settings = arguments.settings_file, &board = arguments.board_file;
+  if (!settings.empty() && !board.empty() && name_one_regular_file(settings, board))
+    return "--save and --write-board write to the same file; give each its own";
+  for (const ReportTarget& report : arguments.reports) {
+    for (const std::string& file : {settings, board}) {
+      if (!file.empty() && name_one_regular_file(file, report.file))
+        return "a report would overwrite " + file + "; give it its own file";
+    }
+  }
+  return report_file_conflict(arguments.reports, {});
+}
+
 // Everything that is wrong with the command line, before anything starts.
 std::vector<std::string> faults_of(const TryArguments& arguments, const trial::TrialOptions& options,
                                    const TrialBoard& board) {
   std::vector<std::string> faults = why_reports_are_unwritable(arguments.reports);
-  if (std::string conflict = report_file_conflict(arguments.reports, {}); !conflict.empty())
+  if (std::string conflict = output_conflict(arguments); !conflict.empty())
     faults.push_back(std::move(conflict));
   if (options.command.empty() && options.setting("start").empty())
     faults.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
@@ -244,7 +262,8 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   trial::TrialOptions options = arguments.options;
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
-  return try_boards(arguments.all, options, record, console);
+  MaskedConsole masked(console, options);
+  return try_boards(arguments.all, options, record, masked.console());
 }
 
 // A trial that waits for leases and relays takes minutes.
@@ -260,53 +279,91 @@ trial::TrialAnswer run_with_progress(trial::TrialOptions options, const Console&
   return trial::run_trial(options);
 }
 
-ExitStatus try_guest(const TryArguments& arguments, Console& console) {
-  if (!arguments.all.empty()) return try_all(arguments, console);
+// Returns false after it has reported an error.
+bool save_options(const TryArguments& arguments, const trial::TrialOptions& options, Console& console) {
+  const std::string& file = arguments.settings_file;
+  if (file.empty()) return true;
+  const bool is_input = !arguments.scenario.empty() && name_one_regular_file(arguments.scenario, file);
+  if (const std::string error = trial::save_settings(file, options, is_input); !error.empty()) {
+    report_bad_input(error, "", Format::text, console);
+    return false;
+  }
+  console.error << "Saved the options in " << printable(file)
+                << ", including any passwords and tokens. Only you can read it.\n";
+  return true;
+}
+
+// A scenario is meant to be shared, so its "try" member gets no credentials. Returns an error.
+std::string write_shared_board(const std::string& file, const trial::TrialAnswer& answer,
+                               const TrialBoard& board, const trial::TrialOptions& options,
+                               Console& console) {
+  if (file.empty()) return "";
+  const trial::Secrets secrets(options);
+  trial::TrialOptions shared = options;
+  for (auto& [name, value] : shared.settings) value = secrets.mask(value, trial::Secrets::Text::option);
+  std::string error = write_board(file, answer, board, shared);
+  if (error.empty() && !board.file && trial::section_of(shared, "") != trial::section_of(options, ""))
+    console.error << "note: passwords and tokens are masked in " << printable(file)
+                  << ". To repeat the trial, give those options again or use --save.\n";
+  return error;
+}
+
+// Prints the result and writes the files. Reports are masked as a whole and go to `plain_out`.
+ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report, MaskedConsole& masked,
+                        std::ostream& plain_out) {
+  Console& console = masked.console();
+  const trial::TrialAnswer& answer = report.answer;
+  if (!answer.trouble.empty()) {
+    report_bad_input(answer.trouble, answer.nearest, Format::text, console);
+    if (!answer.output.empty()) console.error << "Last output:\n" << quoted_output(answer.output);
+  }
+  Console beside = console.with_text_beside();
+  const std::string why_no_board =
+      write_shared_board(arguments.board_file, answer, report.board, report.options, console);
+  write_answer(arguments, answer, report.board, why_no_board.empty() ? arguments.board_file : "",
+               fill_standard_output(arguments.reports) ? beside : console);
+  const std::vector<std::string> unwritten = write_reports(
+      arguments.reports, [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); },
+      plain_out);
+  for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
+  if (!why_no_board.empty())
+    report_bad_input("--write-board wrote nothing: " + why_no_board, "", Format::text, console);
+  if (!unwritten.empty()) return worse(report.status, ExitStatus::internal_fault);
+  // A missing board must not hide the verdict, but it must not pass unnoticed either.
+  return report.status == ExitStatus::all_met && !why_no_board.empty() ? ExitStatus::bad_input
+                                                                       : report.status;
+}
+
+ExitStatus try_guest(const TryArguments& arguments, Console& plain) {
+  if (!arguments.all.empty()) return try_all(arguments, plain);
   trial::TrialOptions options = arguments.options;
   if (!arguments.scenario.empty()) options.command.insert(options.command.begin(), arguments.scenario);
   TrialBoard board;
-  if (const auto status = read_try_file(options, board, console)) return *status;
+  if (const auto status = read_try_file(options, board, plain)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   options.replicas = arguments.replicas.value_or(options.replicas);
-  const trial::TrialOptions as_given = options;
+  trial::TrialOptions as_given = options;
+  const std::string unread = read_option_files(options, as_given, plain);
+  MaskedConsole masked(plain, options);
+  Console& console = masked.console();
+  if (!unread.empty()) return report_bad_input(unread, "", Format::text, console);
   if (const std::string error = trial::expand_shorthands(options); !error.empty())
     return report_bad_input(error, "", Format::text, console);
   const std::vector<std::string> faults = faults_of(arguments, options, board);
   for (const std::string& fault : faults) report_bad_input(fault, "", Format::text, console);
   if (!faults.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
-  if (!arguments.settings_file.empty()) {
-    const std::string error = trial::save_settings(arguments.settings_file, as_given);
-    if (!error.empty()) return report_bad_input(error, "", Format::text, console);
-    console.error << "Saved the options in " << printable(arguments.settings_file)
-                  << ", including any passwords in URLs and --env.\n";
-  }
+  if (!save_options(arguments, as_given, console)) return ExitStatus::bad_input;
   if (options.settings["secret"].empty()) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");
     options.settings["secret"] = secret == nullptr ? "whsec_ackboard" : secret;
   }
-  const InterruptWatch watch;
+  const InterruptWatch watch(kTrialStopTime);
   options.interrupted = [] { return interrupted(); };
   trial::TrialAnswer answer = run_with_progress(options, console);
-  answer.trouble = trial::without_passwords(answer.trouble);
-  if (!answer.trouble.empty()) {
-    report_bad_input(answer.trouble, answer.nearest, Format::text, console);
-    if (!answer.output.empty()) console.error << "Last output:\n" << quoted_output(answer.output);
-  }
   compare_with_board(answer, board, options);
-  Console beside = console.with_text_beside();
-  const std::string why_no_board =
-      arguments.board_file.empty() ? "" : write_board(arguments.board_file, answer, board, options);
-  write_answer(arguments, answer, board, why_no_board.empty() ? arguments.board_file : "",
-               fill_standard_output(arguments.reports) ? beside : console);
-  ExitStatus status = status_of(answer);
-  const TrialReport report{answer, board, options, status, place_of_guest(options, board)};
-  std::vector<std::string> unwritten = write_reports(
-      arguments.reports, [&report](ReportKind kind) { return trial_report_text(report, kind); }, console.out);
-  if (!unwritten.empty()) status = worse(status, ExitStatus::internal_fault);
-  if (!why_no_board.empty()) unwritten.push_back("--write-board wrote nothing: " + why_no_board);
-  for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
-  return unwritten.empty() ? status : worse(status, ExitStatus::bad_input);
+  return report_trial(arguments, {answer, board, options, status_of(answer), place_of_guest(options, board)},
+                      masked, plain.out);
 }
 
 // "junit=faults.xml". Pages show boards, so there is none of a trial.
@@ -319,6 +376,13 @@ ReportTarget read_trial_report(const std::string& text) {
   throw CLI::ValidationError(
       "--report",
       in_quotes(text) + " is not FORMAT=FILE; the formats are json, junit, markdown, github and csv");
+}
+
+// For an error that quotes an argument before all options are known.
+std::string masked_argument(const std::string& text) {
+  trial::TrialOptions options;
+  options.command = {text};
+  return trial::without_secrets(options, text);
 }
 
 void add_time(CLI::App& app, const std::string& name, std::chrono::milliseconds& time,
@@ -351,7 +415,7 @@ CommandAction declare_try(CLI::App& app) {
     const auto add_pair = [options, name, flag, type](const std::string& text) {
       const std::size_t equals = text.find('=');
       if (equals == std::string::npos || !trial::is_pair_name(text.substr(0, equals)))
-        throw CLI::ValidationError(flag, in_quotes(trial::without_passwords(text)) + " is not " + type);
+        throw CLI::ValidationError(flag, in_quotes(masked_argument(text)) + " is not " + type);
       options->add_pair(name, text);
     };
     if (spec.form == trial::OptionSpec::Form::text) add(flag, options->settings[name], type, help);
@@ -370,6 +434,7 @@ CommandAction declare_try(CLI::App& app) {
       "Allow a broker, database or proxied service on this remote host (repeatable)")
       ->allow_extra_args(false);
   for (const trial::OptionSpec& spec : trial::kCommonOptions) add_text(spec);
+  app.get_option("--payload")->check(not_empty(trial::kEmptyPayload));
   add("--jobs", arguments->jobs, "N", "Payments per run (default: 3)")->check(CLI::Range(1, 100));
   add("--replicas", arguments->replicas, "N",
       "Endpoint processes to run at once (default: 2 with --database or --proxy, otherwise 1)")
@@ -383,7 +448,8 @@ CommandAction declare_try(CLI::App& app) {
                  [options](const std::string& text) {
                    const std::size_t equals = text.find('=');
                    if (equals == std::string::npos || equals == 0)
-                     throw CLI::ValidationError("--env", "\"" + text + "\" is not NAME=VALUE");
+                     throw CLI::ValidationError("--env",
+                                                in_quotes(masked_argument(text)) + " is not NAME=VALUE");
                    options->environment.emplace_back(text.substr(0, equals), text.substr(equals + 1));
                  });
   add("--all", arguments->all, "FOLDER",
@@ -411,6 +477,18 @@ CommandAction declare_try(CLI::App& app) {
 }
 
 }  // namespace
+
+std::vector<Problem> problems_of_settings(std::string_view text) {
+  const ParsedDocument document = parse_document(text);
+  if (!document.root || !document.problems.empty()) return document.problems;
+  trial::TrialOptions options;
+  std::vector<Problem> problems = trial::read_section(*document.root, options);
+  // The command line may still add a source.
+  if (selected_sources(options).size() > 1)
+    problems.push_back(
+        {document.root->find("try")->place, "try", "set only one of " + source_choices(true), ""});
+  return problems;
+}
 
 extern const Command try_command;
 const Command try_command{"try", "Inject faults into your real consumer", declare_try};

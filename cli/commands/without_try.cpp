@@ -5,6 +5,7 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
+#include "cli/settings_check.hpp"
 
 namespace ackboard {
 namespace {
@@ -26,6 +27,10 @@ CommandAction declare_missing_try(CLI::App& app) {
 }
 
 }  // namespace
+
+std::vector<Problem> problems_of_settings(std::string_view /*text*/) {
+  return {{{}, "try", "This build does not include `ackboard try`, so it cannot validate its settings.", ""}};
+}
 
 extern const Command try_command;
 const Command try_command{"try", "Inject faults into your real consumer", declare_missing_try};

@@ -18,6 +18,8 @@
 #include <utility>
 
 #include "io/document/document.hpp"
+#include "io/document/try_settings.hpp"
+#include "io/files/backup.hpp"
 #include "io/text/say.hpp"
 
 namespace ackboard {
@@ -29,10 +31,14 @@ constexpr std::string_view kStartOfPicture = "\x89PNG\r\n\x1A\n";
 // As web/page/page.html has it, before anything that a scenario says.
 constexpr std::string_view kSignOfPage = "<meta name=\"generator\" content=\"ackboard";
 constexpr std::size_t kStartOfPage = 400;
-// What the reports begin with: JSON, JUnit, markdown, annotations of GitHub, CSV.
-constexpr std::array<std::string_view, 5> kSignsOfReport{
-    "\"engine\": \"ackboard", "<testsuites name=\"ackboard\"", "<!-- ackboard report -->", "title=ackboard",
-    "engine,file,scenario,variant"};
+// How each format starts, and a sign near that start: JSON, JUnit, Markdown, GitHub's annotations and CSV.
+constexpr std::pair<std::string_view, std::string_view> kSignsOfReport[] = {
+    {"{", "\"engine\": \"ackboard"},
+    {"[", "\"engine\": \"ackboard"},
+    {"<?xml", "<testsuites name=\"ackboard\""},
+    {"<!-- ackboard report -->", ""},
+    {"::", "title=ackboard"},
+    {"engine,file,scenario,variant", ""}};
 constexpr std::uintmax_t kLargestScenario = std::uintmax_t{64} << 20;  // more than one will ever have
 constexpr int kMostLinks = 40;                                         // as Linux has it
 
@@ -61,7 +67,7 @@ class HeldSignals {
   HeldSignals& operator=(const HeldSignals&) = delete;
 
  private:
-  static constexpr std::array kEnding{SIGHUP, SIGINT, SIGQUIT, SIGTERM};
+  static constexpr std::array kEnding{SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGALRM};
   std::array<struct sigaction, kEnding.size()> before_{};
 };
 
@@ -92,13 +98,14 @@ bool is_of_kind(const fs::path& file, FileKind kind) {
   if (kind == FileKind::page || kind == FileKind::report) {
     std::string start(kStartOfPage, '\0');
     std::ifstream(file, std::ios::binary).read(start.data(), static_cast<std::streamsize>(start.size()));
-    const auto begins_with = [&start](std::string_view sign) {
-      return start.find(sign) != std::string::npos;
-    };
-    if (kind == FileKind::page) return begins_with(kSignOfPage);
-    return std::any_of(kSignsOfReport.begin(), kSignsOfReport.end(), begins_with);
+    const auto has_sign = [&start](std::string_view sign) { return start.find(sign) != std::string::npos; };
+    if (kind == FileKind::page) return has_sign(kSignOfPage);
+    return std::any_of(std::begin(kSignsOfReport), std::end(kSignsOfReport), [&](const auto& sign) {
+      return start.starts_with(sign.first) && has_sign(sign.second);
+    });
   }
   const std::optional<std::string> text = size <= kLargestScenario ? read_whole_file(file) : std::nullopt;
+  if (kind == FileKind::trial_settings) return is_settings_file(text.value_or(""));
   const ParsedDocument parsed = parse_document(text.value_or(""));
   const Node* board = parsed.root ? parsed.root->find("board") : nullptr;
   if (board == nullptr || board->kind != Node::Kind::object) return false;
@@ -111,6 +118,7 @@ const char* why_no_other_kind(FileKind kind) {
   if (kind == FileKind::picture) return later("{1} exists and is not a PNG image; choose another name.");
   if (kind == FileKind::page)
     return later("{1} exists and is not a page that Ackboard wrote; choose another name.");
+  if (kind == FileKind::trial_settings) return "{1} exists and is not a settings file; choose another name.";
   if (kind == FileKind::counterexample)
     return "{1} exists and was not written by a search; choose another name.";
   if (kind == FileKind::report)  // the player writes none, so no catalog needs it
@@ -176,21 +184,28 @@ std::string why_unwritable(const fs::path& file, FileKind kind) {
   return ::access(folder_of(end_of_links(file)).c_str(), W_OK | X_OK) == 0 ? "" : unwritable(file);
 }
 
-std::string write_whole_file(const fs::path& file, std::string_view text, FileKind kind) {
+std::string write_whole_file(const fs::path& file, std::string_view text, FileKind kind,
+                             Authorship authorship) {
   const fs::path target = end_of_links(file);
   const fs::path folder = folder_of(target);
   std::error_code failed;
-  if (kind == FileKind::own) fs::create_directories(folder, failed);
+  const bool is_private = kind == FileKind::trial_settings,
+             is_generated = authorship == Authorship::generated;
+  if (kind == FileKind::own || is_private) fs::create_directories(folder, failed);
   if (std::string fault = why_unwritable(file, kind); !fault.empty()) return fault;
   struct stat there {};
   const bool is_there = ::stat(file.c_str(), &there) == 0;
   if (is_there && S_ISCHR(there.st_mode)) return write_to_device(file, text);
+  if (std::string fault = is_generated ? Backups::protect(target, text, kind) : ""; !fault.empty())
+    return fault;
+  if (is_private) there.st_mode = 0600;
 
   const fs::path temporary = temporary_name(folder);
   const HeldSignals until_it_is_gone;
-  const int descriptor =
-      ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, is_there ? 0600 : 0666);
+  const int descriptor = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
+                                is_there || is_private ? 0600 : 0666);
   if (descriptor < 0) return unwritable(file);
+  if (is_generated) Backups::seal(descriptor, text);
   const bool written = (!is_there || give_rights(descriptor, there)) && write_all(descriptor, text) &&
                        ::fsync(descriptor) == 0;
   const bool closed = ::close(descriptor) == 0;

@@ -17,7 +17,13 @@ enum class FileKind : std::uint8_t {
   picture,         // PNG
   page,            // HTML that says that Ackboard wrote it
   report,          // of a run, in one of the forms that Ackboard writes
+  trial_settings,  // only its owner may read it, because it can hold passwords
   own,             // settings and progress: whoever writes them has read what was there, or has set it aside
+};
+
+enum class Authorship : std::uint8_t {
+  generated,  // the text replaces the file; see backup.hpp
+  edited,     // the text is the user's own file with a change that they asked for
 };
 
 // How the summary of a counterexample begins.
@@ -26,7 +32,8 @@ inline constexpr std::string_view kSignOfCounterexample = "Found by ackboard sea
 // Writes the text to a temporary file in the same folder, forces it to the disk and renames it. Links stay
 // and are followed, also to a file that is not there yet; a file that is there keeps its rights. Makes the
 // folder of a file of our own. Returns a sentence that says what went wrong; empty if nothing did.
-std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind);
+std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind,
+                             Authorship authorship = Authorship::generated);
 
 // The same sentence, as far as it is known before. Touches nothing.
 std::string why_unwritable(const std::filesystem::path& file, FileKind kind);

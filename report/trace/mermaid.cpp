@@ -17,7 +17,8 @@ namespace ackboard {
 std::string diagram_text(std::string_view text) {
   std::string shown;
   for (const char letter : printable(text)) {
-    if (letter == ';' || letter == '#' || letter == '<' || letter == '>') {
+    if (letter == ';' || letter == '#' || letter == '<' || letter == '>' || letter == '%' || letter == '$' ||
+        letter == '`') {
       shown += "#" + std::to_string(static_cast<int>(letter)) + ";";
     } else {
       shown += letter;

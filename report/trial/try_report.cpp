@@ -9,7 +9,6 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/secrets.hpp"
-#include "try/core/url.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/verdict.hpp"
@@ -46,22 +45,10 @@ std::string reference_to(const std::string& variable) {
   return trial::is_pair_name(variable) ? "\"$" + variable + '"' : "'***'";
 }
 
-// One word of a shell command, with a reference to its variable in the place of each secret.
-std::string word_without_secrets(const std::string& text, const trial::TrialOptions& options) {
-  for (const auto& [name, value] : trial::secrets_of(options)) {
-    const std::size_t at = text.find(value);
-    if (at == text.npos) continue;
-    const auto piece = [&](const std::string& part) {
-      return part.empty() ? "" : word_without_secrets(part, options);
-    };
-    return piece(text.substr(0, at)) + reference_to(name) + piece(text.substr(at + value.size()));
-  }
-  return shell_word(trial::without_passwords(text));
-}
-
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   const trial::TrialOptions& options = report.options;
+  const trial::Secrets secrets(options);
   std::string words = "ackboard try";
   std::vector<std::pair<std::string, std::string>> given;
   for (const trial::OptionSpec& option : trial::text_options()) {
@@ -77,13 +64,14 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
     words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
   }
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
+  for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + word_without_secrets(value, options);
+    if (!value.empty()) words += " " + name + " " + secrets.shell_word(value);
   }
   words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + word_without_secrets(word, options);
+  for (const std::string& word : options.command) words += " " + secrets.shell_word(word);
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');

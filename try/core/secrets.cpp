@@ -2,48 +2,208 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
-#include <nlohmann/json.hpp>
+#include <cctype>
 
+#include "io/files/whole_file.hpp"
+#include "io/text/shell_words.hpp"
 #include "try/core/url.hpp"
+#include "try/secrets/escaped_match.hpp"
+
+extern char** environ;  // NOLINT(readability-redundant-declaration): macOS does not declare it
 
 namespace ackboard::trial {
+namespace {
 
-std::vector<std::pair<std::string, std::string>> secrets_of(const TrialOptions& options) {
-  auto secrets = options.environment;
-  secrets.emplace_back("WEBHOOK_SECRET", options.setting("secret"));
-  std::erase_if(secrets, [](const auto& each) {
-    const bool is_named_so =
-        std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
-                            [&](const char* word) { return boost::icontains(each.first, word); });
-    return each.second.size() < (is_named_so ? 4U : 9U);
-  });
-  std::ranges::stable_sort(secrets, std::greater(), [](const auto& each) { return each.second.size(); });
-  return secrets;
+constexpr std::size_t kShortestNamedSecret = 4, kShortestSecret = 9;
+
+bool is_letter_or_digit(char each) { return std::isalnum(static_cast<unsigned char>(each)) != 0; }
+
+// Whether the value cannot be mistaken for a word or a number of a report: "hunter2", but not "postgres".
+bool is_distinctive(const std::string& value) {
+  constexpr std::size_t kShortestMixed = 6, kShortestPlain = 15;
+  const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz_ ", 1) == std::string::npos,
+             is_number = value.find_first_not_of("0123456789.:-") == std::string::npos;
+  return value.size() >= (is_word || is_number ? kShortestPlain : kShortestMixed);
 }
 
-// The consumer may print a value line by line, escaped, with addresses for placeholders, or only its
-// password.
-std::string without_secrets(const TrialOptions& options, std::string text) {
-  for (const auto& [name, value] : secrets_of(options)) {
-    std::vector<std::string> forms;
-    boost::split(forms, value, [](char each) { return each == '\n' || each == '{' || each == '}'; });
-    std::erase_if(forms, [](const std::string& part) { return part.size() < 9; });
-    forms.insert(forms.begin(), {value, boost::replace_all_copy(value, "\\", "\\\\")});
-    for (const bool is_ascii : {false, true}) {
-      const std::string quoted =
-          nlohmann::json(value).dump(-1, ' ', is_ascii, nlohmann::json::error_handler_t::replace);
-      forms.push_back(quoted.substr(1, quoted.size() - 2));
+bool names_file(const std::string& value) {
+  return value.find_first_of("./") != std::string::npos && is_there(value);
+}
+
+// "$TOKEN", "${TOKEN}" and "$(cat token)" only say where a secret comes from.
+bool is_shell_reference(const std::string& value) {
+  const bool is_variable = value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_", 1) == std::string::npos;
+  return value.starts_with("${") || value.starts_with("$(") || (value.starts_with('$') && is_variable);
+}
+
+// The lines of a value, without its placeholders such as {port}.
+std::vector<std::string> literal_parts(const std::string& value) {
+  std::vector<std::string> parts(1);
+  for (std::size_t at = 0; at < value.size(); ++at) {
+    const std::size_t end = value[at] == '{'
+                                ? value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_", at + 1)
+                                : value.size();
+    const bool is_placeholder = end < value.size() && value[end] == '}';
+    if (is_placeholder) at = end;
+    if (is_placeholder || value[at] == '\n') {
+      parts.emplace_back();
+    } else {
+      parts.back() += value[at];
     }
-    const std::string login = Url(value).credentials;
-    if (const std::size_t colon = login.find(':'); colon != login.npos && login.size() > colon + 6)
-      forms.push_back(login.substr(colon + 1, login.size() - colon - 2));
-    for (const std::string& form : forms) boost::replace_all(text, form, "$" + name);
   }
-  return boost::contains(text, "://") ? without_passwords(text) : text;
+  return parts;
+}
+
+// "X_API_KEY" for "--x-api-key".
+std::string as_variable_name(std::string name) {
+  std::ranges::replace_if(name, std::not_fn(is_letter_or_digit), '_');
+  name.erase(0, name.find_first_not_of("_0123456789"));
+  return boost::to_upper_copy(name);
+}
+
+bool is_variable_name(const std::string& name) {
+  return !name.empty() &&
+         std::ranges::all_of(name, [](char each) { return is_letter_or_digit(each) || each == '_'; });
+}
+
+// A secret with a `before` counts only after that text, or as the whole argument that follows its flag.
+bool is_in_context(const Credential& secret, std::string_view text, std::size_t at) {
+  return text.substr(0, at).ends_with(secret.before) ||
+         (secret.before.starts_with('-') && text == secret.value);
+}
+
+}  // namespace
+
+Secrets::Secrets(const TrialOptions& options) {
+  for (const auto& [name, value] : options.environment) add_variable(name, value);
+  add_variable("WEBHOOK_SECRET", options.setting("secret"));
+  add_inherited_variables();
+  for (const auto& [name, value] : options.settings) {
+    if (options.pairs(name).empty()) add_credentials(credentials_in(value));
+    for (const auto& pair : options.pairs(name)) add_credentials(credentials_in(pair.second));
+  }
+  add_credentials(private_headers_in(options.setting("headers")));
+  add_credentials(random_words_in(options.setting("webhook")));
+  add_arguments(options.command);
+  std::ranges::stable_sort(secrets_, std::greater(), [](const Secret& each) { return each.value.size(); });
+}
+
+void Secrets::add_arguments(const std::vector<std::string>& words) {
+  std::string command;
+  for (const std::string& word : words) {
+    const std::size_t equals = word.find('=');
+    const std::string name = word.substr(0, equals);
+    if (equals != std::string::npos && name.find_first_of(" /") == std::string::npos && is_secret_name(name))
+      add_credentials({{name, word.substr(equals + 1), name + "="}});
+    command += word.find_first_of(" &;") == std::string::npos ? word + " " : "'" + word + "' ";
+    add_credentials(credentials_in(word));
+    if (word.find('/') == std::string::npos && !names_file(word)) add_credentials(random_words_in(word));
+  }
+  add_credentials(credentials_in(command));
+}
+
+void Secrets::add_variable(const std::string& name, const std::string& value) {
+  const bool is_named_so =
+      std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
+                          [&](const char* word) { return boost::icontains(name, word); });
+  const Text widest = names_file(value) ? Text::quoted : is_secret_name(name) ? Text::option : Text::rendered;
+  const std::vector<std::string> parts = literal_parts(value);
+  if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))
+    add({name, value}, parts.size() == 1 ? widest : Text::quoted);
+  for (const std::string& part : parts) {
+    if (part.size() >= kShortestSecret) add({name, part}, widest);
+  }
+  add_credentials(credentials_in(value));
+}
+
+// The consumer inherits these variables, and may print them.
+void Secrets::add_inherited_variables() {
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string text = *entry, name = text.substr(0, text.find('=')),
+                      value = text.substr(text.find('=') + 1);
+    if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
+  }
+}
+
+void Secrets::add_credentials(const std::vector<Credential>& found) {
+  for (const Credential& each : found) {
+    if (is_shell_reference(each.value) || names_file(each.value)) continue;
+    const std::vector<std::string> parts = literal_parts(each.value);
+    for (const std::string& part : parts) {
+      if (part.empty() || (parts.size() > 1 && part.size() < kShortestSecret)) continue;
+      const std::string name = each.name.empty() ? "" : unused_variable(as_variable_name(each.name));
+      if (part.size() >= kShortestSecret || is_distinctive(part)) add({name, part}, Text::option);
+      if (!is_distinctive(part) && !each.before.empty()) add({name, part, each.before}, Text::option);
+    }
+  }
+}
+
+void Secrets::add(Credential secret, Text widest) {
+  if (secret.before.empty() && !is_distinctive(secret.value)) widest = Text::quoted;
+  for (Secret& known : secrets_) {
+    if (known.value != secret.value || known.before != secret.before) continue;
+    known.widest = std::max(known.widest, widest);
+    return;
+  }
+  secrets_.push_back({std::move(secret), widest});
+}
+
+std::string Secrets::unused_variable(const std::string& name) const {
+  std::string unused = name;
+  for (int number = 2; std::ranges::count(secrets_, unused, &Secret::name) > 0; ++number)
+    unused = name + "_" + std::to_string(number);
+  return unused;
+}
+
+std::vector<Secrets::Piece> Secrets::split(std::string_view text, Text kind) const {
+  std::vector<Piece> pieces(1);
+  for (std::size_t at = 0; at < text.size();) {
+    std::size_t size = 0;
+    const auto found = std::ranges::find_if(secrets_, [&](const Secret& secret) {
+      size = kind <= secret.widest ? escaped_match(text.substr(at), secret.value) : 0;
+      return size > 0 && is_in_context(secret, text, at);
+    });
+    if (found == secrets_.end()) {
+      pieces.back().plain += text[at++];
+      continue;
+    }
+    pieces.back().secret = &*found;
+    pieces.emplace_back();
+    at += size;
+  }
+  return pieces;
+}
+
+std::string Secrets::mask(std::string_view text, Text kind) const {
+  std::string masked;
+  for (const auto& [plain, secret] : split(text, kind)) {
+    masked += plain;
+    if (secret != nullptr) masked += is_variable_name(secret->name) ? "$" + secret->name : "***";
+  }
+  return kind == Text::option ? masked : without_passwords(masked);
+}
+
+std::string Secrets::shell_word(const std::string& word) const {
+  std::string quoted, literal;
+  for (const auto& [plain, secret] : split(word, Text::quoted)) {
+    literal += plain;
+    if (secret != nullptr && !is_variable_name(secret->name)) {
+      literal += "***";
+      continue;
+    }
+    if (!literal.empty() || word.empty()) quoted += ackboard::shell_word(std::exchange(literal, {}));
+    if (secret != nullptr) quoted += "\"$" + secret->name + '"';
+  }
+  return quoted;
+}
+
+std::string without_secrets(const TrialOptions& options, const std::string& text) {
+  return Secrets(options).mask(text, Secrets::Text::quoted);
 }
 
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
-  const auto hide = [&](std::string& text) { text = without_secrets(options, text); };
+  const Secrets secrets(options);
+  const auto hide = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::quoted); };
   const auto hide_in = [&](TrialRow& row) {
     hide(row.found);
     hide(row.request);

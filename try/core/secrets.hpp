@@ -1,16 +1,53 @@
-// Keeps the values of --env and --secret out of the output and the reports.
+// Keeps passwords and tokens out of the terminal, the reports and written scenarios.
+//
+// The command passes all that it prints or reports through Secrets::mask(), so new evidence needs no masking
+// of its own. Code that shortens a user's text must end it with "...", or call without_secrets() first.
 #pragma once
 
+#include "try/secrets/credentials.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
-// The variables whose values are hidden wherever they appear, the longest value first. A short value, such as
-// "1" or "test", would also match unrelated text, so it is among them only if its name suggests a secret.
-std::vector<std::pair<std::string, std::string>> secrets_of(const TrialOptions& options);
-// Replaces each of those values with $NAME.
-std::string without_secrets(const TrialOptions& options, std::string text);
-// Does that in all texts that can quote the consumer or a command.
+class Secrets {
+ public:
+  // Collects the secrets of the options and of Ackboard's own environment.
+  explicit Secrets(const TrialOptions& options);
+
+  enum class Text : std::uint8_t {
+    quoted,    // written by the user or the consumer
+    rendered,  // a whole report. A secret that is an ordinary word stays, because the format may use that
+               // word.
+    option,    // the value of an option that must stay usable. Ordinary values of --env stay too.
+  };
+
+  // Replaces each secret with $NAME, and the password of a URL with ***.
+  [[nodiscard]] std::string mask(std::string_view text, Text kind) const;
+  // One word of a shell command, which takes each secret from the variable "$NAME".
+  [[nodiscard]] std::string shell_word(const std::string& word) const;
+
+ private:
+  struct Secret : Credential {
+    Text widest = Text::quoted;  // the last kind of text in which it is masked
+  };
+  struct Piece {
+    std::string plain;
+    const Secret* secret = nullptr;  // follows `plain`
+  };
+
+  void add_variable(const std::string& name, const std::string& value);
+  void add_arguments(const std::vector<std::string>& words);
+  void add_inherited_variables();
+  void add_credentials(const std::vector<Credential>& found);
+  void add(Credential secret, Text widest);
+  [[nodiscard]] std::string unused_variable(const std::string& name) const;
+  [[nodiscard]] std::vector<Piece> split(std::string_view text, Text kind) const;
+
+  std::vector<Secret> secrets_;  // the longest value first
+};
+
+std::string without_secrets(const TrialOptions& options, const std::string& text);
+// Masks the texts that quote the consumer or a command, before they are laid out.
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer);
 
 }  // namespace ackboard::trial

@@ -1,7 +1,7 @@
 #include "try/core/url.hpp"
 
+#include <algorithm>
 #include <cstdlib>
-#include <regex>
 
 namespace ackboard::trial {
 
@@ -23,7 +23,17 @@ Url::Url(std::string_view text) : rest(text) {
 }
 
 std::string without_passwords(const std::string& text) {
-  return std::regex_replace(text, std::regex(R"((://[^:/@\s]*:)[^\s/]+@)"), "$1***@");
+  std::string masked;
+  std::size_t copied = 0;
+  for (std::size_t at = text.find("://"); at != std::string::npos; at = text.find("://", at + 1)) {
+    const std::size_t start = at + 3, end = text.find_first_of("/ \t\r\n\"", start);
+    const std::string_view authority = std::string_view(text).substr(start, end - start);
+    const std::size_t colon = authority.find(':'), host = authority.rfind('@');
+    if (host == std::string_view::npos || colon >= host || colon + 1 == host) continue;
+    masked.append(text, copied, start + colon + 1 - copied) += "***";
+    copied = start + host;
+  }
+  return masked.append(text, copied);
 }
 
 }  // namespace ackboard::trial

@@ -53,6 +53,7 @@ class SectionReader {
         if (value.empty()) value = document_text(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {
         value = member.value.text;
+        if (value.empty() && text.name == "payload") add(member.value.place, path, kEmptyPayload);
       }
       return;
     }
@@ -144,6 +145,17 @@ class SectionReader {
   std::vector<Problem> problems_;
 };
 
+// An object is easier to edit, but is used only if reading it gives the option back. A body must keep every
+// byte, and other JSON its numbers.
+Json stored_json_option(std::string_view name, const std::string& value) {
+  const ParsedDocument given = parse_document(value);
+  if (!given.root || !given.problems.empty()) return value;
+  const Json object = json_of(*given.root);
+  const std::string read_again = document_text(parse_document(object.dump()).root.value_or(Node{}));
+  const bool is_body = name == "payload" || name == "older";
+  return read_again == (is_body ? value : document_text(*given.root)) ? object : Json(value);
+}
+
 }  // namespace
 
 bool is_pair_name(std::string_view name) {
@@ -161,8 +173,7 @@ Json section_of(const TrialOptions& options, const std::string& part, OptionSpec
   for (const OptionSpec& member : text_options()) {
     const std::string value = options.setting(member.name);
     if (value.empty() || member.scope > widest) continue;
-    Json payload = member.value_name == "JSON" ? Json::parse(value, nullptr, false) : Json();
-    section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
+    section[member.name] = member.value_name == "JSON" ? stored_json_option(member.name, value) : Json(value);
     if (member.form == OptionSpec::Form::flag) section[member.name] = true;
     if (member.form != OptionSpec::Form::pairs) continue;
     Json& pairs = section[member.name] = Json::object();

@@ -11,6 +11,8 @@
 
 namespace ackboard::trial {
 
+inline constexpr const char* kEmptyPayload = "the payload is empty; leave it out to send the default body";
+
 // Whether this can be the NAME of an option of the form NAME=VALUE.
 bool is_pair_name(std::string_view name);
 

@@ -1,8 +1,10 @@
 #include "try/model/settings_file.hpp"
 
-#include <algorithm>
-
+#include "io/document/node_edit.hpp"
+#include "io/document/try_settings.hpp"
+#include "io/edit/text_edit.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
 #include "try/model/section.hpp"
 #include "try/services/provider/live_keys.hpp"
 
@@ -10,7 +12,7 @@ namespace ackboard::trial {
 namespace {
 
 Json settings_of(const TrialOptions& options) {
-  Json section = section_of(options, "", OptionSpec::Scope::local);
+  Json section = section_of(options, "", OptionSpec::Scope::secret);
   section.erase("part");
   for (const auto& [name, value] : options.environment) section["environment"][name] = value;
   if (!options.allowed_hosts.empty()) section["allow_hosts"] = options.allowed_hosts;
@@ -21,25 +23,57 @@ Json settings_of(const TrialOptions& options) {
   return {{"try", section}};
 }
 
-}  // namespace
-
-bool is_settings_file(std::string_view text) {
-  const std::optional<Node> root = parse_document(text).root;
-  const auto belongs = [](const Member& each) {
-    return each.name == "try" || each.name == "$schema" || each.name == "version";
-  };
-  return root && root->find("try") != nullptr &&
-         std::all_of(root->members.begin(), root->members.end(), belongs);
+// Returns nothing if an option is not valid UTF-8.
+std::optional<Node> settings_document(const TrialOptions& options) {
+  try {
+    return parse_document(settings_of(options).dump()).root;
+  } catch (const Json::type_error&) {
+    return std::nullopt;
+  }
 }
 
-std::string save_settings(const std::string& path, const TrialOptions& options) {
+// Keeps the comments, the layout and the spelling of every value that means the same as before.
+std::string updated_settings(const std::string& text, const Node& written, const Node& wanted) {
+  TrialOptions stored;
+  read_section(written, stored);
+  const Node meaning = settings_document(stored).value();
+  const Node& before = node_at(meaning, "try");
+  const Node& after = node_at(wanted, "try");
+  Node updated = written;
+  for (const Node* const section : {&before, &after}) {
+    for (const Member& member : section->members) {
+      const Node& value = node_at(after, member.name);
+      if (!is_same_value(node_at(before, member.name), value))
+        set_member(object_at(updated, "try"), member.name, value);
+    }
+  }
+  return edited_text(text, written, updated);
+}
+
+// Git may have changed the line endings.
+bool has_generated_layout(std::string text, const Node& written) {
+  std::erase(text, '\r');
+  return text == document_text(written);
+}
+
+}  // namespace
+
+std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input) {
   if (std::string error = live_key_error(options); !error.empty()) return error;
-  if (is_there(path) && !is_settings_file(read_whole_file(path).value_or("")))
-    return path + " already exists and is not a settings file. Give --save another name";
-  const ParsedDocument document =
-      parse_document(settings_of(options).dump(-1, ' ', false, Json::error_handler_t::replace));
-  if (!document.root) return "cannot save the options: " + document.problems.front().message;
-  return write_whole_file(path, document_text(*document.root), FileKind::own);
+  const std::optional<Node> wanted = settings_document(options);
+  if (!wanted) return "cannot save the options, because one of them is not valid UTF-8";
+  if (const std::string text = as_utf8(read_whole_file(path).value_or("")); is_settings_file(text)) {
+    const Node written = parse_document(text).root.value();
+    if (is_input)
+      return write_whole_file(path, updated_settings(text, written, *wanted), FileKind::trial_settings,
+                              Authorship::edited);
+    if (!has_generated_layout(text, written))
+      return path +
+             " was written or edited by hand, so --save does not replace it. Choose another name, or update "
+             "it: ackboard try " +
+             path + " --save " + path + " ...";
+  }
+  return write_whole_file(path, document_text(*wanted), FileKind::trial_settings);
 }
 
 }  // namespace ackboard::trial

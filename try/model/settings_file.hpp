@@ -5,9 +5,8 @@
 
 namespace ackboard::trial {
 
-bool is_settings_file(std::string_view text);
-
-// Saves the options, except --secret and --fault. Replaces no other kind of file. Returns an error.
-std::string save_settings(const std::string& path, const TrialOptions& options);
+// Saves the options, except --fault, and returns an error. If the options came from this file (`is_input`),
+// only the changed members are rewritten. Otherwise a handwritten file is refused.
+std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input);
 
 }  // namespace ackboard::trial

@@ -139,7 +139,10 @@ std::string write_board(const std::string& path, const trial::TrialAnswer& answe
   if (!read.scenario)
     return "the inferred handler does not fit this board: " + read.problems.front().path + ": " +
            read.problems.front().message;
-  return write_whole_file(path, text, FileKind::scenario);
+  std::error_code none;
+  const bool is_input = board.file && std::filesystem::equivalent(board.file->file, path, none);
+  return write_whole_file(path, text, FileKind::scenario,
+                          is_input ? Authorship::edited : Authorship::generated);
 }
 
 }  // namespace ackboard

@@ -1,0 +1,176 @@
+#include "try/secrets/credentials.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+#include "io/document/document.hpp"
+#include "io/text/decimal_text.hpp"
+#include "io/text/spelling.hpp"
+#include "try/core/url.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using WordList = std::initializer_list<std::string_view>;
+
+bool has_any_part(std::string_view text, WordList parts) {
+  return std::ranges::any_of(
+      parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+}
+
+bool is_name_character(char each) {
+  return std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_' || each == '-';
+}
+
+// Each result is a view into the text.
+std::vector<std::string_view> name_words_of(std::string_view text) {
+  std::vector<std::string_view> words;
+  for (std::size_t start = 0, end = 0; start < text.size(); start = ++end) {
+    while (end < text.size() && is_name_character(text[end])) ++end;
+    if (end > start) words.push_back(text.substr(start, end - start));
+  }
+  return words;
+}
+
+std::string_view after_any(std::string_view text, std::string_view characters) {
+  return text.substr(std::min(text.size(), text.find_first_not_of(characters)));
+}
+
+std::string_view without_auth_scheme(std::string_view value) {
+  for (const std::string_view scheme : {"bearer ", "basic ", "token ", "apikey "}) {
+    if (lower_case(value.substr(0, scheme.size())) == scheme)
+      return after_any(value.substr(scheme.size()), " ");
+  }
+  return value;
+}
+
+// The quoted or bare value that the text starts with.
+std::string_view leading_value(std::string_view text) {
+  if (text.starts_with("\\\"")) return without_auth_scheme(text.substr(2, text.find("\\\"", 2) - 2));
+  if (!text.starts_with('"') && !text.starts_with('\'')) {
+    text = without_auth_scheme(text);
+    return text.substr(0, text.find_first_of(" \t\r\n&;'\""));
+  }
+  std::size_t end = 1;
+  while (end < text.size() && text[end] != text.front())
+    end += text[end] == '\\' && text.front() == '"' ? 2U : 1U;
+  return without_auth_scheme(text.substr(1, end - 1));
+}
+
+// The value in `NAME=VALUE`, `"NAME": "VALUE"`, `--NAME VALUE` or `NAME 'VALUE'`. `rest` follows the name.
+std::string_view value_of_name(std::string_view name, std::string_view rest) {
+  const std::string_view sign = after_any(after_any(rest, "\\\"'"), " ");
+  const bool has_sign = sign.starts_with('=') || sign.starts_with(':');
+  const std::string_view value = after_any(has_sign ? sign.substr(1) : rest, " ");
+  const bool is_quoted = value.starts_with('"') || value.starts_with('\'') || value.starts_with("\\\"");
+  if (has_sign && (is_quoted || (sign.size() == rest.size() && !sign.starts_with("= "))))
+    return leading_value(value);
+  if (has_sign || !rest.starts_with(' ') || value.starts_with('-')) return {};
+  return is_quoted || name.starts_with('-') || lower_case(name) == "bearer" ? leading_value(value) : "";
+}
+
+struct PasswordFlag {
+  std::string_view program, flag;
+  bool has_user = false;  // the value is USER:PASSWORD
+};
+
+constexpr std::array kPasswordFlags{PasswordFlag{"mysql", "-p"},         PasswordFlag{"mariadb", "-p"},
+                                    PasswordFlag{"mongo", "-p"},         PasswordFlag{"cqlsh", "-p"},
+                                    PasswordFlag{"sshpass", "-p"},       PasswordFlag{"rabbitmqadmin", "-p"},
+                                    PasswordFlag{"sqlcmd", "-P"},        PasswordFlag{"redis-cli", "-a"},
+                                    PasswordFlag{"valkey-cli", "-a"},    PasswordFlag{"curl", "-u", true},
+                                    PasswordFlag{"curl", "--user", true}};
+
+std::string_view value_of_password_flag(std::string_view text, std::size_t at) {
+  for (const auto& [program, flag, has_user] : kPasswordFlags) {
+    if (!text.substr(at).starts_with(flag) || text.rfind(program, at) == std::string_view::npos) continue;
+    const std::string_view value = leading_value(after_any(text.substr(at + flag.size()), " ="));
+    if (value.starts_with('-')) return {};
+    return has_user && !value.ends_with(':') ? value.substr(value.find(':') + 1) : value;
+  }
+  return {};
+}
+
+bool has_token_prefix(std::string_view word) {
+  constexpr std::size_t kShortestToken = 12;
+  const WordList prefixes{"sk_",         "rk_",    "whsec_", "ghp_",  "gho_", "ghs_",
+                          "github_pat_", "glpat-", "xoxb-",  "xoxp-", "AKIA", "eyJ"};
+  return word.size() >= kShortestToken &&
+         std::ranges::any_of(prefixes, [&](std::string_view prefix) { return word.starts_with(prefix); });
+}
+
+void add_url_logins(std::string_view text, std::vector<Credential>& found) {
+  for (std::size_t at = text.find("://"); at != std::string_view::npos; at = text.find("://", at + 1)) {
+    const std::size_t end = text.find_first_of("/ \t\r\n\"", at + 3);
+    std::string login = Url(text.substr(at, end - at)).credentials;
+    if (login.empty()) continue;
+    login.pop_back();
+    const std::size_t colon = login.find(':');
+    if (colon != std::string::npos)
+      found.push_back({"", login.substr(colon + 1), "://" + login.substr(0, colon + 1)});
+    for (const Credential& user : random_words_in(login.substr(0, colon))) found.push_back(user);
+  }
+}
+
+}  // namespace
+
+bool is_secret_name(std::string_view name) {
+  const std::string lower = lower_case(name);
+  if (lower.starts_with("--no-") || lower.starts_with("--skip-")) return false;  // such a flag has no value
+  if (has_any_part(lower, {"password", "passwd", "passphrase", "secret", "token", "credential",
+                           "authorization", "bearer", "cookie", "signature"}))
+    return true;
+  if (has_any_part(lower, {"idempot", "routing", "partition", "primary", "dedup", "lookup", "bypass"}))
+    return false;
+  const WordList endings{"key", "pass", "pwd", "pw", "auth", "pin", "sig", "jwt"};
+  return std::ranges::any_of(endings, [&](std::string_view ending) { return lower.ends_with(ending); });
+}
+
+std::vector<Credential> credentials_in(std::string_view text) {
+  std::vector<Credential> found;
+  add_url_logins(text, found);
+  for (const std::string_view word : name_words_of(text)) {
+    const auto at = static_cast<std::size_t>(word.data() - text.data());
+    const auto add = [&](std::string_view name, std::string_view value) {
+      if (value.empty()) return;
+      found.push_back({std::string(name), std::string(value), std::string(word.data(), value.data())});
+    };
+    // In "://user:password@", the user is not the name of a value.
+    if (is_secret_name(word) && !text.substr(0, at).ends_with("//"))
+      add(word, value_of_name(word, text.substr(at + word.size())));
+    add("password", value_of_password_flag(text, at));
+    if (has_token_prefix(word)) add("token", leading_value(text.substr(at)));
+  }
+  return found;
+}
+
+std::vector<Credential> random_words_in(std::string_view text) {
+  constexpr std::size_t kShortestRandomWord = 16, kFewestChanges = 5;
+  std::vector<Credential> found;
+  for (const std::string_view word : name_words_of(text)) {
+    std::size_t changes = 0;
+    for (std::size_t at = 1; at < word.size(); ++at)
+      changes += is_digit(word[at]) != is_digit(word[at - 1]) ? 1U : 0U;
+    if (word.size() >= kShortestRandomWord && changes >= kFewestChanges)
+      found.push_back({"token", std::string(word)});
+  }
+  return found;
+}
+
+std::vector<Credential> private_headers_in(std::string_view json) {
+  constexpr std::size_t kShortestPrivateValue = 9;
+  std::vector<Credential> found;
+  const Node headers = parse_document(json).root.value_or(Node{});
+  for (const Member& header : headers.members) {
+    const std::string_view value = without_auth_scheme(header.value.text);
+    const bool describes =
+        has_any_part(lower_case(header.name), {"content", "accept", "agent", "host", "domain", "type",
+                                               "topic", "event", "version", "time", "date", "task"});
+    if (value.size() >= kShortestPrivateValue && (!describes || is_secret_name(header.name)))
+      found.push_back({header.name, std::string(value)});
+  }
+  return found;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,54 @@
+#include "try/sql_or_shell.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+#include <string>
+
+#include "io/files/whole_file.hpp"
+#include "io/text/spelling.hpp"
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::string_view kAlwaysSql = " select with insert update delete create call do begin ";
+// These are also shell commands, which take flags: `truncate -s 0 log` and `set -e`.
+constexpr std::string_view kSqlWithoutFlags = " truncate set ";
+// The user may have a program of the same name.
+constexpr std::string_view kSqlUnlessInstalled =
+    " alter analyze checkpoint cluster comment commit copy deallocate declare discard drop execute explain "
+    "grant "
+    "lock merge notify prepare refresh reindex reset revoke rollback show start table vacuum values ";
+
+// Whether the first command has an argument such as -s, +e or --size.
+bool has_shell_flag(std::string_view script) {
+  std::istringstream words(std::string(script.substr(0, script.find_first_of(";\n'"))));
+  for (std::string word; words >> word;) {
+    const std::size_t name = word.find_first_not_of("-+");
+    if (name > 0 && name < word.size() && std::isalpha(static_cast<unsigned char>(word[name])) != 0)
+      return true;
+  }
+  return script.starts_with("set -- ");
+}
+
+bool is_installed_program(const std::string& name) {
+  return std::ranges::any_of(program_folders(),
+                             [&](const std::string& folder) { return is_there(folder + "/" + name); });
+}
+
+}  // namespace
+
+bool is_plain_sql(std::string_view script) {
+  script.remove_prefix(std::min(script.size(), script.find_first_not_of(" \t\r\n(")));
+  if (script.starts_with("--") || script.starts_with("/*")) return true;
+  const std::string first(script.substr(0, script.find_first_of(" \t\r\n;(*'\"$")));
+  if (script.substr(first.size()).starts_with("()")) return false;  // a shell function
+  const auto is_in = [&](std::string_view words) {
+    return words.find(" " + lower_case(first) + " ") != std::string_view::npos;
+  };
+  return is_in(kAlwaysSql) || (is_in(kSqlWithoutFlags) && !has_shell_flag(script)) ||
+         (is_in(kSqlUnlessInstalled) && !is_installed_program(first));
+}
+
+}  // namespace ackboard::trial

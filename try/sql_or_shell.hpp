@@ -1,0 +1,10 @@
+// Tells whether the script of an option such as --setup is SQL or a shell command.
+#pragma once
+
+#include <string_view>
+
+namespace ackboard::trial {
+
+bool is_plain_sql(std::string_view script);
+
+}  // namespace ackboard::trial
