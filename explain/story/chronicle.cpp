@@ -67,6 +67,10 @@ std::size_t StepCount::current(const Part& consumer) const {
 
 namespace {
 
+std::pair<MessageId, std::uint32_t> delivery_key(const Entry& entry) {
+  return {entry.message, entry.delivery};
+}
+
 // Reads the entries of one job in the order of time.
 class JobReader {
  public:
@@ -226,6 +230,7 @@ Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes
       by_job_[next[index(trace[at].job)]++] = id;
     }
   }
+  for (std::uint32_t job = 0; job < board.jobs; ++job) index_deliveries(JobId{job});
   for (std::size_t at = 0; at < trace.size(); ++at) {
     const Entry& entry = trace[at];
     if (entry.what == What::timed_out) note_killed_batch(EntryId{static_cast<std::uint32_t>(at + 1)});
@@ -233,6 +238,32 @@ Chronicle::Chronicle(const Board& board, std::span<const Entry> trace, bool goes
       timeouts_[{entry.message, entry.delivery}] = entry.cause;
   }
   count_handled_before_moves();
+}
+
+// Without the index, a job that is redelivered endlessly would take quadratic time.
+void Chronicle::index_deliveries(JobId job) {
+  constexpr std::size_t kMostScanned = 256;
+  const std::span<const EntryId> entries = entries_of(job);
+  if (entries.size() <= kMostScanned) return;
+  std::vector<EntryId>& sorted = by_delivery_[job];
+  sorted.assign(entries.begin(), entries.end());
+  const auto is_before = [this](EntryId one, EntryId other) {
+    return delivery_key((*this)[one]) < delivery_key((*this)[other]);
+  };
+  if (!std::is_sorted(sorted.begin(), sorted.end(), is_before))
+    std::stable_sort(sorted.begin(), sorted.end(), is_before);
+}
+
+// A short list that includes all entries of the delivery, in the order of time.
+std::span<const EntryId> Chronicle::entries_around(const Entry& of_delivery) const {
+  const auto indexed = by_delivery_.find(of_delivery.job);
+  if (indexed == by_delivery_.end()) return entries_of(of_delivery.job);
+  const std::vector<EntryId>& all = indexed->second;
+  const auto key = delivery_key(of_delivery);
+  const EntryId* const end = all.data() + all.size();
+  const EntryId* const first =
+      std::partition_point(all.data(), end, [&](EntryId id) { return delivery_key((*this)[id]) < key; });
+  return {first, std::find_if(first, end, [&](EntryId id) { return delivery_key((*this)[id]) != key; })};
 }
 
 // Walks back through the batch, in which each attempt starts with the entry after the previous one's end.
@@ -259,7 +290,7 @@ EntryId Chronicle::timeout_of(MessageId message, std::uint32_t number) const {
 }
 
 EntryId Chronicle::last_of(const Entry& of_delivery, What what) const {
-  const std::span<const EntryId> entries = entries_of(of_delivery.job);
+  const std::span<const EntryId> entries = entries_around(of_delivery);
   const auto found = std::find_if(entries.rbegin(), entries.rend(), [&](EntryId id) {
     const Entry& entry = (*this)[id];
     return entry.what == what && entry.message == of_delivery.message &&

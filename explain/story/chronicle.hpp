@@ -157,6 +157,8 @@ class Chronicle {
   }
 
  private:
+  void index_deliveries(JobId job);
+  [[nodiscard]] std::span<const EntryId> entries_around(const Entry& of_delivery) const;
   void count_handled_before_moves();
   void note_killed_batch(EntryId timeout);
   [[nodiscard]] EntryId last_of(const Entry& of_delivery, What what) const;
@@ -167,6 +169,8 @@ class Chronicle {
   bool goes_on_;
   std::vector<std::size_t> first_;  // of each job, into by_job_; one more at the end
   std::vector<EntryId> by_job_;
+  // For a job with many entries: those entries, ordered by message, delivery and time.
+  std::map<JobId, std::vector<EntryId>> by_delivery_;
   std::map<EntryId, std::size_t> handled_before_;
   std::map<std::pair<PartId, What>, std::vector<EntryId>> of_parts_;  // the events that belong to no job
   std::map<std::pair<MessageId, std::uint32_t>, EntryId> timeouts_;   // by delivery
