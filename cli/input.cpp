@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "io/document/try_settings.hpp"
+#include "io/scenario/cdk_names.hpp"
 #include "io/text/encoding.hpp"
 #include "levels/level/level.hpp"
 #include "report/json/problems_json.hpp"
@@ -78,7 +79,8 @@ Input read_input(const std::string& file, Console& console) {
   return input;
 }
 
-ScenarioFile read_scenario_file(const std::string& file, const ReadOptions& options, Console& console) {
+ScenarioFile read_scenario_file(const std::string& given, const ReadOptions& options, Console& console) {
+  const std::string file = renamed_cdk_file(given);
   Input input = read_input(file, console);
   if (input.text) {
     ScenarioFile read = scenario_of_text(file, std::move(*input.text), options);

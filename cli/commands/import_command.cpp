@@ -12,6 +12,7 @@
 #include "cli/input.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/scenario/standard_words.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/spelling.hpp"
@@ -104,6 +105,28 @@ bool is_named_after_file(const std::string& subfolder, const ScenarioFile& scena
          (!scenario.text.starts_with("// Imported from ") || line.find(subfolder + ":") != std::string::npos);
 }
 
+// A template at a URL is recognized by its file name.
+bool was_read(const std::string& nested, const Import& parent, const std::vector<ImportedFile>& files) {
+  const bool is_url = nested.find("://") != std::string::npos || nested.starts_with("${");
+  return std::any_of(files.begin(), files.end(), [&](const ImportedFile& each) {
+    const fs::path file = each.imported.file;
+    std::error_code missing;
+    return &each.imported != &parent &&
+           (is_url ? file.filename() == fs::path(nested).filename()
+                   : fs::equivalent(fs::path(parent.file).parent_path() / nested, file, missing));
+  });
+}
+
+void mark_read_stacks(Import& parent, const std::vector<ImportedFile>& files) {
+  const auto mark = [&](Skipped& resource) {
+    const auto nested = parent.nested_templates.find(resource.id);
+    if (nested != parent.nested_templates.end() && was_read(nested->second, parent, files))
+      resource.reason = kIsReadNestedStack;
+  };
+  std::for_each(parent.skipped.begin(), parent.skipped.end(), mark);
+  std::for_each(parent.possible_readers.begin(), parent.possible_readers.end(), mark);
+}
+
 class ImportRun {
  public:
   ImportRun(const ImportArguments& arguments, Console& console) : arguments_(arguments), console_(console) {}
@@ -163,6 +186,7 @@ class ImportRun {
         if (!error.is_other_format) result_.errors.push_back({{error.problem}, file, file});
       }
     }
+    for (ImportedFile& file : result_.files) mark_read_stacks(file.imported, result_.files);
     const std::vector<std::string_view> names(declared.begin(), declared.end());
     for (const auto& [name, value] : arguments_.parameters) {
       if (!name.starts_with("AWS::") && !declared.contains(name) && result_.errors.empty())
@@ -241,6 +265,9 @@ class ImportRun {
       const ScenarioFile file = read_scenario_file(path, {}, console_);
       // The arguments may be swapped, so no line of this file is shown either.
       if (!file.scenario) throw ImportRefusal{{file.problems, file.file, file.name}};
+      for (std::string& each : ignored) {
+        if (each.starts_with("board.")) each = stored_path(file.scenario->variants.front().document, each);
+      }
       check_scenario(file, ignored);
     }
     // After a drift, the ignored part may be the one that is gone.

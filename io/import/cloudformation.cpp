@@ -41,6 +41,26 @@ void add_words(const Node& node, std::set<std::string>& words) {
   for (const Member& member : node.members) add_words(member.value, words);
 }
 
+// Queues, functions, subscriptions and rules all have such settings.
+void add_dead_letter_targets(const Node& node, std::set<std::string>& targets) {
+  static const std::set<std::string> settings{"RedrivePolicy", "DeadLetterConfig", "DeadLetterQueue",
+                                              "OnFailure"};
+  for (const Node& item : node.items) add_dead_letter_targets(item, targets);
+  for (const Member& member : node.members)
+    (settings.contains(member.name) ? add_words : add_dead_letter_targets)(member.value, targets);
+}
+
+// CDK uploads the template, and keeps its local path in the metadata.
+std::string nested_template_of(const Node& stack) {
+  const Node* properties = child(&stack, "Properties");
+  const Node* url = child(properties, "TemplateURL");
+  for (const Node* place : {child(child(&stack, "Metadata"), "aws:asset:path"), child(properties, "Location"),
+                            url, child(url, "Fn::Sub")}) {
+    if (!scalar_text(place).empty()) return scalar_text(place);
+  }
+  return {};
+}
+
 class TemplateReader {
  public:
   TemplateReader(const Node& root, const Parameters& parameters) : root_(root), values_(root, parameters) {}
@@ -62,8 +82,11 @@ class TemplateReader {
       const std::string type = values_.type_of(resource.name);
       if (type == "AWS::Lambda::EventSourceMapping") read_mapping_resource(resource);
       if (type == "AWS::Serverless::Function") read_events(resource);
-      if (type == "AWS::CloudFormation::Stack" || type == "AWS::Serverless::Application")
+      if (type == "AWS::CloudFormation::Stack" || type == "AWS::Serverless::Application") {
         skip_reader(resource, "it is a nested stack; import its own template");
+        found_.nested_templates[resource.name] = nested_template_of(resource.value);
+      }
+      add_dead_letter_targets(resource.value, found_.dead_letter_targets);
       if (type == "AWS::Pipes::Pipe") skip_pipe(resource);
       if (type.ends_with("::MODULE")) skip_reader(resource, kNotExpanded);
       if (resource.name.starts_with("Fn::")) skip_generator(resource);

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "io/scenario/cdk_names.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
@@ -157,13 +158,6 @@ void name_parts(std::vector<Part>& parts, NamePool pool, const std::string& suff
   for (const auto& [id, part] : by_id) part->name = part->full_name = pool.take(part->resource.name, suffix);
 }
 
-std::string without_cdk_hash(const std::string& name) {
-  constexpr std::size_t kHashLength = 8;
-  if (name.size() <= kHashLength) return name;
-  const std::size_t end = name.size() - kHashLength;
-  return name.find_first_not_of("0123456789ABCDEF", end) == std::string::npos ? name.substr(0, end) : name;
-}
-
 // Removes the hash from each name that is unique without it.
 void use_readable_names(std::vector<ImportedQueue>& queues) {
   std::map<std::string, std::set<std::string>> owners{{"producers", {""}}};
@@ -192,7 +186,8 @@ Import import_queues(std::string file, Infrastructure infrastructure) {
                 std::move(infrastructure.format),
                 {},
                 std::move(infrastructure.skipped),
-                std::move(infrastructure.possible_readers)};
+                std::move(infrastructure.possible_readers),
+                std::move(infrastructure.nested_templates)};
   std::map<std::string, std::size_t> index;
   for (Mapping& each : infrastructure.mappings) {
     ImportedConsumer consumer = consumer_of(std::move(each));
@@ -213,8 +208,11 @@ Import import_queues(std::string file, Infrastructure infrastructure) {
     result.queues[at->second].consumers.push_back(std::move(consumer));
   }
   for (const Resource& queue : infrastructure.queues) {
-    if (!index.contains(queue.id))
-      result.skipped.push_back({queue.id, queue.place, "no active Lambda consumer was found for this queue"});
+    if (index.contains(queue.id)) continue;
+    const bool holds_dead_letters = infrastructure.dead_letter_targets.contains(queue.id);
+    result.skipped.push_back(
+        {queue.id, queue.place,
+         holds_dead_letters ? kIsDeadLetterQueue : "no active Lambda consumer was found for this queue"});
   }
   std::stable_sort(result.skipped.begin(), result.skipped.end(),
                    [](const Skipped& left, const Skipped& right) { return left.place < right.place; });

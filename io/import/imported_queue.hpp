@@ -63,7 +63,14 @@ struct Import {
   std::vector<ImportedQueue> queues;
   std::vector<Skipped> skipped;
   std::vector<PossibleReader> possible_readers;
+  std::map<std::string, std::string> nested_templates{};  // as in Infrastructure
 };
+
+// Reasons for skipping a resource that ask nothing of the user.
+inline constexpr const char* kIsDeadLetterQueue =
+    "it is a dead-letter queue without an active Lambda consumer";
+inline constexpr const char* kIsReadNestedStack =
+    "it is a nested stack, whose template was read without the parameters that it passes";
 
 // Throws InputError for a setting that is no number or flag, or is out of range.
 Import import_queues(std::string file, Infrastructure infrastructure);

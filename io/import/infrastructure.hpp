@@ -83,6 +83,9 @@ struct Infrastructure {
   std::vector<Resource> queues;  // all that the file defines
   std::vector<Skipped> skipped;
   std::vector<PossibleReader> possible_readers;
+  std::set<std::string> dead_letter_targets;  // the IDs that dead-letter settings name
+  std::map<std::string, std::string>
+      nested_templates;  // the path or URL of each nested stack, by its ID; never shown
 };
 
 using Parameters = std::map<std::string, std::string>;

@@ -90,6 +90,53 @@ void add_local_modules(const fs::path& file, std::string_view text, std::set<fs:
   }
 }
 
+bool has_code_extension(const fs::path& file) {
+  static const std::set<fs::path> code{".ts", ".js", ".mjs", ".py", ".java", ".kt", ".cs", ".go"};
+  return code.contains(file.extension());
+}
+
+// The folder of the file, or the nearest one above it, that has a file of this name.
+std::optional<fs::path> folder_with(const fs::path& file, const char* name) {
+  fs::path folder = file.parent_path();
+  while (folder.has_relative_path() && !is_there(folder / name)) folder = folder.parent_path();
+  return is_there(folder / name) ? std::optional(folder) : std::nullopt;
+}
+
+// The folder of a CDK project, and the options that `cdk synth` needs there. Without cdk.json, it needs the
+// command that runs the app.
+std::pair<fs::path, std::string> cdk_project_of(const fs::path& file) {
+  if (const auto folder = folder_with(file, "cdk.json")) return {*folder, ""};
+  constexpr std::pair<const char*, const char*> kApps[] = {{"pom.xml", "mvn -q compile exec:java"},
+                                                           {"build.gradle", "gradle run"},
+                                                           {"build.gradle.kts", "gradle run"},
+                                                           {"go.mod", "go run ."},
+                                                           {"app.py", "python3 app.py"}};
+  for (const auto& [name, command] : kApps) {
+    if (const auto folder = folder_with(file, name)) return {*folder, " --app " + shell_word(command)};
+  }
+  return {folder_with(file, "package.json").value_or(file.parent_path()),
+          " --app 'COMMAND THAT RUNS YOUR APP'"};
+}
+
+bool imports_cdk(std::string_view text) {
+  constexpr std::string_view kLibraries[] = {
+      "software.amazon.awscdk", "aws-cdk-lib", "@aws-cdk/", "aws_cdk", "Amazon.CDK", "aws-cdk-go"};
+  return std::any_of(std::begin(kLibraries), std::end(kLibraries),
+                     [&](std::string_view name) { return mentions(text, name); });
+}
+
+// Projects that only their code reveals, each with its first file.
+std::vector<SourceProject> unconfigured_cdk_projects(const std::set<fs::path>& files) {
+  std::vector<SourceProject> projects;
+  std::set<std::string> folders;
+  for (const fs::path& file : files) {
+    const std::string text = has_code_extension(file) ? read_whole_file(file).value_or("") : "";
+    const auto project = imports_cdk(text) ? source_project_of(file.string(), text) : std::nullopt;
+    if (project && folders.insert(project->folder).second) projects.push_back(*project);
+  }
+  return projects;
+}
+
 }  // namespace
 
 std::optional<SourceProject> source_project_of(const std::string& file, std::string_view text) {
@@ -114,13 +161,11 @@ std::optional<SourceProject> source_project_of(const std::string& file, std::str
     return project("Serverless Framework",
                    "npx serverless package" +
                        (is_default || file == "-" ? "" : " --config " + file_word(path.filename().string())));
-  static const std::set<fs::path> code{".ts", ".js", ".mjs", ".py", ".java", ".cs", ".go"};
-  if (path.filename() != "cdk.json" &&
-      !(code.contains(path.extension()) && mentions(lower_case(text), "cdk")))
+  if (path.filename() != "cdk.json" && !(has_code_extension(path) && mentions(lower_case(text), "cdk")))
     return std::nullopt;
-  while (folder.has_relative_path() && !is_there(folder / "cdk.json")) folder = folder.parent_path();
-  if (!is_there(folder / "cdk.json")) folder = path.parent_path();
-  return project("CDK", "npx cdk synth --quiet");
+  const auto [root, options] = cdk_project_of(path);
+  folder = root;
+  return project("CDK", "npx cdk synth --quiet" + options);
 }
 
 ProjectFolder scan_project_folder(const std::string& folder) {
@@ -131,7 +176,8 @@ ProjectFolder scan_project_folder(const std::string& folder) {
   std::map<std::string, std::set<fs::path>> covered;  // by tool: folders that need no command
   std::error_code failed, unknown;
   std::vector<std::string> fragments;
-  for (const fs::path& file : files_below(folder, found.unread, failed)) {
+  const std::set<fs::path> files = files_below(folder, found.unread, failed);
+  for (const fs::path& file : files) {
     if (!(is_serverless_script(file) || extensions.contains(lower_case(file.extension().string()))) ||
         fs::file_size(file, unknown) > kLargestScanned)
       continue;
@@ -159,6 +205,8 @@ ProjectFolder scan_project_folder(const std::string& folder) {
     if (source.tool == "Serverless Framework") fragments.clear();  // its output includes them
     if (!covered[source.tool].contains(source.folder)) found.sources.push_back(std::move(source));
   }
+  // Beside a template or a known project, such code is usually a library of constructs.
+  if (found.files.empty() && found.sources.empty()) found.sources = unconfigured_cdk_projects(files);
   found.unread.insert(found.unread.end(), fragments.begin(), fragments.end());
   std::sort(found.unread.begin(), found.unread.end());
   if (failed) found.error = failed.message();

@@ -220,7 +220,7 @@ class TerraformReader {
     if (target.instance == nullptr && url.empty()) stray_policy_ = &policy;
   }
 
-  [[nodiscard]] Queue read_queue(const Instance& instance) const {
+  [[nodiscard]] Queue read_queue(const Instance& instance) {
     Queue queue;
     static_cast<Resource&>(queue) = instance;
     queue.fifo = attribute_of(instance, "fifo_queue");
@@ -250,8 +250,9 @@ class TerraformReader {
     const std::string& arn = queue.dead_letter_arn;
     const Target dead_letters = arn.empty() ? followed(owner, "redrive_policy", {"aws_sqs_queue"})
                                             : named(queues_, parse_arn(arn).name, arn);
-    if (dead_letters.instance != nullptr)
-      queue.dead_letter_retention = attribute_of(*dead_letters.instance, "message_retention_seconds");
+    if (dead_letters.instance == nullptr) return queue;
+    queue.dead_letter_retention = attribute_of(*dead_letters.instance, "message_retention_seconds");
+    found_.dead_letter_targets.insert(dead_letters.instance->id);
     return queue;
   }
 

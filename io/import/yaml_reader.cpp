@@ -67,6 +67,26 @@ class YamlEvents {
   }
 
  private:
+  // YAML reads such a space as a letter, so the parser often fails only at a later line.
+  static void reject_unusual_spaces(const std::vector<std::string>& lines, Place error) {
+    constexpr std::string_view kSpaces[] = {"\u00A0", "\u2002", "\u2003", "\u2007",
+                                            "\u2009", "\u200B", "\u202F", "\u3000"};
+    constexpr std::size_t kLinesBack = 10;
+    for (std::size_t number = std::min<std::size_t>(error.line, lines.size());
+         number > 0 && number + kLinesBack > error.line; --number) {
+      const std::string_view line = lines[number - 1];
+      for (const std::string_view space : kSpaces) {
+        const std::size_t at = line.find(space);
+        if (at == std::string_view::npos || line.find('#') < at) continue;
+        const bool follows_key = line.find(':') < at && at == line.find_first_not_of(' ', line.find(':') + 1);
+        if (follows_key || at == line.find_first_not_of(" -"))
+          reject({static_cast<std::uint32_t>(number), static_cast<std::uint32_t>(at + 1)}, "",
+                 "This is a no-break space or another special space, which YAML reads as text; use a plain "
+                 "space.");
+      }
+    }
+  }
+
   [[noreturn]] void fail() const {
     if (parser_.error == YAML_MEMORY_ERROR) throw std::bad_alloc();
     Place place = place_of_mark(parser_.problem_mark);
@@ -81,6 +101,7 @@ class YamlEvents {
       reject(place, "", "This line is indented with a tab, which YAML does not allow; use spaces.");
     if (line.find("\u00A0") <= line.find_first_not_of(' ') && line.find("\u00A0") != std::string::npos)
       reject(place, "", "This line is indented with a no-break space; use plain spaces.");
+    reject_unusual_spaces(lines, place);
     std::string message = std::string("This is not valid YAML: ") + parser_.problem;
     if (parser_.context != nullptr)
       message += std::string(" ") + parser_.context + " that starts at " +

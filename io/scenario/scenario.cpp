@@ -34,6 +34,7 @@ class ScenarioReader {
     for (Setting& setting : options_.set) {
       const std::string written = std::exchange(setting.first, stored_path(root_, setting.first));
       written_paths_[setting.first] = written;
+      setting.second = with_current_part_names(root_, setting.second);
     }
   }
 
@@ -71,6 +72,7 @@ class ScenarioReader {
     cut_to_error_limit(result.problems);
     keys.restore(result.problems);
     keys.restore(scenario.notes);
+    scenario.notes.insert(scenario.notes.begin(), keys.notes().begin(), keys.notes().end());
     for (Problem& problem : result.problems) restore_settings(problem);
     for (Problem& note : scenario.notes) restore_settings(note);
     if (result.problems.empty()) result.scenario = std::move(scenario);

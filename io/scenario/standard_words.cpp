@@ -10,6 +10,7 @@
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/cdk_names.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/usual_terms.hpp"
@@ -144,9 +145,12 @@ void WrittenKeys::standardize(Node& scenario, std::vector<Problem>& problems) {
             object.members.own()[at].name = stored;
             continue;
           }
-          problems.push_back({place, longer_path(path, written),
-                              "This is another name for `" + stored + "`, which is set too; remove one.",
-                              ""});
+          const std::string both = "This is another name for `" + stored + "`, which is set too";
+          if (place == Place{}) {
+            problems.push_back({place, longer_path(path, written), both + "; remove one.", ""});
+          } else {
+            notes_.push_back({place, longer_path(path, written), both + ", so this value is ignored.", ""});
+          }
           set_member(object, written, {});
         }
       });
@@ -177,7 +181,16 @@ void WrittenKeys::restore(std::vector<Problem>& problems) const {
   }
 }
 
-std::string stored_path(const Node& scenario, const std::string& path) {
+std::string with_current_part_names(const Node& scenario, std::string_view text) {
+  std::optional<KindsOfParts> parts;  // few texts need them
+  return with_short_cdk_names(text, [&](const std::string& name) {
+    if (!parts) parts = kinds_of_parts(scenario);
+    return parts->contains(name);
+  });
+}
+
+std::string stored_path(const Node& scenario, const std::string& written) {
+  std::string path = with_current_part_names(scenario, written);
   // A document that has only this path shows in which scope it ends.
   Node probe = empty_node(Node::Kind::object);
   if (set_path(probe, path, {})) return path;

@@ -85,6 +85,12 @@ std::string_view take_columns(std::string_view& text, std::size_t width) {
   return taken;
 }
 
+bool is_copyable_path(std::string_view word) {
+  constexpr std::size_t kLongestPath = 400;
+  return word.size() <= kLongestPath && word.find('/') != std::string_view::npos &&
+         word.find('.') < word.size() - 1;
+}
+
 // Takes the next word, and the spaces before it, off the text.
 std::string_view take_word(std::string_view& text) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
@@ -127,7 +133,7 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
       }
       lines.emplace_back();
     }
-    lines.back() = take_columns(word, width);
+    lines.back() = take_columns(word, is_copyable_path(word) ? word.size() : width);
     while (!word.empty()) lines.emplace_back(take_columns(word, width));
   }
   return lines;

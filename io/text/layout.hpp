@@ -40,7 +40,7 @@ std::string padded(std::string_view text, std::size_t width);
 std::string without_end_spaces(std::string line);
 
 // The text in lines of at most `width` columns, broken at spaces, and inside a word only where it is longer
-// than a line. Always at least one line.
+// than a line. The path of a file stays whole, so that it can be copied. Always at least one line.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 
 // The wrapped text as one string: the first line begins with `first`, the others with as many spaces.

@@ -59,9 +59,28 @@ std::vector<std::string> open_entries(const std::string& file, const ImportedQue
 std::string skipped_text(const Import& imported, const Style& style) {
   std::vector<std::string> entries;
   entries.reserve(imported.skipped.size());
-  for (const Skipped& each : imported.skipped)
+  for (const Skipped& each : imported.skipped) {
+    if (each.reason == kIsDeadLetterQueue) continue;
     entries.push_back(each.id + " (" + location_text(imported.file, each.place) + "): " + each.reason + ".");
+  }
   return titled_list("Not imported:", entries, style);
+}
+
+std::string dead_letter_text(const ImportResult& result, const Style& style) {
+  std::size_t queues = 0;
+  for (const ImportedFile& file : result.files) {
+    for (const Skipped& each : file.imported.skipped) queues += each.reason == kIsDeadLetterQueue ? 1U : 0U;
+  }
+  if (queues == 0 || result.is_check) return {};
+  return "\n" + paragraph("", "Skipped " + counted(queues, "dead-letter queue") + " without a consumer.",
+                          style.columns);
+}
+
+// A period follows, so a path that ends in one needs other words.
+std::string searched_place(const ImportResult& result) {
+  if (result.folder.empty()) return result.files.front().imported.file;
+  if (result.folder == "." || result.folder == "./") return "the current folder";
+  return result.folder.ends_with('.') ? "the folder \"" + result.folder + '"' : result.folder;
 }
 
 Json value_json(const ImportedPart& part, const Field& field) {
@@ -275,12 +294,12 @@ std::string import_text(const ImportResult& result, const Style& style) {
   if (text.empty()) {
     const std::string what = result.files.empty() ? "readable template, plan or state"
                                                   : "SQS queue with an active Lambda consumer";
-    const std::string& where = result.folder.empty() ? result.files.front().imported.file : result.folder;
-    text = verdict_paragraph(result.status(), "found no " + what + " in " + where + ".", style);
+    text =
+        verdict_paragraph(result.status(), "found no " + what + " in " + searched_place(result) + ".", style);
   }
   if (!result.is_check || result.files.empty())
     rest += titled_list("Not read; import these separately:", result.unread, style);
-  text += rest + sources_text(result.sources, style);
+  text += rest + dead_letter_text(result, style) + sources_text(result.sources, style);
   if (command.empty()) return text;
   return text + "\nReplace each \"open\", then run: " +
          (printable(command) == command ? command : "ackboard search FILE") + "\n";

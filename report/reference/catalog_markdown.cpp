@@ -138,9 +138,29 @@ std::string contents_line(const CatalogGroup& group) {
   return text + "\n";
 }
 
+constexpr const char* kArrayOrder = R"(
+## Order of JSON arrays
+
+Only these arrays of the JSON output have a promised order:
+
+| Array | Order |
+| --- | --- |
+| `files` of a `run` or `search` report | As on the command line. The files of a folder are sorted by path. |
+| `variants` | As in the scenario file. |
+| `margins` of `search` | The shortest margin comes first. |
+| `repairs` of `fix` | The recommended repair comes first. |
+| `moments` of `explain`, and `story` of `try` | By time. |
+| `handler` of `try`, and `lines` of `fix` | As the steps run. |
+
+A release may reorder any other array, or add elements anywhere in it. Select an element by its keys, not by its position:
+`jq '.faults[] | select(.fault == "kill after the charge of job 1")'` keeps working, but `jq '.faults[3]'` may not.
+)";
+
 std::string aliases_section() {
   std::string text =
-      "\n## Aliases\n\nA file and `--set` may use either name. JSON reports use the stored name.\n\n"
+      "\n## Aliases\n\nA file and `--set` may use either name. JSON reports use the stored name.\n"
+      "If a file has both, such as `\"max_attempts\": 5, \"tries\": 2`, the stored name wins, and a note "
+      "says so.\n\n"
       "| Usual name | Stored name | Where |\n| --- | --- | --- |\n";
   constexpr std::array kScopes{"a part", "a `worker`", "a measure", "a key of `expect`"};
   for (const UsualKey& key : kUsualKeys)
@@ -179,8 +199,9 @@ std::string catalog_markdown(const std::vector<CatalogGroup>& groups) {
   }
   const std::string types = types_section(groups);
   if (!types.empty()) contents += "- [Types](#types)\n";
-  contents += "- [Aliases](#aliases)\n";
-  return std::string(kHead) + "\n" + contents + in_usual_terms(sections) + types + aliases_section();
+  contents += "- [Aliases](#aliases)\n- [Order of JSON arrays](#order-of-json-arrays)\n";
+  return std::string(kHead) + "\n" + contents + in_usual_terms(sections) + types + aliases_section() +
+         kArrayOrder;
 }
 
 }  // namespace ackboard
