@@ -7,7 +7,7 @@ namespace ackboard::trial {
 namespace {
 
 // Lines and columns are counted from 1, columns in characters.
-std::size_t offset_of(std::string_view text, Place place) {
+std::size_t offset_of(std::string_view text, ackboard::Place place) {
   std::size_t at = 0;
   for (std::uint32_t line = 1; line < place.line; ++line) at = text.find('\n', at) + 1;
   const auto goes_on = [&] {

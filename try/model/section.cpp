@@ -27,7 +27,7 @@ class SectionReader {
   }
 
  private:
-  void add(Place place, std::string path, std::string message, std::string nearest = "") {
+  void add(ackboard::Place place, std::string path, std::string message, std::string nearest = "") {
     problems_.push_back({place, std::move(path), std::move(message), std::move(nearest)});
   }
 
