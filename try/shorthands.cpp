@@ -9,6 +9,7 @@
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -45,7 +46,6 @@ std::string plain_sql_error(const TrialOptions& options) {
   return "";
 }
 
-// Version 1 of Celery's message protocol needs no headers, and current workers still accept it.
 std::string expand_celery_task(TrialOptions& options) {
   const std::string task = std::exchange(options.settings["task"], "");
   if (task.empty()) return "";
@@ -59,9 +59,7 @@ std::string expand_celery_task(TrialOptions& options) {
     if (!arguments.is_structured() || fill_template(body, 1) == body)
       return "with --task, --" + option +
              R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
-    body.insert(0, R"({"task": )" + json_text(task) + R"(, "id": "{uuid}", )" +
-                       (arguments.is_array() ? R"("kwargs": {}, "args": )" : R"("args": [], "kwargs": )")) +=
-        '}';
+    body = celery_task(task, body, arguments.is_array());
   }
   return "";
 }

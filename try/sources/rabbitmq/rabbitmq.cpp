@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
 
 namespace ackboard::trial {
@@ -54,6 +55,7 @@ class RabbitMqSource : public Source, private SourceContext {
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
     traits.further.sends_rivals = traits.further.sends_unreadable = true;
+    traits.further.renames_duplicates = is_celery_task(options.setting("payload"));
   }
 
   Task<> start() override { return queue_.open(); }
@@ -154,7 +156,7 @@ class RabbitMqSource : public Source, private SourceContext {
     for (const Message& message : messages) {
       const Job& job = run.job_of(message);
       outgoing.push_back({(message.form == Form::older ? "older-" : "") + fill_template(kMessageId, job.id),
-                          payload_of(options, job, message.form)});
+                          with_task_id(payload_of(options, job, message.form), job.id, ++published_)});
     }
     const bool is_published = co_await queue_.client.publish(queue_.name, outgoing);
     if (!is_published)
@@ -277,6 +279,7 @@ class RabbitMqSource : public Source, private SourceContext {
 
   TestQueue queue_;
   AmqpProxy proxy_;
+  std::uint32_t published_ = 0;
   ConsumerPointer second_;  // in a race between two processes
   const Run* last_run_ = nullptr;
   Millis retry_patience_ = Timeouts::kLease;
