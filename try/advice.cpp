@@ -11,6 +11,9 @@ namespace {
 std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
   switch (row.doubt) {
     case Doubt::put_off:
+      if (!row.harms.contains(Harm::never_accepted))
+        return "If a lease blocks the payment, shorten it to less than 30 s for the trial. If there is no "
+               "lease, treat this as a failure: your consumer will never process the payment.";
       return "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there is "
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
              "duplicate with 2xx.";
@@ -21,7 +24,7 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
              "3min. For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the locks itself.";
     case Doubt::other_call:
       return "Check whether that request moves money. Your consumer sends it only after a fault, so Ackboard "
-             "has nothing to compare it with.";
+             "has nothing to compare it with. To allow it, add --compare \"not PATH\".";
     case Doubt::ignored:
       return "If each payment must count, deduplicate by the ID of the payment or invoice. If the effect "
              "rightly happens once for each customer, add --skip related.";
@@ -62,7 +65,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     if (!text.empty() && std::ranges::count(advice, text) == 0) advice.push_back(text);
   };
   for (const Cause& cause : causes_of(answer)) std::ranges::for_each(cause.fixes, add);
-  if (!advice.empty()) return advice;
+  if (first_failure(answer) != nullptr) return advice;
   if (answer.shares_transactions)
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");

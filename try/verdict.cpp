@@ -9,6 +9,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/judge/account.hpp"
+#include "try/core/judge/operations.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -25,7 +26,8 @@ bool has_other_operations(const TrialAnswer& answer) {
   for (const Sight& sight : answer.sights) {
     if (sight.kind == MomentKind::requested) operations.insert(sight.operation);
   }
-  return operations.size() > 1 || std::ranges::any_of(operations, is_account_operation);
+  return operations.size() > 1 || std::ranges::any_of(operations, is_account_operation) ||
+         !std::ranges::all_of(operations, is_payment_operation);
 }
 
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
@@ -145,6 +147,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (answer.counts_charges)
     counted_effects.emplace_back(has_other_operations(answer) ? "operation at the provider" : "charge");
   if (answer.counts_rows) counted_effects.emplace_back("counted effect");
+  if (answer.compares_stores && !answer.counts_rows) counted_effects.emplace_back("change in a store");
   std::string harms =
       counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);
   if (std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails)

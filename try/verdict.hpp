@@ -36,7 +36,7 @@ std::string why_incomplete(const TrialAnswer& answer);
 // "the output of --effects changed without a write that Ackboard could observe". Empty if none did.
 std::string why_unseen(const TrialAnswer& answer);
 
-// Why runs failed, and what to change.
+// Why runs failed, and what to change. There is no fix if no rule fits the evidence.
 struct Cause {
   std::string text;
   std::vector<std::string> fixes;

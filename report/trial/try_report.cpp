@@ -24,6 +24,7 @@ std::string_view outcome_name(trial::Outcome outcome) {
 Json row_json(const trial::TrialRow& row) {
   Json json = {{"fault", row.name}, {"outcome", outcome_name(row.outcome)}, {"found", row.found}};
   json["on_the_board"] = row.simulated ? Json(outcome_name(*row.simulated)) : Json();
+  if (!row.evidence.empty()) json["evidence"] = row.evidence;
   return json;
 }
 
@@ -90,6 +91,9 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
     check.cause += " " + cause.text;
     for (const std::string& fix : cause.fixes) check.fix += (check.fix.empty() ? "" : " ") + fix;
   }
+  for (const std::string& line : row.evidence) check.cause += " " + line + ".";
+  check.cause = printable(check.cause);
+  check.fix = printable(check.fix);
   if (check.name == row.name) check.replay = replay_of(report, row);
   return check;
 }
@@ -115,6 +119,8 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
 std::string limits_of(const trial::TrialAnswer& answer) {
   std::string text;
   for (const std::string& note : answer.notes) text += printable(note) + "\n";
+  for (const std::string& each : answer.compared) text += "Compared: " + printable(each) + ".\n";
+  for (const std::string& each : answer.ignored) text += "Ignored: " + printable(each) + ".\n";
   for (const std::string& gap : untested(answer)) text += "Not tested: " + printable(gap) + ".\n";
   return text;
 }
@@ -189,8 +195,13 @@ std::string json_of_trial(const TrialReport& report) {
   for (const trial::Cause& cause : trial::causes_of(answer)) {
     Json faults = Json::array();
     for (const trial::TrialRow* const row : cause.runs) faults.push_back(trial::run_name(answer, *row));
-    json["causes"].push_back({{"cause", cause.text}, {"fixes", cause.fixes}, {"faults", faults}});
+    json["causes"].push_back({{"cause", cause.text},
+                              {"fixes", cause.fixes},
+                              {"faults", faults},
+                              {"evidence", cause.runs.front()->evidence}});
   }
+  json["compared"] = answer.compared;
+  json["ignored"] = answer.ignored;
   json["not_seen"] = answer.notes;
   for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
   json["handler"] = report.board.design ? report.board.design->steps : Json();
@@ -210,15 +221,17 @@ std::string markdown_of_trial(const TrialReport& report) {
     return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
   };
   for (const trial::Cause& cause : trial::causes_of(answer))
-    text +=
-        run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" + markdown_list("Fix", cause.fixes);
+    text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
+            markdown_list("Evidence", cause.runs.front()->evidence) + markdown_list("Fix", cause.fixes);
   if (trial::first_failure(answer) == nullptr) {
-    if (const trial::TrialRow* const row = trial::decisive_run(answer)) text += run_line(*row);
+    if (const trial::TrialRow* const row = trial::decisive_run(answer))
+      text += run_line(*row) + markdown_list("Evidence", row->evidence);
     text += markdown_list("Fix", trial::advice_for(answer));
   }
   if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
   if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
-  return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));
+  return text + markdown_list("Notes", answer.notes) + markdown_list("Compared", answer.compared) +
+         markdown_list("Ignored", answer.ignored) + markdown_list("Not tested", untested(answer));
 }
 
 // The first five columns are those of `ackboard run`.

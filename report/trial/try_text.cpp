@@ -37,6 +37,14 @@ constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one
 Term term_of(trial::Outcome outcome) { return kOutcomeTerms.at(static_cast<std::size_t>(outcome)); }
 
 Term term_of(const TrialRow& row) {
+  using trial::Harm;
+  const auto is_wrong = [](Harm harm) {
+    return harm == Harm::wrong_charge || harm == Harm::wrong_state || harm == Harm::unpaid_effect;
+  };
+  if (row.outcome == trial::Outcome::lost && !row.harms.empty() && std::ranges::all_of(row.harms, is_wrong))
+    return {"wrong", "completed with another result"};
+  if (row.outcome == trial::Outcome::lost && row.harms == std::set{Harm::never_accepted})
+    return {"stuck", "redelivered without end"};
   if (row.outcome != trial::Outcome::inconclusive) return term_of(row.outcome);
   return kDoubtTerms.at(static_cast<std::size_t>(row.doubt));
 }
@@ -244,10 +252,15 @@ std::string paragraphs(std::string_view label, const std::vector<std::string>& i
   return text;
 }
 
+std::string list_text(const std::string& title, const std::vector<std::string>& items, const Style& style) {
+  return items.empty() ? "" : title + ":\n" + paragraphs("  - ", items, style);
+}
+
 std::string run_text(const TrialAnswer& answer, const TrialRow& row, const std::string& label,
                      const Style& style) {
   const std::string name = trial::run_name(answer, row);
-  std::string text = label + ": " + name + "\n" + paragraphs("  ", {run_explanation(answer, row)}, style);
+  std::string text = label + ": " + name + "\n" + paragraphs("  ", {run_explanation(answer, row)}, style) +
+                     paragraphs("    - ", row.evidence, style);
   if (!answer.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
   return text;
 }
@@ -258,8 +271,10 @@ std::string causes_text(const TrialAnswer& answer, const Style& style) {
     const char* const label = answer.is_one_fault ? "Fault"
                               : blocks.empty()    ? "First failure"
                                                   : "Another failure";
-    const std::string count =
-        cause.runs.size() > 1 ? " This explains " + counted(cause.runs.size(), "failure") + "." : "";
+    const std::string count = cause.runs.size() > 1
+                                  ? (cause.fixes.empty() ? " This applies to " : " This explains ") +
+                                        counted(cause.runs.size(), "failure") + "."
+                                  : "";
     blocks.push_back(run_text(answer, *cause.runs.front(), label, style) +
                      paragraphs("Cause: ", {cause.text + count}, style) +
                      paragraphs("Fix: ", cause.fixes, style));
@@ -301,6 +316,8 @@ std::string trial_text(const TrialAnswer& answer, const Style& style) {
   const std::string trace = answer.is_one_fault ? "Trace:\n" + trial_story(told_row(answer), style) : "";
   return joined_blocks({paragraph("", trial::verdict_line(answer), style.columns), causes_text(answer, style),
                         trace, trial_details(answer, style), paragraphs("Note: ", answer.notes, style),
+                        list_text("Compared", answer.compared, style) +
+                            list_text("Ignored (correct either list with --compare)", answer.ignored, style),
                         "Not tested:\n" + paragraphs("  - ", untested(answer), style)});
 }
 

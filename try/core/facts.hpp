@@ -15,11 +15,17 @@ namespace ackboard::trial {
 // is a column of its own, such as "details.plan".
 using Values = std::map<std::string, std::string>;
 
+// The term with the IDs in a request's path, and the column that marks a Redis key with a lifetime.
+inline constexpr const char *kPathTerm = "path", *kExpiryColumn = "(ttl)";
+// Why a proxied server has no snapshot.
+inline constexpr const char* kUnknownProtocol =
+    "Ackboard cannot read this kind of server; count its effects with --effect";
+
 // A table, or the Redis keys of one form.
-struct Place {
+struct StorePlace {
   std::string store, name;  // "PostgreSQL" and "orders"; "redis" and "lock:*"
 
-  friend auto operator<=>(const Place&, const Place&) = default;
+  friend auto operator<=>(const StorePlace&, const StorePlace&) = default;
 };
 
 struct PlaceInfo {
@@ -33,7 +39,7 @@ struct PlaceInfo {
 
 // A new row has nothing before, and a deleted one has nothing after.
 struct RowChange {
-  Place place;
+  StorePlace place;
   Values before, after;
   JobId owner = 0;  // the payment or account that the row names; 0 for a shared row
 };
@@ -46,14 +52,14 @@ struct StoreChanges {
 
 // What changed in the fault-free run after a request to the provider.
 struct LaterChanges {
-  std::map<Place, std::set<std::string>> columns;
+  std::map<StorePlace, std::set<std::string>> columns;
   std::set<std::string> effects;  // the names of --effect and --state; that of --effects is empty
 };
 
 // What the snapshots of all runs have shown.
 struct StoreCatalog {
-  std::map<Place, PlaceInfo> places;
-  std::map<Place, std::string> unread;        // with the reason; the name is empty for a whole store
+  std::map<StorePlace, PlaceInfo> places;
+  std::map<StorePlace, std::string> unread;   // with the reason; the name is empty for a whole store
   std::map<std::string, LaterChanges> after;  // by provider operation
 };
 
@@ -68,7 +74,7 @@ struct Request {
   std::size_t faults_before = 0;
   bool is_in_transaction = false;
   bool took_effect = false;  // the provider executed it
-  std::string error{};       // the provider's or the server's own, not an injected one
+  std::string error{};       // in its response
 };
 
 }  // namespace ackboard::trial

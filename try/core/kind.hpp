@@ -74,8 +74,9 @@ struct SourceKind {
   bool has_queue;
   std::string_view board_part, board_protocol;  // the simulated broker that matches it
   std::string_view accepted;                    // completes "payment 1 done, but never ..."
-  std::string_view not_tested, advice_on_loss;
-  std::string_view payload;  // the default of --payload
+  std::string_view not_tested;
+  std::string_view advice_on_loss, advice_on_error;  // for an early acknowledgment, and for a swallowed error
+  std::string_view payload;                          // the default of --payload
   std::unique_ptr<Source> (*make)(const SourceContext&);
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
   std::string_view retry_window =

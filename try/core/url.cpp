@@ -5,6 +5,30 @@
 
 namespace ackboard::trial {
 
+std::string percent_decoded(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '%' && i + 2 < text.size()) {
+      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      plain += text[i];
+    }
+  }
+  return plain;
+}
+
+std::string Url::user() const {
+  return percent_decoded(credentials.substr(0, std::min(credentials.find(':'), credentials.rfind('@'))));
+}
+
+std::string Url::password() const {
+  const std::size_t colon = credentials.find(':');
+  return colon == std::string::npos
+             ? ""
+             : percent_decoded(credentials.substr(colon + 1, credentials.size() - colon - 2));
+}
+
 Url::Url(std::string_view text) : rest(text) {
   const std::size_t separator = text.find("://");
   if (separator == text.npos) return;

@@ -11,10 +11,14 @@ namespace ackboard::trial {
 struct Url {
   explicit Url(std::string_view text);
   [[nodiscard]] bool has_bad_port() const { return port && (*port <= 0 || *port > 65535); }
+  [[nodiscard]] std::string user() const;
+  [[nodiscard]] std::string password() const;
 
   std::string scheme, credentials, host, rest;
   std::optional<int> port;
 };
+
+std::string percent_decoded(std::string_view text);
 
 // Replaces the password of every URL in the text with stars, because many people read logs and reports.
 std::string without_passwords(const std::string& text);

@@ -64,7 +64,8 @@ Values common_values(const Values& one, const Values& other) {
 
 class TableDifference {
  public:
-  TableDifference(const Place& place, const Table& before, const Table& after, const std::set<JobId>& known)
+  TableDifference(const StorePlace& place, const Table& before, const Table& after,
+                  const std::set<JobId>& known)
       : place_(place),
         info_(after.rows.empty() ? before.info : after.info),
         known_(known),
@@ -137,7 +138,7 @@ class TableDifference {
     for (auto& each : old) std::ranges::move(each.second, std::back_inserter(removed_));
   }
 
-  const Place& place_;
+  const StorePlace& place_;
   const PlaceInfo& info_;
   const std::set<JobId>& known_;
   bool is_one_row_;

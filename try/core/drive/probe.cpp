@@ -5,6 +5,15 @@
 #include "try/core/drive/file_use.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// The pause is not the consumer's time.
+void discount_pause(Job& job, Elapsed pause) {
+  job.last_seen_at += pause;
+  if (job.is_settled) job.settled_at += pause;
+}
+
+}  // namespace
 
 EffectProbe::Readings EffectProbe::readings_of(const Job& job) const {
   Readings readings;
@@ -21,8 +30,21 @@ void EffectProbe::compare(const Job& job, bool is_explained) {
   }
 }
 
+Task<> EffectProbe::mark_request(Job& job) {
+  const std::string operation = job.sights.back().operation;
+  if (supervisor_.is_probing || before_requests_.contains(operation)) co_return;
+  const Elapsed start = loop.now();
+  supervisor_.is_probing = true;
+  co_await supervisor_.stores.mark(operation);
+  const bool is_counted = co_await supervisor_.count_effects(true, Timeouts::kSlowPoll);
+  supervisor_.is_probing = false;
+  if (is_counted) before_requests_[operation] = readings_of(job);
+  discount_pause(job, loop.now() - start);
+}
+
 Task<> EffectProbe::at(MomentKind point, Job& job) {
   const Run& run = history.fault_free();
+  if (&job == &run.jobs.back() && point == MomentKind::requested) co_await mark_request(job);
   if (job.run != 0 || &job != &run.jobs.back() || supervisor_.commands().empty() || !options.fault.empty())
     co_return;
   const bool is_before =
@@ -46,11 +68,9 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   supervisor_.is_probing = true;
   const bool is_counted = co_await supervisor_.count_effects(true, Timeouts::kProbes);
   supervisor_.is_probing = false;
-  // The pause is not the consumer's time.
   const Elapsed pause = loop.now() - start;
   spent_ += pause;
-  job.last_seen_at += pause;
-  if (job.is_settled) job.settled_at += pause;
+  discount_pause(job, pause);
   if (is_counted && reads_start) first_ = last_ = readings_of(job);
   if (is_counted) compare(job, was_writing || is_writing_ || is_after);
   if (is_counted) has_other_write_ = (is_other && is_before) || (has_other_write_ && is_writing_);
@@ -63,8 +83,14 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
 }
 
 Task<> EffectProbe::finish() {
-  if (!options.fault.empty()) co_return;
   const Job& job = history.fault_free().jobs.back();
+  for (const auto& [operation, readings] : before_requests_) {
+    for (const EffectCommand& command : supervisor_.commands()) {
+      if (readings.at(command.title()) != reading_of(command, history.fault_free(), job))
+        history.stores.after[operation].effects.insert(command.name);
+    }
+  }
+  if (!options.fault.empty()) co_return;
   if (!has_seen_write_) last_.clear();
   compare(job, has_seen_write_ && (has_ended_ || is_writing_));
   for (const EffectCommand& command : supervisor_.commands()) {

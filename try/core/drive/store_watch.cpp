@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ctime>
 
+#include "try/core/judge/names.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -40,7 +41,9 @@ Task<Snapshot> StoreWatch::read() {
   while (is_reading_) co_await loop.sleep(Millis(1));  // each store has one session
   is_reading_ = true;
   Snapshot snapshot;
-  for (Service* const service : services_) co_await service->read_store(snapshot);
+  if (!CompareRule(options.setting("compare")).ignores_everything()) {
+    for (Service* const service : services_) co_await service->read_store(snapshot);
+  }
   is_reading_ = false;
   co_return snapshot;
 }

@@ -67,7 +67,7 @@ Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consum
   if (!counts_rows) {
     if (!is_first && !has_effect(options, history, first)) co_return true;
     co_await supervisor_.stores.update();
-    while (!has_effect(options, history, job) && !consumer->is_dead && loop.now() < end) {
+    while (awaits_effect(options, history, job) && !consumer->is_dead && loop.now() < end) {
       co_await loop.changed();
       co_await supervisor_.stores.update();
     }
@@ -100,7 +100,7 @@ Task<bool> Waiter::until_processed(const Job& job) {
   if (run.is_baseline()) {
     const bool has_effects = co_await until_baseline_effects(job, consumer);
     if (!has_effects && options.setting("smtp").empty()) {  // the mail server has a better message
-      loop.fail(TrialEnd::guest_failed, nothing_to_compare(options, history), supervisor_.last_output());
+      loop.fail(TrialEnd::guest_failed, nothing_to_compare(history), supervisor_.last_output());
       co_return true;
     }
     if (job.number > 1) after_ack = std::max(after_ack, run.jobs.front().work_after_ack());

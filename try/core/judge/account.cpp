@@ -7,6 +7,7 @@
 
 #include "io/text/nearest.hpp"
 #include "try/core/judge/effects.hpp"
+#include "try/core/judge/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -50,18 +51,14 @@ struct AccountWriter {
   }
 };
 
-// The run in which related payments came one after the other. A race must end as that run did.
-const Run& serial_twin_of(const History& history, const Run& run) {
-  for (std::size_t index = run.index; index > 0; --index) {
-    if (history.runs[index].starts_with(FaultAction::related)) return history.runs[index];
-  }
-  return run;
-}
-
 // The effect's value for the account, if it is a number.
 std::optional<double> account_number(const History& history, const Effect& effect, const Run& run) {
-  if (effect.kind == Effect::Kind::total)
-    return run.totals.contains(effect.name) ? run.totals.at(effect.name) : 0;
+  if (effect.kind == Effect::Kind::total) {
+    const auto others =
+        std::ranges::count_if(run.jobs, [&](const Job& job) { return job.account == 0 && run.owes(job); });
+    return (run.totals.contains(effect.name) ? run.totals.at(effect.name) : 0) -
+           effect.step * static_cast<double>(others);
+  }
   const Job& account = run.account.value();
   if (effect.kind == Effect::Kind::state)
     return account.states.contains(effect.name) ? number_in(account.states.at(effect.name)) : std::nullopt;
@@ -76,14 +73,6 @@ bool is_about(double one, double other) {
 
 // A flag is 0 or 1, and a Unix time is above a billion.
 bool is_amount(double number) { return std::abs(number) > 1 && number < 1e9; }
-
-bool writes_less(const History& history, const Run& related) {
-  const auto writes = [](const Job& job) {
-    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
-           count_of(job.seen, MomentKind::called);
-  };
-  return writes(related.jobs.back()) < writes(history.fault_free().jobs.back());
-}
 
 bool belongs_to_payment(const History& history, const Effect& effect, const Run& related) {
   if (effect.kind == Effect::Kind::mail) return false;  // a welcome mail is sent once
@@ -145,27 +134,42 @@ bool is_account_operation(const std::string& operation) {
   return (means_account(last) || mentions(last, {"subscription"})) && !means_payment(last);
 }
 
+std::vector<const Job*> related_jobs(const Run& run) {
+  std::vector<const Job*> jobs;
+  for (const Job& job : run.jobs) {
+    if (job.account != 0) jobs.push_back(&job);
+  }
+  return jobs;
+}
+
+bool has_serial_twin(const History& history, const Run& run) {
+  const std::vector<const Job*> jobs = related_jobs(run);
+  return run.reference != run.index && jobs.size() == related_jobs(history.runs.at(run.reference)).size() &&
+         std::ranges::all_of(jobs, [&](const Job* job) { return run.owes(*job); });
+}
+
+bool writes_less(const History& history, const Run& related) {
+  const auto writes = [](const Job& job) {
+    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written) +
+           count_of(job.seen, MomentKind::called);
+  };
+  return writes(*related_jobs(related).back()) < writes(history.fault_free().jobs.back());
+}
+
 std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job) {
-  if (!run.account) return times_of(effect, history.baseline, run, job);
-  if (belongs_to_payment(history, effect, serial_twin_of(history, run))) {
+  if (job.account == 0) return times_of(effect, history.baseline, run, job);
+  const Run& serial = has_serial_twin(history, run) ? history.runs[run.reference] : run;
+  if (belongs_to_payment(history, effect, serial)) {
     // A payment's amount can be the account's balance after it.
     const bool has_amount = effect.kind == Effect::Kind::state && job.states.contains(effect.name) &&
                             is_amount(number_in(effect.value).value_or(0)) &&
                             number_in(job.states.at(effect.name)).value_or(0) != 0;
     return has_amount ? 1 : times_of(effect, history.baseline, run, job);
   }
-  const std::optional<double> right = account_number(history, effect, serial_twin_of(history, run));
+  const std::optional<double> right = account_number(history, effect, serial);
   const double actual = account_number(history, effect, run).value_or(0);
   if (job.number > 1 || !right || is_about(actual, *right)) return 1;
   return effect.kind != Effect::Kind::state && std::abs(actual) > std::abs(*right) ? 2 : 0;
-}
-
-std::uint32_t judged_charges(const std::string& operation, const Run& run, const Job& job) {
-  if (!run.account) return count_of(job.charges, operation);
-  // A request that names only the customer may have been counted for the wrong payment.
-  const std::uint32_t sum =
-      count_of(run.jobs.front().charges, operation) + count_of(run.jobs.back().charges, operation);
-  return sum == 2 || is_account_operation(operation) ? 1 : count_of(job.charges, operation);
 }
 
 bool accepts_account(const History& history, const Run& related) {
@@ -176,8 +180,14 @@ bool accepts_account(const History& history, const Run& related) {
            account_number(history, effect, related).value_or(0) != 0;
   };
   const Baseline& usual = history.baseline;
+  const bool changes_store =
+      usual.stores && std::ranges::any_of(related.stores.rows, [&](const RowChange& row) {
+        return row.owner == 0 ? usual.stores->shared.contains(row.place)
+                              : (row.owner == first.id || row.owner == first.account) &&
+                                    usual.stores->own.contains(row.place);
+      });
   return first.is_settled && std::ranges::all_of(usual.operations, is_made) &&
-         (!usual.operations.empty() || std::ranges::any_of(usual.effects, is_seen));
+         (!usual.operations.empty() || changes_store || std::ranges::any_of(usual.effects, is_seen));
 }
 
 bool ignores_second_payment(const History& history, const Run& related) {

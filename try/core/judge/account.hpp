@@ -17,11 +17,16 @@ std::string account_error(const std::string& payload, const std::string& field);
 // Whether a provider operation creates or changes the account, and moves no money.
 bool is_account_operation(const std::string& operation);
 
-// Like times_of() and the job's count of an operation, but also right for related payments.
+std::vector<const Job*> related_jobs(const Run& run);
+// Whether the run's reference has the same related payments, one after the other. It must then end as that
+// did.
+bool has_serial_twin(const History& history, const Run& run);
+// Like times_of(), but also right for related payments.
 std::uint32_t judged_times(const History& history, const Effect& effect, const Run& run, const Job& job);
-std::uint32_t judged_charges(const std::string& operation, const Run& run, const Job& job);
 
-// These two take the run of the fault "related".
+// These take the run of the fault "related".
+// Whether the second payment wrote less often than a payment usually does.
+bool writes_less(const History& history, const Run& related);
 // Whether the consumer processed the first payment as usual, so that the run says something about the second.
 bool accepts_account(const History& history, const Run& related);
 // Whether the second payment left an amount of the account unchanged, or a count after fewer writes than

@@ -7,12 +7,6 @@
 
 namespace ackboard::trial {
 
-inline constexpr const char* kNothingToCount =
-    "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, and there is no --effects "
-    "command. Add one that prints a payment ID and a count on each line, such as --effects \"sqlite3 "
-    "shop.db 'select order_id, count(*) from payments group by 1'\". If your consumer ignores this kind of "
-    "event, choose another with --event or --payload, or change its fields with --objects.";
-
 inline constexpr const char* kWhatToTry =
     " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "
     "choose another Stripe event with --event, or pass your own with --payload.";
@@ -20,7 +14,9 @@ inline constexpr const char* kWhatToTry =
 // Whether a job of the first run has done anything that later runs can be compared with, and the error if
 // not.
 bool has_effect(const TrialOptions& options, const History& history, const Job& job);
-std::string nothing_to_compare(const TrialOptions& options, const History& history);
+std::string nothing_to_compare(const History& history);
+// Whether a relay may still have the main part of that job's work ahead.
+bool awaits_effect(const TrialOptions& options, const History& history, const Job& job);
 // Whether the fault-free runs so far leave open what a payment changes in the stores.
 bool needs_fault_free_run(const History& history);
 Baseline baseline_of(const TrialOptions& options, const History& history);

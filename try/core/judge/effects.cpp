@@ -44,7 +44,10 @@ std::uint32_t times_of_total(const Effect& effect, const Run& run) {
   const double change = found == run.totals.end() ? 0 : found->second;
   const double surplus = (change - expected_total(effect, run)) / effect.step;
   // A concurrent run that ended early may have processed one more job than it settled.
-  const double slack = run.has_sent(run.jobs.back()) ? 0 : 1;
+  const auto is_optional = [&](const Job& job) { return run.has_sent(job) && !run.owes(job); };
+  const bool has_unsent =
+      std::ranges::any_of(run.jobs, [&](const Job& job) { return !job.is_withheld && !run.has_sent(job); });
+  const auto slack = static_cast<double>(std::ranges::count_if(run.jobs, is_optional) + (has_unsent ? 1 : 0));
   return surplus > slack + kRounding ? 2 : surplus < -kRounding ? 0 : 1;
 }
 
@@ -166,8 +169,8 @@ std::uint32_t times_of(const Effect& effect, const Baseline& baseline, const Run
 }
 
 double expected_total(const Effect& effect, const Run& run) {
-  const auto sent = std::ranges::count_if(run.jobs, [&](const Job& job) { return run.has_sent(job); });
-  return effect.step * static_cast<double>(sent);
+  const auto owed = std::ranges::count_if(run.jobs, [&](const Job& job) { return run.owes(job); });
+  return effect.step * static_cast<double>(owed);
 }
 
 }  // namespace ackboard::trial

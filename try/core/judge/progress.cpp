@@ -2,6 +2,7 @@
 
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/evidence.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -24,6 +25,7 @@ bool has_written(const Job& job) {
 
 // Whether the consumer may be right to put the job off: a fault interrupted it after it could take a lease.
 bool may_await_lease(const History& history, const Run& run, const Job& job) {
+  if (leaves_expiring_state(history, run) == false) return false;
   if (job.is_wanted_later) return true;
   if (run.hits == 0 || run.reused_key || job.attempts < 2 || job.seen.contains(MomentKind::acknowledged))
     return false;

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "try/core/limits.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -51,7 +53,8 @@ std::size_t token_size(std::string_view sql) {
 // In small letters, without spaces and comments.
 std::vector<Tokens> statements_of(std::string_view sql) {
   std::vector<Tokens> statements(1);
-  while (!sql.empty()) {
+  for (std::size_t tokens = 1; !sql.empty(); ++tokens) {
+    check_limit("an SQL query", tokens, limits::kSqlTokens);
     std::string token(sql.substr(0, token_size(sql)));
     sql.remove_prefix(token.size());
     for (char& each : token) each = static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
@@ -111,6 +114,24 @@ std::vector<std::size_t> writes_after_commit(std::string_view sql) {
     has_committed = !writes && (has_committed || (has_written && statement.commits));
   }
   return offsets;
+}
+
+std::string without_values(std::string_view sql) {
+  constexpr std::size_t kLongest = 400;
+  std::string text;
+  while (!sql.empty() && text.size() < kLongest) {
+    const std::string_view token = sql.substr(0, token_size(sql));
+    sql.remove_prefix(token.size());
+    const auto first = static_cast<unsigned char>(token.front());
+    if (std::isspace(first) != 0 || token.starts_with("--") || token.starts_with("/*")) {
+      if (!text.empty() && !text.ends_with(' ')) text += ' ';
+    } else if (first == '\'' || first == '$' || std::isdigit(first) != 0) {
+      if (!text.ends_with('?')) text += '?';
+    } else {
+      text += token.substr(0, kLongest);
+    }
+  }
+  return boost::trim_right_copy(text) + (sql.empty() ? "" : " ...");
 }
 
 bool commits_in_block(std::string_view sql) {

@@ -21,6 +21,8 @@ struct Query {
 Query read_query(std::string_view sql);
 // The offsets of the statements that write after an earlier write in the same text was committed.
 std::vector<std::size_t> writes_after_commit(std::string_view sql);
+// The text with a question mark for each string and number, without comments, and on one line.
+std::string without_values(std::string_view sql);
 // Whether a DO block commits by itself.
 bool commits_in_block(std::string_view sql);
 // Makes the current time one day later in the statements that read or write rows.

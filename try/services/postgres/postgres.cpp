@@ -3,9 +3,13 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/limits.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/postgres_snapshot.hpp"
+#include "try/services/postgres/result_rows.hpp"
+#include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -50,7 +54,6 @@ struct PostgresMessage {
 
 template <class Stream>
 Task<std::optional<PostgresMessage>> read_message(Stream& socket, bool has_type) {
-  constexpr std::uint32_t kLargest = 64U << 20U;
   const std::size_t head = has_type ? 5 : 4;
   PostgresMessage message;
   message.bytes.resize(head);
@@ -58,7 +61,8 @@ Task<std::optional<PostgresMessage>> read_message(Stream& socket, bool has_type)
   co_await asio::async_read(socket, asio::buffer(message.bytes), asio::redirect_error(kAwait, error));
   if (has_type) message.type = message.bytes.front();
   const std::uint32_t size = read_int32(std::string_view(message.bytes).substr(head - 4));
-  if (error || size < 4 || size > kLargest) co_return std::nullopt;
+  if (error || size < 4) co_return std::nullopt;
+  check_limit("a PostgreSQL message", size, limits::kMessage);
   message.bytes.resize(head + size - 4);
   const asio::mutable_buffer rest = asio::buffer(message.bytes) + head;
   co_await asio::async_read(socket, rest, asio::redirect_error(kAwait, error));
@@ -182,6 +186,7 @@ struct PostgresLink {
   DatabaseSession session;
   ErrorRewriter errors;
   bool has_ended = false;
+  std::pair<Job*, std::size_t> last_query;       // its place in Job::requests, until it has its response
   Job* job = nullptr;                            // whose ID this transaction named last
   Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
 };
@@ -226,6 +231,8 @@ class PostgresProxy : public Service, private ServiceContext {
   }
 
   [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
+
+  Task<> read_store(Snapshot& snapshot) override { return reader_.read(snapshot); }
 
  private:
   Task<> serve(ConnectionPointer client) {
@@ -382,6 +389,20 @@ class PostgresProxy : public Service, private ServiceContext {
     return current != nullptr && current->is_in_progress() && !is_routine ? current : nullptr;
   }
 
+  void log_query(PostgresLink& link, Job& job, const std::string& sql) {
+    const Query query = read_query(sql);
+    Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read, sql};
+    request.is_in_transaction = query.begins || !link.session.is_idle();
+    link.last_query = {&job, log_request(recorder.run_of(job), job, std::move(request))};
+  }
+
+  static void log_response(PostgresLink& link, std::string_view response) {
+    const auto [job, index] = link.last_query;
+    if (job != nullptr && response.starts_with('E'))
+      job->requests.at(index).error = error_message(response.substr(5, 4'000));
+    if (response.starts_with('Z')) link.last_query = {};
+  }
+
   // Each transaction in the query's text is an injection point. An injected error changes the message.
   Task<bool> pass_query(PostgresLinkPointer link, PostgresMessage& message, std::string sql) {
     Job* const job = job_of_query(*link, sql);
@@ -391,8 +412,11 @@ class PostgresProxy : public Service, private ServiceContext {
     if (job != nullptr && !starts.empty())
       traits.gaps.insert("races between the transactions of one query string");
     starts.insert(starts.begin(), 0);
+    const Sight sight{MomentKind::queried, without_values(sql)};
+    const std::string detail = ": " + sight.operation;
+    if (job != nullptr) log_query(*link, *job, sql);
     for (const std::size_t start : starts) {
-      const bool may_pass = co_await injector.at(MomentKind::queried, job, link->client);
+      const bool may_pass = co_await injector.at(MomentKind::queried, job, link->client, &sight, detail);
       if (!may_pass) co_return false;
       if (!std::exchange(link->client->error, {})) continue;
       message = start == 0 ? ErrorRewriter::failing_query(message)
@@ -452,7 +476,9 @@ class PostgresProxy : public Service, private ServiceContext {
       const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
       if (!message) break;
       if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
-      held += link->errors.rewrite(*message);
+      const std::string response = link->errors.rewrite(*message);
+      log_response(*link, response);
+      held += response;
       if (message->type == 'N' && boost::contains(message->bytes, "C25001")) record_second_begin(link->run());
       if (message->type == 'N' && boost::contains(message->bytes, "C25P01") && !link->run().is_serial() &&
           link->run().hits == 0)
@@ -485,6 +511,7 @@ class PostgresProxy : public Service, private ServiceContext {
   }
 
   Url url_;
+  PostgresReader reader_{loop, url_};
   std::string certificate_ = folder + "/localhost.pem";
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::set<std::string> routine_queries_;  // sent while the consumer had no job

@@ -1,5 +1,6 @@
 #include "try/services/provider/provider.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <sstream>
 
 #include "try/core/judge/account.hpp"
@@ -9,6 +10,8 @@
 #include "try/services/provider/provider_book.hpp"
 #include "try/services/provider/provider_errors.hpp"
 #include "try/services/provider/sdk_redirect.hpp"
+#include "try/services/provider/terms.hpp"
+#include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -35,7 +38,7 @@ ProviderAnswer response_for(const ServiceError& error) {
 
 // A request for an OAuth token moves no money, so it is neither an effect nor an injection point.
 constexpr const char* kAccessToken =
-    R"({"access_token":"ackboard","token_type":"Bearer","expires_in":32400})";
+    R"({"access_token":"ackboard","token":"ackboard","expires_at":"2100-01-01T00:00:00Z","token_type":"Bearer","expires_in":32400})";
 
 std::string charge_detail(const Sight& request) {
   return (request.operation.ends_with("/charges") ? "" : ", at " + request.operation) +
@@ -177,6 +180,25 @@ class MockProvider : public Service, private ServiceContext {
     });
   }
 
+  // The IDs of the payment and of the objects that were created for it become placeholders.
+  Values terms_for(const Job& job, const ProviderRequest& request) {
+    Values terms = terms_of(request);
+    for (auto& term : terms) {
+      term.second =
+          with_ids_named(with_ids_named(term.second, job.id), job.account == 0 ? job.id : job.account);
+      for (const auto& object : owners_[job.run]) {
+        if (created_.contains(object.first)) boost::replace_all(term.second, object.first, "{new}");
+      }
+    }
+    return terms;
+  }
+
+  std::size_t log_write(Job& job, const ProviderRequest& request) {
+    return log_request(
+        recorder.run_of(job), job,
+        {Request::Kind::provider, operation_of(request.path), request.key, terms_for(job, request)});
+  }
+
   void record(Run& run, Job* job, const ProviderRequest& request, const ProviderAnswer& answer) {
     const Party provider = party_at(MomentKind::charged);
     const Crossing here{provider, provider, ""};
@@ -187,17 +209,28 @@ class MockProvider : public Service, private ServiceContext {
     run.reused_key = run.reused_key || answer.is_key_reused;
     if (job == nullptr || !answer.is_new) return;
     if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = job;
+    if (request.path.find(answer.id) == std::string::npos) created_.insert(answer.id);
     const std::string operation = operation_of(request.path);
-    job->charges[operation].emplace_back();
-    if (job->charges[operation].size() > 1)
+    Values terms = terms_for(*job, request);
+    add_implied_terms(terms, answer);
+    std::vector<Values>& executions = job->charges[operation];
+    executions.push_back(std::move(terms));
+    if (executions.size() > std::max(1U, count_of(history.fault_free().jobs.front().charges, operation)))
       recorder.trace(run, "Payment " + std::to_string(job->number) + " is charged again.",
                      StoryLine::Kind::trouble, here);
+  }
+
+  // Stripe's /v1/tokens creates an object.
+  bool is_other_login(const HttpRequest& http, const std::string& path) {
+    return is_login(path) && path != "/v1/tokens" &&
+           recorder.job_named_in(http.target + "\n" + http.body) == nullptr &&
+           !request_fields(http.body).contains("amount");
   }
 
   // Returns nothing if a fault has ended the connection.
   Task<std::optional<ProviderAnswer>> respond(const HttpRequest& http, ConnectionPointer connection) {
     const std::string path = http.target.substr(0, http.target.find('?'));
-    if (path.ends_with("/oauth2/token") || path == "/connect/token")
+    if (path.ends_with("/oauth2/token") || path == "/connect/token" || is_other_login(http, path))
       co_return ProviderAnswer{200, kAccessToken};
     const Product product = product_ == Product::any ? product_expected_by(http) : product_;
     const ProviderRequest request{http.method,
@@ -211,11 +244,14 @@ class MockProvider : public Service, private ServiceContext {
     const Sight sight{writes ? MomentKind::requested : MomentKind::looked_up, operation_of(request.path),
                       job == nullptr ? "" : with_ids_named(request.key, job->id)};
     const std::string detail = writes ? charge_detail(sight) : "";
+    const std::size_t logged = job != nullptr && writes ? log_write(*job, request) : 0;
     const bool may_arrive = co_await injector.at(sight.kind, job, connection, &sight, detail);
     if (!may_arrive) co_return std::nullopt;
     // A relay may send a payment of an earlier run, whose book knows its key.
     Run& run = job != nullptr ? recorder.run_of(*job) : *connection->consumer->run;
     ProviderBook& book = books_.try_emplace(run.index, empty_book_).first->second;
+    if (job != nullptr && writes && connection->error != nullptr)
+      job->requests.at(logged).error = std::to_string(connection->error->status);
     if (const ServiceError* const error = std::exchange(connection->error, {}))
       co_return error->kind == ErrorKind::unavailable ? book.fail(request) : response_for(*error);
     // A consumer may fetch a price before it has any job.
@@ -227,6 +263,8 @@ class MockProvider : public Service, private ServiceContext {
       traits.gaps.insert(
           R"(a 500 that Stripe stores and replays for the same key (use a scenario whose provider has "product": "stripe"))");
     if (job == nullptr || !writes) co_return answer;
+    job->requests.at(logged).took_effect = answer.is_new;
+    if (answer.status >= 400) job->requests.at(logged).error = std::to_string(answer.status);
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
     const ServiceError* const error = std::exchange(connection->error, {});
@@ -239,6 +277,7 @@ class MockProvider : public Service, private ServiceContext {
   ProviderBook empty_book_{rules_of(options), 10'000'000 + JobIds().take() % 80'000'000};
   std::map<std::size_t, ProviderBook> books_;  // by run, so that no run sees the keys of another
   std::map<std::size_t, std::map<std::string, Job*>> owners_;  // by run and object ID
+  std::set<std::string> created_;                              // the IDs that the provider has made up
   std::set<JobId> introduced_;
   std::optional<Events> events_;
   std::string last_error_;  // in the fault-free run

@@ -59,4 +59,22 @@ std::vector<std::string> resp_words(std::string_view command) {
   return words;
 }
 
+std::vector<std::string_view> resp_elements(std::string_view array) {
+  std::vector<std::string_view> elements;
+  if (!array.starts_with('*')) return elements;
+  array.remove_prefix(array.find('\n') + 1);
+  while (const std::size_t size = resp_size(array)) {
+    elements.push_back(array.substr(0, size));
+    array.remove_prefix(size);
+  }
+  return elements;
+}
+
+std::string resp_encoded(const std::vector<std::string>& command) {
+  std::string bytes = "*" + std::to_string(command.size()) + "\r\n";
+  for (const std::string& word : command)
+    bytes.append("$").append(std::to_string(word.size())).append("\r\n").append(word) += "\r\n";
+  return bytes;
+}
+
 }  // namespace ackboard::trial

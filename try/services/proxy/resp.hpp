@@ -18,5 +18,8 @@ bool is_resp_housekeeping(const std::string& name);
 
 // The name and the arguments of a complete command.
 std::vector<std::string> resp_words(std::string_view command);
+// The complete values in an array.
+std::vector<std::string_view> resp_elements(std::string_view array);
+std::string resp_encoded(const std::vector<std::string>& command);
 
 }  // namespace ackboard::trial

@@ -2,11 +2,14 @@
 #include "try/services/proxy/tcp_proxy.hpp"
 
 #include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/resp.hpp"
+#include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {
@@ -81,7 +84,9 @@ std::string request_name(std::string_view bytes) {
 struct ProxiedServer {
   std::string name;
   Url url;  // its scheme is empty if the user gave HOST:PORT
+  RedisReader reader;
   bool is_redis = false, is_used = false;
+  bool speaks_redis = is_redis;     // by its name, or by what the consumer has sent
   std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
 };
 
@@ -155,7 +160,34 @@ class AnyProxy : public Service, private ServiceContext {
            advice_for(*unused);
   }
 
+  Task<> read_store(Snapshot& snapshot) override {
+    for (ProxiedServer& server : servers_) {
+      if (server.speaks_redis) co_await server.reader.read(snapshot);
+      if (!server.speaks_redis) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
+    }
+  }
+
  private:
+  // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
+  void record_request(ProxyLink& link, const ProxyLink::Request& request, std::string_view bytes,
+                      const std::string& command) {
+    std::vector<std::string> words = link.is_redis ? resp_words(bytes) : std::vector{request.sight.operation};
+    if (link.is_redis && link.client->consumer->run->is_baseline()) {
+      link.target.speaks_redis = true;
+      link.target.reader.observe(command, words);
+    }
+    if (request.job == nullptr) return;
+    // A long script would hide its keys.
+    if (command == "EVAL" && words.size() > 1) std::rotate(words.begin() + 1, words.begin() + 2, words.end());
+    const bool reads =
+        !link.is_redis ||
+        boost::contains(
+            " GET MGET HGET HMGET HGETALL EXISTS HEXISTS SISMEMBER SMEMBERS LRANGE ZSCORE TTL PTTL WATCH ",
+            " " + command + " ");
+    log_request(recorder.run_of(*request.job), *request.job,
+                {reads ? Request::Kind::read : Request::Kind::write, boost::join(words, " ")});
+  }
+
   [[nodiscard]] const ProxiedServer* unused_server() const {
     const auto unused = std::ranges::find(servers_, false, &ProxiedServer::is_used);
     return unused == servers_.end() ? nullptr : &*unused;
@@ -179,7 +211,7 @@ class AnyProxy : public Service, private ServiceContext {
     if (url.host.empty() || !url.port || url.has_bad_port())
       return loop.refuse("--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379");
     url.host = resolve_allowed("the server " + name, url.host, options, loop);
-    servers_.push_back({name, url, is_redis});
+    servers_.push_back({name, url, RedisReader(loop, name, url), is_redis});
   }
 
   Task<> serve(ConnectionPointer client, ProxiedServer* target) {
@@ -232,8 +264,7 @@ class AnyProxy : public Service, private ServiceContext {
     std::string probes;
     if (link.is_in_multi) return probes;
     for (const std::string& key : std::exchange(link.unprobed_keys, {})) {
-      probes.append("*2\r\n$4\r\nPTTL\r\n$").append(std::to_string(key.size())).append("\r\n").append(key) +=
-          "\r\n";
+      probes += resp_encoded({"PTTL", key});
       link.unanswered.push_back({.probed_key = key});
     }
     return probes;
@@ -256,6 +287,7 @@ class AnyProxy : public Service, private ServiceContext {
     ProxyLink::Request request;
     request.sight.operation = (link->is_redis ? command : request_name(bytes)) + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
+    record_request(*link, request, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {
       co_await refuse_http_request(link->client->socket);

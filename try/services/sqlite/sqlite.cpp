@@ -5,7 +5,9 @@
 #include <fstream>
 
 #include "try/process/system_calls.hpp"
+#include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
+#include "try/services/sqlite/sqlite_snapshot.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -57,6 +59,11 @@ class SqliteWatcher : public Service, private ServiceContext {
     if (consumer->before_exec) loop.spawn(serve(watch, consumer));
   }
 
+  Task<> read_store(Snapshot& snapshot) override {
+    reader_.read(snapshot);
+    co_return;
+  }
+
  private:
   using WatchPointer = std::shared_ptr<SystemCallWatch>;
   using Writes = std::map<std::pair<pid_t, std::string>, SqliteWrite>;  // by process and file
@@ -96,6 +103,7 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   void record_file(std::string path) {
     if (path.ends_with("-shm")) path.resize(path.size() - 4);
+    reader_.add_file(path);
     traits.sqlite_files.insert(std::move(path));
   }
 
@@ -108,6 +116,8 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
     const auto owner = std::make_shared<Connection>(loop, consumer);
+    if (point == MomentKind::written)
+      log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
     const bool may_pass = co_await injector.at(point, job, owner);
     if (call.thread == yielding_) {
       yielding_ = 0;
@@ -171,6 +181,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     traits.other_servers.insert(host + ":" + std::to_string(server.port()));
   }
 
+  SqliteReader reader_{folder};
   pid_t yielding_ = 0;  // the thread that waits during a race
 };
 

@@ -208,10 +208,8 @@ const SourceKind Enqueue::kKind{
     .accepted = "finished",
     .not_tested = "",
     .advice_on_loss =
-        "Let the queue retry a job that fails or stalls (in BullMQ, set `attempts`), and finish a job only "
-        "after all its work has succeeded. Mark a payment as done in the same transaction as its effect, "
-        "never "
-        "earlier.",
+        "Finish a job only after all its work has succeeded, and let the queue retry a job that stalls.",
+    .advice_on_error = "Let the error fail the job, and let the queue retry it (in BullMQ, set `attempts`).",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<EnqueueSource>,

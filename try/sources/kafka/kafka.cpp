@@ -323,10 +323,11 @@ const SourceKind Kafka::kKind{
     .not_tested =
         "crashes with payments on several partitions, a group without committed offsets, and broker failures",
     .advice_on_loss =
-        "Commit an offset only after the record's work has succeeded: turn off enable.auto.commit, or in "
-        "librdkafka "
-        "enable.auto.offset.store. After a failure, retry, seek back or exit, because the next commit also "
-        "covers the failed record.",
+        "Commit an offset only after the record's work has succeeded. If your client commits on a timer, "
+        "turn off enable.auto.commit, or in librdkafka enable.auto.offset.store.",
+    .advice_on_error =
+        "After an error, rethrow it, retry, seek back or exit, because the next commit also covers the "
+        "failed record.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<KafkaSource>,

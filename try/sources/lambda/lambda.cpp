@@ -211,11 +211,10 @@ const SourceKind Lambda::kKind{
     .accepted = "reported as a success",
     .not_tested =
         "FIFO queues, maxReceiveCount, and whether your deployed mapping has ReportBatchItemFailures",
-    .advice_on_loss =
-        "Await the work for every record before the handler returns. Throw after an error, or list each "
-        "failed and "
-        "unprocessed messageId in batchItemFailures and turn on ReportBatchItemFailures. If your batches "
-        "have one record, add --function BatchSize=1.",
+    .advice_on_loss = "Await the work for every record before the handler returns.",
+    .advice_on_error =
+        "Throw after an error, or list each failed and unprocessed messageId in batchItemFailures and turn "
+        "on ReportBatchItemFailures. If your batches have one record, add --function BatchSize=1.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<LambdaSource>,

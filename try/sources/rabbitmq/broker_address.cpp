@@ -8,19 +8,6 @@
 namespace ackboard::trial {
 namespace {
 
-std::string unescaped(std::string_view text) {
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '%' && i + 2 < text.size()) {
-      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
-      i += 2;
-    } else {
-      plain += text[i];
-    }
-  }
-  return plain;
-}
-
 std::string escaped(std::string_view text) {
   constexpr std::string_view kHexDigits = "0123456789ABCDEF";
   std::string url;
@@ -43,12 +30,12 @@ std::optional<BrokerAddress> read_broker_address(std::string_view text) {
   if (url.scheme != "amqp" || url.has_bad_port()) return std::nullopt;
   BrokerAddress broker;
   const std::string path = url.rest.substr(0, url.rest.find('?'));
-  if (path.size() > 1) broker.virtual_host = unescaped(path.substr(1));
+  if (path.size() > 1) broker.virtual_host = percent_decoded(path.substr(1));
   broker.query = url.rest.substr(path.size());
   if (!url.credentials.empty()) {
     const std::string who = url.credentials.substr(0, url.credentials.size() - 1);
-    broker.user = unescaped(who.substr(0, who.find(':')));
-    if (who.find(':') != who.npos) broker.password = unescaped(who.substr(who.find(':') + 1));
+    broker.user = percent_decoded(who.substr(0, who.find(':')));
+    if (who.find(':') != who.npos) broker.password = percent_decoded(who.substr(who.find(':') + 1));
   }
   if (url.port) broker.port = static_cast<std::uint16_t>(*url.port);
   if (!url.host.empty()) broker.host = url.host;

@@ -295,10 +295,8 @@ const SourceKind RabbitMq::kKind{
     .board_protocol = "amqp",
     .accepted = "acknowledged",
     .not_tested = "",
-    .advice_on_loss =
-        "Acknowledge only after all the work has succeeded, and requeue a message that fails. Mark a "
-        "payment as done in the same transaction as its effect, never earlier. Do not skip a "
-        "redelivered message: it may never have been processed.",
+    .advice_on_loss = "Acknowledge only after all the work has succeeded.",
+    .advice_on_error = "Requeue a message that fails, or send it to a retry queue.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<RabbitMqSource>,

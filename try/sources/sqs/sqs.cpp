@@ -196,9 +196,8 @@ const SourceKind Sqs::kKind{
     .board_protocol = "amqp",
     .accepted = "deleted",
     .not_tested = "a visibility timeout that is too short for your handler",
-    .advice_on_loss =
-        "Delete a message only after all the work has succeeded. Mark a payment as done in the same "
-        "transaction as its effect, never earlier.",
+    .advice_on_loss = "Delete a message only after all the work has succeeded.",
+    .advice_on_error = "After an error, leave the message in the queue.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<SqsSource>,

@@ -421,9 +421,8 @@ const SourceKind Webhook::kKind{
     .board_protocol = "http1",
     .accepted = "accepted",
     .not_tested = "",
-    .advice_on_loss =
-        "Respond with 2xx only after all the work has succeeded. Mark a payment as done in the same "
-        "transaction as its effect, never earlier.",
+    .advice_on_loss = "Respond with 2xx only after all the work has succeeded, or is stored for a relay.",
+    .advice_on_error = "Let the error reach your response, so that the sender gets a 5xx and retries.",
     .payload = "",  // see events_of()
     .make = make_source<WebhookSender>,
     .retry_window = "Stripe retries an event for 3 days, and Shopify for 4 hours."};

@@ -1,0 +1,136 @@
+#include "try/core/judge/change_sum.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "try/core/judge/effects.hpp"
+#include "try/core/judge/names.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr double kHourSeconds = 3'600, kDaySeconds = 24 * kHourSeconds;
+constexpr std::string_view kDateShape = "0000-00-00";
+
+bool has_shape(std::string_view text, std::string_view shape) {
+  return std::ranges::equal(text.substr(0, shape.size()), shape, [](char each, char wanted) {
+    return wanted == '0' ? each >= '0' && each <= '9' : wanted == '?' || each == wanted;
+  });
+}
+
+// PostgreSQL writes its type money as "$1,234.50".
+std::optional<double> amount_in(std::string text) {
+  if (text.starts_with('$') || text.starts_with("-$"))
+    std::erase_if(text, [](char each) { return each == '$' || each == ','; });
+  return text.empty() || text.find_first_not_of("0123456789.-") != text.npos ? std::nullopt : number_in(text);
+}
+
+std::string without_ids(std::string value, const Run& run) {
+  const auto is_of_run = [&](JobId id) {
+    return id != 0 &&
+           std::ranges::any_of(run.jobs, [id](const Job& job) { return job.id == id || job.account == id; });
+  };
+  while (const std::optional<JobId> id = find_id(value, is_of_run))
+    value = with_ids_named(std::move(value), *id);
+  return value;
+}
+
+// A timestamp may be in any time zone, and a date stands for its noon.
+double days_moved(const std::string& before, const std::string& after, double time, std::int64_t now_s) {
+  const auto now = static_cast<double>(now_s);
+  const bool is_date = after.size() == kDateShape.size() && has_shape(after, kDateShape);
+  if (std::abs(time - now) < (is_date ? 27 : 15) * kHourSeconds) return 0;
+  return (time - time_in(before, now_s).value_or(now)) / kDaySeconds;
+}
+
+void add_value(ColumnSum& sum, const RowChange& row, const std::string& column, const Run& run) {
+  const std::string& after = row.after.at(column);
+  const std::string before = row.before.contains(column) ? row.before.at(column) : "";
+  const std::string value = without_ids(after, run);
+  const std::optional<double> time = time_in(after, run.stores.unix_time_s), number = amount_in(after);
+  if (before.empty() && !after.empty()) ++sum.filled;
+  ++sum.values[value];
+  if (value != after) {
+    sum.has_id = true;
+  } else if (time && !(number && role_of_column(row.place, column) == ColumnRole::amount)) {
+    sum.has_time = true;
+    sum.days += days_moved(before, after, *time, run.stores.unix_time_s);
+  } else if (number) {
+    const double change = *number - amount_in(before).value_or(0);
+    (change > 0 ? sum.gain : sum.loss) += std::abs(change);
+  } else {
+    sum.has_text = true;
+  }
+}
+
+void add_row(PlaceSum& sum, const RowChange& row, const Run& run) {
+  if (row.before.empty()) ++sum.added;
+  if (row.after.empty()) ++sum.removed;
+  sum.has_prepared_row = sum.has_prepared_row || (row.owner != 0 && !row.before.empty());
+  for (const auto& [column, value] : row.after) {
+    if (!row.before.contains(column) || row.before.at(column) != value)
+      add_value(sum.columns[column], row, column, run);
+  }
+  for (const auto& [column, value] : row.before) {
+    if (row.after.empty() || row.after.contains(column)) continue;
+    ++sum.columns[column].values["null"];
+    sum.columns[column].has_text = true;
+  }
+}
+
+}  // namespace
+
+const ColumnSum& PlaceSum::column(const std::string& name) const {
+  static const ColumnSum unchanged;
+  return columns.contains(name) ? columns.at(name) : unchanged;
+}
+
+void PlaceSum::add(const PlaceSum& other, double factor) {
+  added += factor * other.added;
+  removed += factor * other.removed;
+  has_prepared_row = has_prepared_row || other.has_prepared_row;
+  for (const auto& [name, from] : other.columns) {
+    ColumnSum& to = columns[name];
+    for (const auto number : {&ColumnSum::filled, &ColumnSum::gain, &ColumnSum::loss, &ColumnSum::days})
+      to.*number += factor * from.*number;
+    for (const auto flag : {&ColumnSum::has_text, &ColumnSum::has_time, &ColumnSum::has_id})
+      to.*flag = to.*flag || from.*flag;
+    for (const auto& [value, times] : from.values) to.values[value] += factor * times;
+  }
+}
+
+ChangeSum sum_of_changes(const Run& run, const Owners& owners) {
+  ChangeSum sum;
+  for (const RowChange& row : run.stores.rows) {
+    if (owners.contains(row.owner) && row.before != row.after) add_row(sum[row.place], row, run);
+  }
+  return sum;
+}
+
+const PlaceSum& sum_at(const ChangeSum& sum, const StorePlace& place) {
+  static const PlaceSum unchanged;
+  return sum.contains(place) ? sum.at(place) : unchanged;
+}
+
+std::optional<double> time_in(const std::string& value, std::int64_t now_s) {
+  constexpr double kSomeYears = 12 * 365 * kDaySeconds;
+  if (has_shape(value, kDateShape)) {
+    const auto part = [&](std::size_t at, std::size_t size) { return std::stoi(value.substr(at, size)); };
+    const std::chrono::sys_days day = std::chrono::year(part(0, 4)) / part(5, 2) / part(8, 2);
+    const double hours = has_shape(value, "0000-00-00?00:00") ? part(11, 2) + part(14, 2) / 60.0 : 12;
+    return static_cast<double>(day.time_since_epoch().count()) * kDaySeconds + hours * kHourSeconds;
+  }
+  const double number = amount_in(value).value_or(0);
+  for (const double unit : {1.0, 1e3, 1e6, 1e9}) {
+    if (std::abs(number / unit - static_cast<double>(now_s)) < kSomeYears) return number / unit;
+  }
+  return std::nullopt;
+}
+
+bool is_same_number(double one, double other) {
+  constexpr double kRoundingError = 1e-4;
+  return std::abs(one - other) <=
+         std::min(0.004, kRoundingError * std::max({std::abs(one), std::abs(other), 1e-5}));
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,396 @@
+#include "try/core/judge/evidence.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+#include <sstream>
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/operations.hpp"
+#include "try/core/secrets.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kMostPlacesShown = 3, kMostRowsShown = 3, kMostRequestsShown = 4, kMostColumnsShown = 6;
+
+bool contains_any(const std::string& text, std::initializer_list<const char*> parts) {
+  return std::ranges::any_of(parts, [&](const char* part) { return boost::icontains(text, part); });
+}
+
+bool takes_lock(const Request& request) {
+  return contains_any(request.text, {"pg_try_advisory", "skip locked", "nowait"}) ||
+         (request.kind == Request::Kind::write && names_lock(request.text) &&
+          !contains_any(request.text, {"del"}));
+}
+
+// A second event's ID has "2_" inserted. A date changes only in digits.
+std::string kind_of_change(const std::string& one, const std::string& other) {
+  const auto [left, right] = std::ranges::mismatch(one, other);
+  const std::string rest(left, one.end()), other_rest(right, other.end());
+  if (rest == "2_" + other_rest || other_rest == "2_" + rest) return "event";
+  const auto is_alike = [](char mine, char theirs) {
+    return mine == theirs || (mine >= '0' && mine <= '9' && theirs >= '0' && theirs <= '9');
+  };
+  return std::ranges::equal(rest, other_rest, is_alike) ? "date" : "";
+}
+
+class EvidenceFinder {
+ public:
+  EvidenceFinder(const TrialOptions& options, const History& history, const Run& run, TrialRow& row)
+      : options_(options),
+        history_(history),
+        run_(run),
+        row_(row),
+        job_(run.jobs.at(!row.broken_jobs.empty()                 ? row.broken_jobs.front() - 1
+                         : run.is_serial() && !run.faults.empty() ? run.faults.back().moment.job - 1
+                                                                  : 0)),
+        usual_(sum_of_changes(history.fault_free(), {history.fault_free().jobs.back().id})) {}
+
+  void find(const Differences& differences) {
+    show_operations();
+    for (const Difference& each : differences) {
+      if (each.is_clear != differences.front().is_clear && !each.is_clear) break;
+      if (differing_.insert(each.place).second && differing_.size() <= kMostPlacesShown)
+        show_difference(each);
+    }
+    if (!is_break(row_.outcome) && row_.doubt != Doubt::put_off) return;
+    if (!differences.empty()) inspect_writes(differences.front());
+    const auto& usual = history_.fault_free().jobs.back().seen;
+    if (count_of(usual, MomentKind::committed) + count_of(usual, MomentKind::written) == 1 &&
+        !usual.contains(MomentKind::called) && !differences.empty() &&
+        count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
+      row_.clues[Clue::one_commit];
+    if (row_.outcome == Outcome::twice) return find_guards();
+    if (run_.reused_key) find_shared_key();
+    if (row_.harms.contains(Harm::unpaid_effect)) return;
+    find_leftovers();
+    inspect_deliveries();
+    inspect_last_delivery();
+  }
+
+ private:
+  // Placeholders for the payment's ID make the evidence the same in each trial.
+  [[nodiscard]] std::string shortened(const std::string& text, std::size_t limit) const {
+    std::istringstream words(
+        with_ids_named(text.size() > limit ? without_secrets(options_, text) : text, job_.id));
+    std::string line;
+    for (std::string word; words >> word && line.size() <= limit;) line += (line.empty() ? "" : " ") + word;
+    if (line.size() <= limit) return line;
+    while (limit > 0 && (static_cast<unsigned char>(line[limit]) & 0xC0U) == 0x80U) --limit;
+    return line.substr(0, limit) + "...";
+  }
+
+  void show(const std::string& line) { row_.evidence.push_back(line); }
+
+  void show_request(const Request& request, const std::string& when = "", const Job* other = nullptr) {
+    std::string text = shortened(request.text, 200);
+    if (request.kind == Request::Kind::provider) {
+      if (!request.terms.empty()) text += ", " + shortened(terms_text(request.terms), 200);
+      text += request.key.empty() ? ", no idempotency key" : ", key " + shortened(request.key, 255);
+      if (!request.took_effect && request.error.empty()) text += " (not executed)";
+    }
+    if (!request.error.empty()) text += " (error: " + shortened(request.error, 120) + ")";
+    // Two copies that run at once cannot be told apart.
+    const bool has_copies = !job_.seen_of_copy.empty() || !run_.is_serial();
+    show((other != nullptr ? "Payment " + std::to_string(other->number)
+          : has_copies     ? "Request"
+                           : "Delivery " + std::to_string(request.delivery)) +
+         when + ": " + text);
+  }
+
+  // The column of interest comes first, and IDs last.
+  [[nodiscard]] std::string row_text(const RowChange& row, const std::string& first = "") const {
+    const Values& values = row.after.empty() ? row.before : row.after;
+    std::multimap<int, std::string> columns;
+    for (const auto& [name, value] : values) {
+      const bool is_changed =
+          !row.before.empty() && (!row.before.contains(name) || row.before.at(name) != value);
+      const bool is_key = info_at(history_, row.place).unique.contains(name);
+      if (!row.before.empty() && !row.after.empty() && !is_changed && !is_key) continue;
+      if (has_word(name, " password secret token hash signature ")) continue;
+      const std::string old =
+          !is_changed ? ""
+                      : (row.before.contains(name) ? shortened(row.before.at(name), 50) : "null") + " -> ";
+      columns.emplace(is_key          ? -2
+                      : name == first ? -1
+                                      : static_cast<int>(role_of_column(row.place, name)),
+                      (name + "=").append(old).append(shortened(value, 50)));
+    }
+    std::string text;
+    for (std::size_t shown = 0; const auto& column : columns) {
+      if (shown++ == kMostColumnsShown) return text + ", ...";
+      text += (text.empty() ? "" : ", ") + column.second;
+    }
+    return text;
+  }
+
+  void show_row(const RowChange& row, const std::string& first = "") {
+    show((row.before.empty()  ? "Added to "
+          : row.after.empty() ? "Deleted from "
+                              : "Changed in ") +
+         row.place.name + ": " + row_text(row, first));
+  }
+
+  void compare_keys(const Request& first, const Request& second) {
+    if (first.key != second.key) row_.clues[Clue::changed_key] = kind_of_change(first.key, second.key);
+    if (first.key == second.key && !first.key.empty()) row_.clues[Clue::same_key];
+    const auto is_other = [&](JobId id) {
+      return id != job_.id && std::ranges::count(run_.jobs, id, &Job::id) > 0;
+    };
+    if (find_id(first.key + " " + second.key, is_other)) row_.clues[Clue::foreign_key];
+    if (!is_payment_operation(first.text) && first.terms.size() == first.terms.count(kPathTerm))
+      row_.clues[Clue::other_api] = first.text;
+  }
+
+  void show_operations() {
+    std::map<std::string, std::vector<const Request*>> sent;
+    for (const Request& request : job_.requests) {
+      if (request.kind == Request::Kind::provider) sent[request.text].push_back(&request);
+    }
+    for (auto& [operation, requests] : sent) {
+      const bool is_usual = std::ranges::count(history_.baseline.operations, operation) > 0;
+      const auto difference = is_usual ? compare_operation(history_, job_, operation) : std::nullopt;
+      if (!difference && !run_.reused_key && job_.can_succeed() &&
+          std::ranges::count(unexpected_operations(history_, job_), operation) == 0)
+        continue;
+      if (difference && difference->harm == Harm::duplicate_charge) {
+        std::erase_if(requests, [](const Request* each) { return !each->took_effect; });
+        std::stable_sort(requests.begin(), requests.end(), [&](const Request* one, const Request* other) {
+          return !difference->values.empty() && one->terms < other->terms;
+        });
+        const auto twin = std::ranges::adjacent_find(requests, {}, &Request::terms);
+        if (twin != requests.end()) requests.erase(requests.begin(), twin);
+        if (requests.size() > 1) compare_keys(*requests[0], *requests[1]);
+      }
+      requests.resize(std::min(requests.size(), kMostRequestsShown));
+      for (const Request* const request : requests) show_request(*request);
+    }
+  }
+
+  [[nodiscard]] static bool is_shared(const Difference& difference) {
+    return difference.owners.size() > 1 || difference.owners.contains(0);
+  }
+
+  void show_difference(const Difference& difference) {
+    if (!difference.values.empty())
+      show(difference.name() + (difference.values.starts_with("by ") ? " changed " : ": ") +
+           shortened(difference.values, 160));
+    std::size_t rows = 0, requests = 0;
+    for (const RowChange& row : run_.stores.rows) {
+      if (row.place == difference.place && difference.owners.contains(row.owner) && rows++ < kMostRowsShown)
+        show_row(row, difference.column);
+    }
+    const bool shows_all = is_shared(difference) && (run_.has_race() || run_.has_batch());
+    for (const Job& job : run_.jobs) {
+      if (shows_all ? job.role == JobRole::fresh : &job != &job_) continue;
+      for (const Request& request : job.requests) {
+        if (writes_to(request, difference.place) && requests++ < kMostRequestsShown)
+          show_request(request, "", shows_all ? &job : nullptr);
+      }
+    }
+  }
+
+  void inspect_writes(const Difference& difference) {
+    row_.clues[Clue::changed_place] = difference.name();
+    if (is_shared(difference) && !difference.column.empty()) row_.clues[Clue::shared_value];
+    const bool has_transaction = std::ranges::any_of(job_.requests, [](const Request& each) {
+      return each.kind == Request::Kind::write && each.is_in_transaction;
+    });
+    for (Request request : job_.requests) {
+      if (writes_to(request, difference.place) && has_transaction && !request.is_in_transaction)
+        row_.clues[Clue::outside_transaction];
+      request.kind = Request::Kind::write;  // a read can lock the row
+      if (!writes_to(request, difference.place)) continue;
+      std::erase_if(request.text, [](char each) { return each == ' ' || each == '"'; });
+      const bool is_relative =
+          !difference.column.empty() &&
+          contains_any(request.text, {(difference.column + "+").c_str(), (difference.column + "-").c_str()});
+      if (is_relative || contains_any(request.text.substr(0, 7), {"incr", "decr", "eval"}) ||
+          (request.is_in_transaction && contains_any(request.text, {"forupdate"})))
+        row_.clues[Clue::atomic_update] = request.text.starts_with("EVAL") ? "script" : "";
+    }
+  }
+
+  [[nodiscard]] bool has_unique_id(const RowChange& row) const {
+    return std::ranges::any_of(info_at(history_, row.place).unique, [&](const std::string& column) {
+      return row.after.contains(column) && boost::contains(row.after.at(column), std::to_string(job_.id));
+    });
+  }
+
+  [[nodiscard]] bool is_record(const RowChange& row) const {
+    return row.before.empty() && has_unique_id(row) && usual_.contains(row.place) &&
+           !names_account(row.place.name) &&
+           !has_word(row.place.name, " attempt retry delivery count counter cache ");
+  }
+
+  void find_shared_key() {
+    for (const Request& refused : job_.requests) {
+      for (const Job& other : run_.jobs) {
+        const auto same = std::ranges::find(other.requests, refused.key, &Request::key);
+        if (refused.key.empty() || &other == &job_ || same == other.requests.end()) continue;
+        row_.clues[Clue::shared_key];
+        return show_request(*same, "", &other);
+      }
+    }
+  }
+
+  void note_store_of(const RowChange& record) {
+    if (!differing_.empty() && std::ranges::count(differing_, record.place.store, &StorePlace::store) == 0)
+      row_.clues[Clue::other_store];
+  }
+
+  // What the consumer already does against duplicates.
+  void find_guards() {
+    const ChangeSum actual = sum_of_changes(run_, {job_.id});
+    for (const RowChange& row : run_.stores.rows) {
+      if (row.owner != job_.id || differing_.contains(row.place) || !row.before.empty()) continue;
+      const bool is_once = sum_at(actual, row.place).added == sum_at(usual_, row.place).added;
+      if (is_record(row))
+        row_.clues.emplace(is_once ? Clue::unique_record : Clue::event_record, row.place.name);
+      if (is_record(row) && is_once) note_store_of(row);
+      if (is_once && !has_unique_id(row) && names_asset(row.place.name))
+        row_.clues.emplace(Clue::guarded_write, row.place.name);
+    }
+  }
+
+  [[nodiscard]] std::optional<Clue> clue_in(const RowChange& row) const {
+    const bool has_relay =
+        history_.traits.has_relay || history_.traits.looks_up_work || works_after_ack(history_);
+    const bool is_pending =
+        std::ranges::any_of(row.after, [](const auto& each) { return means_pending(each.second); });
+    if (run_.is_stuck && info_at(history_, row.place).is_key_value && !usual_.contains(row.place) &&
+        !row.after.contains(kExpiryColumn) && !has_word(row.place.name, " attempt retry error log "))
+      return Clue::lasting_lock;
+    if (job_.is_settled && has_relay &&
+        (names_queue(row.place.name) || is_pending || history_.traits.looks_up_work))
+      return Clue::pending_row;
+    if (is_record(row) || (!row.before.empty() && !names_account(row.place.name))) return Clue::kept_record;
+    return std::nullopt;
+  }
+
+  // What an unfinished payment has left, apart from logs. An outbox and a deduplication record come first.
+  void find_leftovers() {
+    std::multimap<int, const RowChange*> rows;
+    for (const RowChange& row : run_.stores.rows) {
+      if (row.owner == job_.id && !row.after.empty())
+        rows.emplace(has_word(row.place.name, " outbox ")                                     ? 0
+                     : names_queue(row.place.name)                                            ? 1
+                     : role_in(history_, CompareRule(), row.place, {}) == PlaceRole::business ? 3
+                                                                                              : 2,
+                     &row);
+    }
+    for (const auto& [rank, row] : rows) {
+      const std::optional<Clue> clue = clue_in(*row);
+      if (!clue || (clue == Clue::kept_record && differing_.contains(row->place)) ||
+          !row_.clues.emplace(*clue, row->place.name).second)
+        continue;
+      if (clue == Clue::kept_record) note_store_of(*row);
+      show("Left in " + row->place.name + ": " + row_text(*row) +
+           (clue == Clue::lasting_lock ? ", with no expiry" : ""));
+      const auto write = std::ranges::find_if(
+          job_.requests, [&place = row->place](const Request& each) { return writes_to(each, place); });
+      if (write == job_.requests.end()) continue;
+      const bool is_after_error = clue == Clue::kept_record && follows_error(*write);
+      if (is_after_error) row_.clues[Clue::write_after_error];
+      show_request(*write, is_after_error ? ", after the error" : "");
+    }
+  }
+
+  [[nodiscard]] bool follows_error(const Request& request) const {
+    return request.faults_before > 0 && request.delivery < job_.attempts &&
+           job_.requests.front().faults_before == 0 && request.delivery == job_.requests.front().delivery &&
+           (run_.makes(Move::fail) || run_.makes(Move::cut));
+  }
+
+  void inspect_deliveries() {
+    if (job_.attempts > 1 && !job_.put_aside.empty() && job_.put_aside.back() == kRejected)
+      row_.clues[Clue::rejected_redelivery];
+    // SQLite shows no statements, so only the time of the first commit tells when the record was written.
+    const auto first = std::ranges::find_if(job_.requests, [](const Request& each) {
+      return each.kind == Request::Kind::commit || each.kind == Request::Kind::write;
+    });
+    if (first != job_.requests.end() && follows_error(*first) &&
+        !row_.clues.contains(Clue::write_after_error) &&
+        (first->kind == Request::Kind::commit ? row_.clues.contains(Clue::kept_record)
+                                              : run_.stores.rows.empty())) {
+      row_.clues[Clue::write_after_error];
+      show_request(*first, ", after the error");
+    }
+  }
+
+  void inspect_last_delivery() {
+    const auto is_last = [this](const Request& each) { return each.delivery >= job_.attempts; };
+    const auto got_fault = [&](const Request& each) {
+      return is_last(each) && (each.faults_before < run_.hits || each.error.starts_with("50"));
+    };
+    if (std::ranges::any_of(job_.requests, got_fault)) row_.clues[Clue::fault_in_last_delivery];
+    const bool has_requests = std::ranges::any_of(job_.requests, is_last);
+    if (has_requests ||
+        std::ranges::any_of(
+            run_.jobs, [this](const Job& each) { return each.number > job_.number && each.is_settled; }) ||
+        count_of(job_.seen, MomentKind::writing) > job_.attempts)
+      row_.clues[Clue::others_go_on];
+    if (!has_requests && !usual_.empty() &&
+        std::ranges::count(run_.stores.rows, job_.id, &RowChange::owner) == 0)
+      row_.clues[Clue::no_trace];
+    if (job_.requests.empty() || job_.requests.back().delivery < 2 ||
+        job_.requests.back().kind == Request::Kind::provider)
+      return;
+    const Request& last = job_.requests.back();
+    if (job_.is_settled && takes_lock(last) && !row_.clues.contains(Clue::kept_record))
+      row_.clues[Clue::refused_lock];
+    if (last.kind != Request::Kind::commit) show_request(last, ", at its end");
+  }
+
+  const TrialOptions& options_;
+  const History& history_;
+  const Run& run_;
+  TrialRow& row_;
+  const Job& job_;  // the first one that went wrong, or else the one that the fault hit
+  ChangeSum usual_;
+  std::set<StorePlace> differing_;
+};
+
+}  // namespace
+
+void add_evidence(const TrialOptions& options, const History& history, const Run& run,
+                  const Differences& differences, TrialRow& row) {
+  EvidenceFinder(options, history, run, row).find(differences);
+}
+
+bool writes_to(const Request& request, const StorePlace& place) {
+  if (request.kind != Request::Kind::write) return false;
+  std::string text = request.text;
+  std::erase(text, '"');
+  std::ranges::replace_if(
+      text,
+      [](char each) { return each == '(' || each == ')' || each == ',' || each == ';' || each == '\''; },
+      ' ');
+  const CompareRule::Entry name{place.name}, table{place.name.substr(place.name.find('.') + 1)};
+  std::istringstream words(text);
+  for (std::string word; words >> word;) {
+    if (name.matches(word) || (table.pattern != "*" && table.matches(word.substr(word.find('.') + 1))))
+      return true;
+  }
+  return false;
+}
+
+std::optional<bool> leaves_expiring_state(const History& history, const Run& run) {
+  std::optional<bool> expires;
+  for (const RowChange& row : run.stores.rows) {
+    const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
+      return !each.is_settled && (row.owner == each.id || row.owner == each.account);
+    });
+    if (job == run.jobs.end() || has_word(row.place.name, " log audit history activity attempt ")) continue;
+    for (const auto& [name, value] : row.after) {
+      if (name == kExpiryColumn || time_in(value, run.stores.unix_time_s) ||
+          time_in(value.substr(value.rfind(':') + 1), run.stores.unix_time_s))
+        return true;
+    }
+    if (row.owner != 0) expires = false;
+  }
+  // The lease may be in a store that Ackboard cannot read.
+  return history.stores.unread.empty() && history.traits.other_servers.empty() ? expires : std::nullopt;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,47 @@
+// The evidence for a failure: the facts that differ, the requests behind them, and the patterns in both from
+// which try/causes.cpp names a cause.
+#pragma once
+
+#include "try/core/judge/place_comparison.hpp"
+
+namespace ackboard::trial {
+
+// The comment of a clue names its text, if it has one.
+enum class Clue : std::uint8_t {
+  changed_place,  // the first table or column that differs
+  changed_key,  // two executions of one operation had different idempotency keys; "event", "date" or nothing
+  foreign_key,  // one of those keys names another payment
+  same_key,     // they had the same key, which the provider does not use
+  other_api,    // the repeated operation is no payment; the operation
+  unique_record,        // the payment has one row under a unique key; its table
+  event_record,         // that table has a row for each event
+  guarded_write,        // another business change was not repeated; its table
+  outside_transaction,  // the differing place was written outside the payment's transaction
+  atomic_update,        // it was changed in one statement or script, or under a lock; "script" or nothing
+  kept_record,          // a row says that the payment is done, although it is not; its table
+  pending_row,          // the payment's work is still in an outbox or inbox; the table
+  write_after_error,    // the delivery that got the error went on to write
+  lasting_lock,         // a key without expiry remains, which no fault-free run leaves; its form
+  refused_lock,         // the last delivery ended at its attempt to take a lock
+  rejected_redelivery,  // the consumer rejected it without requeue
+  shared_value,         // the differing place belongs to several payments
+  shared_key,           // two payments had one idempotency key
+  one_commit,           // without faults, a payment has only one
+  other_store,          // the payment's record is not in the store of the differing place
+  no_trace,             // the redelivery sent no request, and no store has a row of the payment
+  others_go_on,  // the stuck payment's redeliveries still reach the store, or a later payment succeeded
+  fault_in_last_delivery,  // no delivery followed the one that the last fault hit
+};
+
+// Fills in the row's evidence and clues. The harms and the broken jobs must be known.
+void add_evidence(const TrialOptions& options, const History& history, const Run& run,
+                  const Differences& differences, TrialRow& row);
+
+// Whether the request names the table, or a key of that form.
+bool writes_to(const Request& request, const StorePlace& place);
+
+// Whether what the run's unsettled payments left in the stores can expire: a key with a lifetime, or a row
+// with a time. Returns nothing if the stores show no trace of them.
+std::optional<bool> leaves_expiring_state(const History& history, const Run& run);
+
+}  // namespace ackboard::trial

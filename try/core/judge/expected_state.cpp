@@ -1,0 +1,200 @@
+#include "try/core/judge/expected_state.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace ackboard::trial {
+namespace {
+
+// The changes of one payment in one place: a sample for each payment, or for each run if the rows are shared.
+using Samples = std::vector<PlaceSum>;
+
+bool has_same_values(const ColumnSum& one, const ColumnSum& other) {
+  return std::ranges::equal(one.values, other.values, [](const auto& left, const auto& right) {
+    return left.first == right.first && is_same_number(left.second, right.second);
+  });
+}
+
+bool agree_on(const Samples& samples, const std::string& column,
+              bool (*is_same)(const ColumnSum&, const ColumnSum&)) {
+  return std::ranges::all_of(samples, [&](const PlaceSum& each) {
+    return is_same(each.column(column), samples.back().column(column));
+  });
+}
+
+std::optional<Invariant> invariant_of(const Samples& samples, const std::string& column, ColumnRole role) {
+  const ColumnSum& last = samples.back().column(column);
+  const auto same_change = [](const ColumnSum& one, const ColumnSum& other) {
+    return one.is_number() && is_same_number(one.gain, other.gain) && is_same_number(one.loss, other.loss);
+  };
+  const auto same_days = [](const ColumnSum& one, const ColumnSum& other) {
+    return is_same_shift(one.days, other.days, 1);
+  };
+  const auto same_presence = [](const ColumnSum& one, const ColumnSum& other) {
+    return is_same_number(one.filled, other.filled);
+  };
+  const bool is_constant = !last.has_time && !last.has_id && agree_on(samples, column, has_same_values);
+  if (is_constant && role == ColumnRole::status) return Invariant::value;
+  if (role != ColumnRole::identifier && agree_on(samples, column, same_change)) return Invariant::change;
+  if (is_constant) return Invariant::value;
+  if (last.days > 0 && agree_on(samples, column, same_days)) return Invariant::days;
+  if (last.filled > 0 && agree_on(samples, column, same_presence)) return Invariant::presence;
+  return std::nullopt;
+}
+
+bool is_marker(const ExpectedPlace& expected, const PlaceInfo& info) {
+  if (expected.step.added != 1 || expected.id_columns.size() > 1 || names_asset(expected.place.name))
+    return false;
+  const auto is_id = [&](const std::string& column) {
+    return expected.id_columns.contains(column) ||
+           (expected.id_columns.empty() && expected.step.column(column).has_text);
+  };
+  const auto is_data = [&](const auto& column) {
+    const bool is_filler =
+        (info.is_key_value && (column.first == "key" || column.first == "value")) || means_done(column.first);
+    const bool is_reference = expected.id_columns.empty() && !info.unique.contains(column.first) &&
+                              !expected.step.column(column.first).has_time;
+    return column.second.role == ColumnRole::amount || column.second.role == ColumnRole::status ||
+           (!is_filler && (column.second.invariant != Invariant::presence || is_reference));
+  };
+  return std::ranges::any_of(info.unique, is_id) && std::ranges::none_of(expected.columns, is_data);
+}
+
+class StateLearner {
+ public:
+  StateLearner(const History& history, ExpectedState& state) : history_(history), state_(state) {}
+
+  void learn(const std::vector<ChangeSum>& sums, std::map<StorePlace, ExpectedPlace>& compared,
+             std::map<StorePlace, IgnoredAs>& ignored) {
+    std::map<StorePlace, PlaceSum> all;
+    for (const ChangeSum& sum : sums) {
+      for (const auto& [place, changes] : sum) all[place].add(changes, 1);
+    }
+    for (const auto& [place, changes] : all) {
+      Samples samples;
+      for (const ChangeSum& sum : sums) samples.push_back(sum_at(sum, place));
+      ExpectedPlace expected{place, role_in(history_, state_.rule, place, changes), samples.back(), {}, {}};
+      if (const std::optional<IgnoredAs> reason = learn_place(expected, samples)) {
+        ignored[place] = *reason;
+      } else {
+        compared[place] = std::move(expected);
+      }
+    }
+  }
+
+ private:
+  // Returns the reason if the place cannot be compared.
+  std::optional<IgnoredAs> learn_place(ExpectedPlace& expected, const Samples& samples) {
+    const std::optional<bool> said = state_.rule.says(expected.place.name);
+    const PlaceInfo& info = info_at(history_, expected.place);
+    const PlaceSum& step = expected.step;
+    expected.is_forced = said == true;
+    expected.counts_rows = expected.role != PlaceRole::bookkeeping;
+    for (const auto& column : step.columns) learn_column(expected, samples, column.first);
+    if (!expected.counts_rows && expected.columns.empty())
+      return said ? IgnoredAs::option : info.lifetime_s > 0 ? IgnoredAs::expiring : IgnoredAs::bookkeeping;
+    const bool is_even = std::ranges::all_of(samples, [&](const PlaceSum& each) {
+      return is_same_number(each.added, step.added) && is_same_number(each.removed, step.removed);
+    });
+    const bool is_empty = step.added == 0 && step.removed == 0 && expected.columns.empty();
+    if (expected.role == PlaceRole::outbox && (!is_even || is_empty)) return IgnoredAs::bookkeeping;
+    state_.has_uneven_changes = state_.has_uneven_changes || !is_even;
+    if (!is_even && expected.role == PlaceRole::business) state_.uneven_rows.insert(expected.place);
+    if (!is_even || is_empty) return IgnoredAs::uneven;
+    expected.is_marker = !expected.is_forced && is_marker(expected, info);
+    return std::nullopt;
+  }
+
+  void learn_column(ExpectedPlace& expected, const Samples& samples, const std::string& column) {
+    const std::optional<bool> said = state_.rule.says(expected.place.name, column);
+    const ColumnRole role = role_of_column(expected.place, column);
+    const ColumnSum& sum = expected.step.column(column);
+    if (said != true && (expected.role == PlaceRole::bookkeeping || expected.role == PlaceRole::outbox))
+      return;
+    if (sum.has_id && agree_on(samples, column, has_same_values)) expected.id_columns.insert(column);
+    if (column == kExpiryColumn) return;
+    const std::string top = column.substr(0, column.find('.'));
+    const bool is_in_ignored_json = role_of_column(expected.place, top) == ColumnRole::bookkeeping ||
+                                    state_.rule.says(expected.place.name, top) == false;
+    const std::string name = expected.place.name + "." + (is_in_ignored_json ? top : column);
+    if (!said.value_or(role != ColumnRole::bookkeeping)) {
+      state_.ignored_columns[name] = said ? IgnoredAs::option : IgnoredAs::bookkeeping;
+      return;
+    }
+    const std::optional<Invariant> invariant = invariant_of(samples, column, role);
+    if (invariant) expected.columns[column] = {*invariant, role};
+    const bool is_generated = sum.has_id || (sum.has_time && sum.days <= 0) || role == ColumnRole::identifier;
+    if (is_generated || invariant.value_or(Invariant::presence) != Invariant::presence) return;
+    state_.ignored_columns[name] = IgnoredAs::uneven;
+    state_.has_uneven_changes = state_.has_uneven_changes || (!invariant && !sum.has_text);
+  }
+
+  const History& history_;
+  ExpectedState& state_;
+};
+
+}  // namespace
+
+const PlaceInfo& info_at(const History& history, const StorePlace& place) {
+  static const PlaceInfo unknown;
+  return history.stores.places.contains(place) ? history.stores.places.at(place) : unknown;
+}
+
+bool is_comparable(const History& history, const ExpectedPlace& expected) {
+  const auto& unread = history.stores.unread;
+  if (unread.contains(expected.place) || unread.contains({expected.place.store, ""})) return false;
+  return expected.role != PlaceRole::outbox || !info_at(history, expected.place).is_drained;
+}
+
+PlaceRole role_in(const History& history, const CompareRule& rule, const StorePlace& place,
+                  const PlaceSum& sum) {
+  if (const std::optional<bool> said = rule.says(place.name))
+    return *said ? PlaceRole::business : PlaceRole::bookkeeping;
+  // An amount inside JSON is mostly a copy of the message.
+  const bool has_amounts = std::ranges::any_of(sum.columns, [&](const auto& column) {
+    return column.second.is_number() &&
+           (column.first.find('.') == std::string::npos || names_asset(place.name)) &&
+           role_of_column(place, column.first) == ColumnRole::amount;
+  });
+  const bool becomes_paid = std::ranges::any_of(sum.columns, [&](const auto& column) {
+    return column.first.find('.') == std::string::npos &&
+           role_of_column(place, column.first) == ColumnRole::status &&
+           std::ranges::any_of(column.second.values,
+                               [](const auto& value) { return means_paid(value.first); });
+  });
+  const bool is_subject = sum.has_prepared_row ||
+                          (becomes_paid && has_word(place.name, " job task session request claim lease "));
+  return role_of_place(place, info_at(history, place), {has_amounts, is_subject});
+}
+
+bool is_same_shift(double days, double expected_days, double payments) {
+  constexpr double kMonthsDifferByDays = 3.5;
+  return std::abs(days - expected_days) <=
+         std::min(kMonthsDifferByDays * payments, std::abs(expected_days) / std::max(payments, 1.0) / 2);
+}
+
+ExpectedState expected_state_of(const TrialOptions& options, const History& history) {
+  ExpectedState state;
+  state.rule = CompareRule(options.setting("compare"));
+  std::vector<ChangeSum> own, shared;
+  for (std::size_t index = std::max<std::size_t>(history.fault_free_runs, 2) - 2;
+       index < history.fault_free_runs; ++index) {
+    const Run& run = history.runs.at(index);
+    double payments = 0;
+    for (const Job& job : run.jobs) {
+      if (!run.owes(job)) continue;
+      own.push_back(sum_of_changes(run, {job.id}));
+      ++payments;
+    }
+    ChangeSum& step = shared.emplace_back();
+    for (const auto& [place, sum] : sum_of_changes(run, {0}))
+      step[place].add(sum, 1 / std::max(payments, 1.0));
+  }
+  StateLearner learner(history, state);
+  learner.learn(own, state.own, state.ignored_own);
+  // One run cannot tell what each payment adds to a shared row from what the consumer writes when it starts.
+  if (shared.size() > 1) learner.learn(shared, state.shared, state.ignored_shared);
+  return state;
+}
+
+}  // namespace ackboard::trial

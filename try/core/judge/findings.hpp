@@ -1,0 +1,21 @@
+// Judges the end state of a run: its operations at the provider, its messages, the effects that the user
+// named, and its changes in the stores.
+#pragma once
+
+#include "try/core/judge/place_comparison.hpp"
+
+namespace ackboard::trial {
+
+// Sets the outcome and the harms if something is wrong. Returns the differences in the stores, clear ones
+// first.
+Differences judge_end_state(const History& history, const Run& run, TrialRow& row);
+// Makes a run that has passed so far inconclusive, if it did something that cannot be judged.
+void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
+                          const Differences& differences, TrialRow& row);
+
+std::string times_text(std::uint32_t count);
+// "charged", or "sent to /v1/transfers".
+std::string charge_verb(const History& history, const std::string& operation);
+std::string state_text(const std::string& name, const Job& job);
+
+}  // namespace ackboard::trial

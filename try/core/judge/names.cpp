@@ -1,0 +1,222 @@
+#include "try/core/judge/names.hpp"
+
+#include <fnmatch.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <sstream>
+#include <utility>
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::string_view kAssetWords =
+    " balance credit debit ledger wallet point coin tokens fund stock inventory quota seat revenue reward "
+    "bonus "
+    "payout shipment ticket license licence entitlement grant fulfillment fulfilment enrollment ";
+constexpr std::string_view kMoneyWords = " amount cent price fee cost tax subtotal discount quantity qty ";
+constexpr std::string_view kQuantityWords =
+    " total sum unit delta net gross sold spent reserved remaining available ";
+constexpr std::string_view kAccountWords =
+    " account customer user subscription member membership profile tenant wallet team organization ";
+constexpr std::string_view kBusinessWords =
+    " order payment invoice charge refund transfer transaction purchase sale booking reservation "
+    "registration "
+    "donation item product paid ";
+constexpr std::string_view kLockWords =
+    " lock locked redlock lease leased mutex claim claimed inflight processing ";
+// These make a table bookkeeping wherever they stand in its name.
+constexpr std::string_view kBookkeepingWords =
+    " audit audited attempt retry error exception failed failure dead deadletter dlq poison quarantine "
+    "unreadable "
+    "duplicate cache migration heartbeat metric telemetry trace offset checkpoint cursor ratelimit throttle "
+    "idempotency idempotent dedup dedupe deduplication inbox historical lock redlock mutex inflight bull "
+    "bullmq "
+    "pgboss celery kombu sidekiq oban rq graphile ";
+// These do so unless a business word ends the name, as in "job_payments".
+constexpr std::string_view kMachineryWords = " webhook hook worker batch run version revision ";
+// With amounts, a table with one of these words may be business data.
+constexpr std::string_view kLogWords =
+    " log event history activity message request session stat lease claim ";
+constexpr std::string_view kRecordWords = " seen processed processing handled done consumed received ";
+constexpr std::string_view kQueueWords = " outbox outgoing job task queue ";
+constexpr std::string_view kBookkeepingColumns =
+    " attempt attempted retry retried try error exception traceback failure version revision etag fence "
+    "fencing "
+    "token worker pid host hostname instance duration elapsed latency took ms offset partition redelivered "
+    "redelivery duplicate replay replayed seen trace span signature event webhook heartbeat ttl log history "
+    "audit ";
+constexpr std::string_view kCopyColumns = " payload raw header response request body ";
+
+bool is_listed(const std::string& word, std::string_view list) {
+  const auto has = [&](std::size_t cut, const char* ending) {
+    return list.find(" " + word.substr(0, word.size() - cut) + ending + " ") != list.npos;
+  };
+  return has(0, "") || (word.ends_with('s') && has(1, "")) || (word.ends_with("ies") && has(3, "y")) ||
+         ((word.ends_with("hes") || word.ends_with("xes") || word.ends_with("ses")) && has(2, ""));
+}
+
+// Django joins the words of a model's name without a separator.
+void add_word(const std::string& word, std::vector<std::string>& words) {
+  constexpr std::array<std::string_view, 15> kStems{
+      "webhook",   "audit", "inbox",   "outbox", "attempt", "idempotency", "historical", "history",
+      "processed", "event", "payment", "credit", "ledger",  "task",        "log"};
+  if (word.empty()) return;
+  for (const std::string_view stem : kStems) {
+    const std::size_t at = word.find(stem);
+    if (at == word.npos || is_listed(word, " catalog blog dialog backlog auditorium creditor prevent "))
+      continue;
+    const std::string rest = word.substr(at + stem.size());
+    const bool is_last = rest.empty() || rest == "s";
+    if (stem == "log" && !is_last && rest != "entry") continue;
+    add_word(word.substr(0, at), words);
+    words.emplace_back(stem);
+    if (!is_last) add_word(rest, words);
+    return;
+  }
+  words.push_back(word);
+}
+
+bool is_business_word(const std::string& word) {
+  return is_listed(word, kAssetWords) || is_listed(word, kAccountWords) || is_listed(word, kBusinessWords);
+}
+
+// "credit_events", "balance_history".
+bool is_log_of_asset(const std::vector<std::string>& words) {
+  return std::ranges::adjacent_find(words, [](const std::string& one, const std::string& next) {
+           return is_listed(one, kAssetWords) && is_listed(next, " log event history activity ");
+         }) != words.end();
+}
+
+}  // namespace
+
+std::vector<std::string> words_in(std::string_view name) {
+  std::vector<std::string> words;
+  std::string word;
+  bool follows_small = false;
+  for (const char each : name) {
+    const auto letter = static_cast<unsigned char>(each);
+    const bool is_letter = std::isalpha(letter) != 0, is_small = std::islower(letter) != 0;
+    if (!is_letter || (follows_small && !is_small)) add_word(std::exchange(word, ""), words);
+    if (is_letter) word += static_cast<char>(std::tolower(letter));
+    follows_small = is_small;
+  }
+  add_word(word, words);
+  return words;
+}
+
+bool has_word(std::string_view name, std::string_view list) {
+  constexpr std::size_t kLongestName = 200;
+  return std::ranges::any_of(words_in(name.substr(0, kLongestName)),
+                             [&](const std::string& word) { return is_listed(word, list); });
+}
+
+PlaceRole role_of_place(const StorePlace& place, const PlaceInfo& info, PlaceSigns signs) {
+  const bool has_amounts = signs.has_amounts;
+  constexpr std::int64_t kShortestAssetSeconds = 3'000;
+  const std::string& name = place.name;
+  const std::vector<std::string> words = words_in(name);
+  const PlaceRole of_log = has_amounts ? PlaceRole::doubtful : PlaceRole::bookkeeping;
+  if (has_word(name, kBookkeepingWords)) return PlaceRole::bookkeeping;
+  if (info.lifetime_s > 0)  // a lock, a cache or a deduplication record, unless it holds an asset for long
+    return info.lifetime_s > kShortestAssetSeconds && names_asset(name) && !has_word(name, kRecordWords)
+               ? of_log
+               : PlaceRole::bookkeeping;
+  if (has_word(name, " outbox queue ")) return PlaceRole::outbox;
+  if (signs.is_subject) return PlaceRole::business;
+  if (has_word(name, kRecordWords) || (!words.empty() && is_listed(words.front(), " log history ")))
+    return of_log;
+  if (info.is_stream && !names_asset(name)) return PlaceRole::outbox;
+  if (!words.empty() && is_business_word(words.back())) return PlaceRole::business;
+  if (is_log_of_asset(words)) return has_amounts ? PlaceRole::business : PlaceRole::doubtful;
+  if (has_amounts && has_word(name, " history ") && has_word(name, " payment transaction billing purchase "))
+    return PlaceRole::business;
+  if (has_word(name, kMachineryWords)) return PlaceRole::bookkeeping;
+  if (has_word(name, kQueueWords) && !has_word(name, " log history result ")) return PlaceRole::outbox;
+  if (has_word(name, kLogWords) || has_word(name, kQueueWords)) return of_log;
+  return has_amounts || std::ranges::any_of(words, is_business_word) ? PlaceRole::business
+                                                                     : PlaceRole::unnamed;
+}
+
+ColumnRole role_of_column(const StorePlace& place, const std::string& column) {
+  const std::size_t dot = column.rfind('.');
+  const std::string leaf = column.substr(dot + 1), parent = column.substr(0, dot + 1);
+  const std::vector<std::string> words = words_in(leaf);
+  if (has_word(column, kCopyColumns) || has_word(parent, kBookkeepingColumns)) return ColumnRole::bookkeeping;
+  const std::string last = words.empty() ? "" : words.back();
+  const bool is_identifier = is_listed(last, " id uuid key pk ref reference ");
+  const bool is_time = is_listed(last, " at on date time until end expiry ");
+  if (!is_identifier && !is_time && (has_word(leaf, kMoneyWords) || names_asset(leaf)))
+    return ColumnRole::amount;
+  if (has_word(leaf, kBookkeepingColumns) || names_lock(leaf) ||
+      (has_word(leaf, " delivery receive received ") && has_word(leaf, " count tag ")))
+    return ColumnRole::bookkeeping;
+  if (is_identifier) return ColumnRole::identifier;
+  if (is_time) return ColumnRole::unnamed;
+  const bool is_generic = words.size() == 1 && is_listed(last, " value val count n length ");
+  const std::string owner = place.name + " " + parent;
+  if (has_word(leaf, kQuantityWords) || (is_generic && (names_asset(owner) || has_word(owner, kMoneyWords))))
+    return ColumnRole::amount;
+  constexpr std::string_view kStatusWords =
+      " status state currency plan tier role recipient destination refunded ";
+  return has_word(leaf, kStatusWords) || means_paid(leaf) || (is_generic && has_word(owner, kStatusWords))
+             ? ColumnRole::status
+             : ColumnRole::unnamed;
+}
+
+bool names_asset(std::string_view name) { return has_word(name, kAssetWords); }
+bool names_account(std::string_view name) { return has_word(name, kAccountWords); }
+bool names_lock(std::string_view name) { return has_word(name, kLockWords); }
+bool names_queue(std::string_view name) {
+  return has_word(name, kQueueWords) || has_word(name, " inbox pending ");
+}
+
+bool means_paid(std::string_view value) {
+  return has_word(value, " paid charged captured settled shipped fulfilled ") && !has_word(value, " not ");
+}
+
+bool means_done(std::string_view value) { return has_word(value, " done processed handled finished "); }
+
+bool means_pending(std::string_view value) {
+  return words_in(value.substr(0, 40)).size() <= 2 &&
+         has_word(value, " new pending queued waiting received processing sending charging started ");
+}
+
+bool CompareRule::Entry::matches(const std::string& name) const {
+  return name == pattern || fnmatch(pattern.c_str(), name.c_str(), FNM_CASEFOLD | FNM_NOESCAPE) == 0;
+}
+
+CompareRule::CompareRule(const std::string& text) {
+  std::istringstream items(text);
+  for (std::string item; std::getline(items >> std::ws, item, ',');) {
+    item.erase(item.find_last_not_of(" \t\r\n") + 1);
+    const bool is_ignored = item.starts_with("not ");
+    if (is_ignored) item.erase(0, item.find_first_not_of(' ', 3));
+    if (!item.empty()) entries_.push_back({item, !is_ignored});
+  }
+}
+
+std::optional<bool> CompareRule::says(const std::string& name) const {
+  std::optional<bool> said;
+  for (const Entry& entry : entries_) {
+    if (entry.matches(name)) said = entry.is_compared;
+  }
+  return said;
+}
+
+std::optional<bool> CompareRule::says(const std::string& name, const std::string& column) const {
+  std::optional<bool> said;
+  for (const Entry& entry : entries_) {
+    const std::string whole = (name + '.').append(column);
+    if (!entry.matches(name) && (entry.matches(whole) || Entry{entry.pattern + ".*"}.matches(whole)))
+      said = entry.is_compared;
+  }
+  return said;
+}
+
+bool CompareRule::ignores_everything() const {
+  return says("*") == false && std::ranges::none_of(entries_, &Entry::is_compared);
+}
+
+}  // namespace ackboard::trial

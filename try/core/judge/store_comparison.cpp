@@ -1,0 +1,231 @@
+#include "try/core/judge/store_comparison.hpp"
+
+#include <algorithm>
+
+#include "try/core/judge/account.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+Owners account_owners(const Run& run) {
+  Owners owners;
+  for (const Job* const job : related_jobs(run)) owners.insert({job->id, job->account});
+  return owners;
+}
+
+class StoreComparison {
+ public:
+  StoreComparison(const History& history, const Run& run)
+      : history_(history),
+        state_(*history.baseline.stores),
+        run_(run),
+        reference_(history.runs.at(run.reference)) {}
+
+  Differences of_job(const Job& job) {
+    if (job.can_succeed() && job.account == 0) compare_payment(job);
+    const auto first = std::ranges::find_if(run_.jobs, [this](const Job& each) { return run_.owes(each); });
+    if (first != run_.jobs.end() && &*first == &job) {
+      if (run_.account) compare_account();
+      compare_shared();
+    }
+    return std::move(found_);
+  }
+
+ private:
+  using Kind = Difference::Kind;
+
+  [[nodiscard]] bool is_reference() const { return &run_ == &reference_; }
+  [[nodiscard]] bool has_older_event() const { return run_.reference != 0 && !run_.account; }
+
+  // On the next day, a column with the date differs, and a short period is hard to tell from the shift.
+  [[nodiscard]] bool is_due_to_clock(const Difference& difference, const ExpectedPlace& expected) const {
+    constexpr double kShortestPeriodDays = 7;
+    const ColumnSum& usual = expected.step.column(difference.column);
+    return run_.is_next_day && (!difference.is_clear || (usual.has_time && usual.days < kShortestPeriodDays));
+  }
+
+  void keep(Differences differences, const ExpectedPlace& expected, const Owners& owners) {
+    for (Difference& each : differences) {
+      each.owners = owners;
+      if (is_comparable(history_, expected) && !is_due_to_clock(each, expected))
+        found_.push_back(std::move(each));
+    }
+  }
+
+  [[nodiscard]] Differences compare_with(const PlaceSum& reference, double payments, ExpectedPlace expected,
+                                         const PlaceSum& actual) const {
+    expected.step = reference;
+    expected.payments = payments;
+    return compare_place(state_, expected, actual, {});
+  }
+
+  // In their natural order, the older event may add changes of its own. In another order, the consumer may
+  // apply it with the same result, or ignore it.
+  void allow_older_event(Differences& differences, const ExpectedPlace& expected, const PlaceSum& actual,
+                         const PlaceSum& natural) const {
+    if (!is_reference()) {
+      const Differences others = compare_with(natural, 1, expected, actual);
+      if (others.empty()) differences.clear();
+      std::erase_if(differences, [&](const Difference& each) {
+        return !each.column.empty() && natural.added == actual.added &&
+               std::ranges::count(others, each.column, &Difference::column) == 0;
+      });
+      if (natural.added == actual.added && !differences.empty() && differences.front().column.empty())
+        differences = others;
+      return;
+    }
+    std::erase_if(differences, [&](Difference& each) {
+      if (each.kind == Kind::repeated) return !each.is_clear || expected.role != PlaceRole::business;
+      if (each.column.empty()) return each.kind != Kind::missing;
+      each.is_clear = each.is_clear &&
+                      (expected.is_forced || state_.rule.says(each.place.name, each.column) == true ||
+                       std::ranges::any_of(actual.column(each.column).values,
+                                           [](const auto& value) { return means_pending(value.first); }));
+      return each.kind == Kind::extra || role_of_column(each.place, each.column) != ColumnRole::status;
+    });
+  }
+
+  // Finds the places that change only in this run.
+  void find_other_places(const ChangeSum& actual, const ChangeSum& reference, const Owners& owners) {
+    const bool is_shared = owners.contains(0);
+    for (const auto& [place, sum] : actual) {
+      const bool is_known = (is_shared ? state_.shared : state_.own).contains(place) ||
+                            (is_shared ? state_.ignored_shared : state_.ignored_own).contains(place);
+      if (is_known || reference.contains(place) || (is_shared && sum.columns.empty())) continue;
+      ExpectedPlace unchanged{place, role_in(history_, state_.rule, place, sum), {}, {}, {}};
+      unchanged.is_forced = state_.rule.says(place.name) == true;
+      if (unchanged.role == PlaceRole::bookkeeping) continue;
+      Differences differences = compare_place(state_, unchanged, sum, {});
+      if (sum.removed > 0 && !is_shared && unchanged.role != PlaceRole::outbox)
+        differences.push_back({Kind::extra, unchanged.is_forced, place, "", "rows were deleted", 1});
+      keep(differences, unchanged, owners);
+    }
+  }
+
+  void compare_payment(const Job& job) {
+    const ChangeSum actual = sum_of_changes(run_, {job.id});
+    const bool has_natural = has_older_event() && job.number <= reference_.jobs.size();
+    const ChangeSum natural =
+        has_natural ? sum_of_changes(reference_, {reference_.jobs[job.number - 1].id}) : ChangeSum();
+    for (const auto& [place, expected] : state_.own) {
+      Differences differences =
+          compare_place(state_, expected, sum_at(actual, place), {run_.owes(job) ? 1.0 : 0.0, 1});
+      if (has_natural)
+        allow_older_event(differences, expected, sum_at(actual, place), sum_at(natural, place));
+      keep(differences, expected, {job.id});
+    }
+    if (run_.owes(job)) find_other_places(actual, natural, {job.id});
+  }
+
+  // The payments of one account must end as they do one after the other.
+  void compare_account() {
+    const Owners owners = account_owners(run_);
+    const ChangeSum actual = sum_of_changes(run_, owners);
+    if (!has_serial_twin(history_, run_)) {
+      for (const auto& [place, expected] : state_.own)
+        compare_serial_payments(expected, sum_at(actual, place));
+      return;
+    }
+    const ChangeSum serial = sum_of_changes(reference_, account_owners(reference_));
+    const auto payments = static_cast<double>(related_jobs(run_).size());
+    for (const auto& [place, expected] : state_.own)
+      keep(compare_with(sum_at(serial, place), payments, expected, sum_at(actual, place)), expected, owners);
+    find_other_places(actual, serial, owners);
+  }
+
+  // A later payment of an account may rightly get other values, and no row that exists once for each account.
+  void compare_serial_payments(const ExpectedPlace& expected, const PlaceSum& all) {
+    const std::vector<const Job*> jobs = related_jobs(run_);
+    const auto of_job = [&](const Job* job) {
+      return sum_at(sum_of_changes(run_, {job->id}), expected.place);
+    };
+    if (of_job(jobs.front()).columns.empty()) return find_ignored_payment(expected, all);
+    const std::string& name = expected.place.name;
+    if (expected.role == PlaceRole::outbox || (names_account(name) && names_account(words_in(name).back())))
+      return;
+    for (const Job* const job : jobs) {
+      const PlaceSum actual = of_job(job);
+      Differences differences = compare_place(state_, expected, actual, {run_.owes(*job) ? 1.0 : 0.0, 1});
+      std::erase_if(differences, [&](const Difference& each) {
+        return !actual.columns.empty() && (each.kind != Kind::repeated || !each.column.empty());
+      });
+      for (Difference& each : differences)
+        each.is_clear = each.is_clear && (expected.role == PlaceRole::business || state_.has_one_effect());
+      keep(differences, expected, {job->id});
+    }
+  }
+
+  // An amount that only the first payment changed may be a quota that each payment sets.
+  void find_ignored_payment(const ExpectedPlace& expected, const PlaceSum& all) {
+    const auto payments = static_cast<double>(related_jobs(run_).size());
+    ExpectedPlace amounts = expected;
+    amounts.counts_rows = false;
+    std::erase_if(amounts.columns, [&](const auto& each) {
+      return each.second.role != ColumnRole::amount || each.second.invariant != Invariant::change ||
+             !is_same_number(all.column(each.first).net(), expected.step.column(each.first).net()) ||
+             !(writes_less(history_, run_) || has_word(each.first, " balance "));
+    });
+    amounts.role = PlaceRole::doubtful;
+    keep(compare_place(state_, amounts, all, {payments, payments}), expected, account_owners(run_));
+  }
+
+  void compare_shared() {
+    const ChangeSum actual = sum_of_changes(run_, {0});
+    const ChangeSum reference = run_.reference == 0 ? ChangeSum() : sum_of_changes(reference_, {0});
+    PaymentRange payments = payments_of(run_);
+    payments.most += run_.stores.late_payments;
+    const bool is_exact = payments.least == payments.most;
+    for (const auto& [place, expected] : state_.shared) {
+      const PlaceSum& sum = sum_at(actual, place);
+      PlaceSum usual = sum_at(reference, place);
+      usual.add(expected.step, payments.least - payments_of(reference_).least);
+      Differences differences = compare_place(state_, expected, sum, payments);
+      if (has_older_event()) allow_older_event(differences, expected, sum, usual);
+      if (run_.account && is_exact && has_serial_twin(history_, run_)) {
+        differences = compare_with(usual, payments.least, expected, sum);
+      } else if (run_.account) {  // the rows may belong to the account, through a serial ID
+        std::erase_if(differences, [&](const Difference& each) {
+          return each.kind != Kind::missing || !writes_less(history_, run_);
+        });
+        for (Difference& each : differences) each.is_clear = expected.is_forced;
+      }
+      // A payment that cannot succeed may leave a record of that.
+      if (!is_exact)
+        std::erase_if(differences, [](const Difference& each) { return each.kind == Kind::extra; });
+      keep(differences, expected, {0});
+    }
+    if (is_exact) find_other_places(actual, reference, {0});
+  }
+
+  const History& history_;
+  const ExpectedState& state_;
+  const Run &run_, &reference_;
+  Differences found_;
+};
+
+}  // namespace
+
+PaymentRange payments_of(const Run& run) {
+  PaymentRange payments{0, 0};
+  for (const Job& job : run.jobs) {
+    if (run.owes(job)) ++payments.least;
+    // Each retry of a payment that cannot succeed may record its attempt.
+    if (!job.is_withheld) payments.most += job.can_succeed() ? 1 : std::max(job.attempts, 1U);
+  }
+  return payments;
+}
+
+Differences store_differences(const History& history, const Run& run, const Job& job) {
+  if (!history.baseline.stores || run.stores.unix_time_s == 0) return {};
+  return StoreComparison(history, run).of_job(job);
+}
+
+Differences store_differences(const History& history, const Run& run) {
+  Differences all;
+  for (const Job& job : run.jobs)
+    std::ranges::move(store_differences(history, run, job), std::back_inserter(all));
+  std::stable_partition(all.begin(), all.end(), [](const Difference& each) { return each.is_clear; });
+  return all;
+}
+
+}  // namespace ackboard::trial

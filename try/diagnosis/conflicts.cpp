@@ -1,0 +1,68 @@
+// The causes of a failure in which one message spoils the work of another.
+#include "try/diagnosis/symptom.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
+  // Indexed by TrialAnswer::Store.
+  constexpr std::array kAtomicUpdate{
+      "Change a shared value in one statement (SET balance = balance + ?), or lock it before you read it: "
+      "SELECT ... FOR UPDATE, or BEGIN IMMEDIATE in SQLite.",
+      "Change a shared value with one command, such as INCRBY, or in a Lua script.",
+      "Change a shared value with one operator, such as $inc, and do not save a document that you read "
+      "earlier.",
+      "Change a shared value with an update expression such as ADD, or with a condition on its version."};
+  const bool is_shared_value =
+      seen.shows(Clue::changed_place) ? seen.shows(Clue::shared_value) : seen.row.broken_jobs.empty();
+  if (seen.is_in_store() && is_shared_value && !seen.is_duplicate()) {
+    if (seen.shows(Clue::atomic_update)) return std::nullopt;
+    return Diagnosis{"Two payments overwrite each other's changes.",
+                     kAtomicUpdate.at(static_cast<std::size_t>(seen.answer.store))};
+  }
+  return Diagnosis{"Two payments share a variable, a lock or a record.",
+                   "Keep a payment's data in local variables, and change a shared record atomically. If a "
+                   "lock is taken, wait for it or have the payment redelivered."};
+}
+
+MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
+  if (seen.has(FaultAction::early_event))
+    return Diagnosis{"The newer event is ignored after an older one for the same payment.",
+                     "Deduplicate by the payment's ID together with the event type."};
+  if (!seen.is_in_store()) return std::nullopt;
+  if (seen.has_two_copies() && seen.passes_with(FaultAction::late_event))
+    return Diagnosis{
+        "Another event for the payment comes between the check of its state and the write.",
+        "Put the check into the write, as in UPDATE ... WHERE, or hold a lock from one to the other."};
+  return Diagnosis{"An older event is applied after a newer one.",
+                   "Do not assume that events arrive in order. Check each event's type, and ignore one that "
+                   "is older than the stored state, or fetch the current object from the provider."};
+}
+
+}  // namespace
+
+MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
+  if (seen.has_older_event()) return diagnosis_of_order(seen);
+  if (seen.has_two_payments()) return diagnosis_of_race(seen);
+  if (seen.is_duplicate() || seen.harm == Harm::wrong_charge) return std::nullopt;
+  if (seen.has(FaultAction::related_batch) && seen.is_in_store())
+    return Diagnosis{"Of one customer's two payments in a batch, only one counts.",
+                     "Add up a customer's changes within a batch, or apply each message separately."};
+  if (seen.harm == Harm::wrong_state && seen.has_two_copies())
+    return Diagnosis{"A slow copy of the payment overwrites the result of a faster one.",
+                     "Write each state only if the row still has the state before it."};
+  if (seen.has(FaultAction::unreadable))
+    return Diagnosis{"The messages beside an unreadable one are acknowledged without being processed.",
+                     "Catch the error for each message separately, and dead-letter only the unreadable one."};
+  if (seen.has(FaultAction::batch))
+    return Diagnosis{"One duplicate stops the new messages in its batch.",
+                     "Deduplicate each message of a batch separately, and acknowledge only those that were "
+                     "processed or are duplicates."};
+  if (seen.has(FaultAction::related))
+    return Diagnosis{"A customer's second payment is taken for a duplicate.",
+                     "Derive keys from the ID of the payment or invoice, not from the customer, subscription "
+                     "or amount. If a customer can pay only once, add --skip related."};
+  return std::nullopt;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,123 @@
+// The causes of an effect that happened more than once.
+#include "try/diagnosis/symptom.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+Diagnosis keyed_by_event() {
+  return {"The deduplication key is the event's ID.",
+          "Deduplicate by the payment's ID and the event type, not by the event ID. A provider can send two "
+          "events for one payment."};
+}
+
+Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
+  const std::string cause = "The idempotency key changed between two requests for one payment.";
+  if (seen.shows(Clue::foreign_key))
+    return {"One payment repeats the charge of another, under another idempotency key.",
+            "Charge only the payment that the message names, and build its key from nothing but its own ID."};
+  if (seen.has_second_event() && seen.text_of(Clue::changed_key) == "event")
+    return {cause + " " + keyed_by_event().cause, keyed_by_event().fix};
+  if (seen.makes(Move::shift_clock) && seen.text_of(Clue::changed_key) == "date")
+    return {cause + " It contains the date.", "Keep the current date out of keys and requests."};
+  if (seen.makes(Move::fail) && seen.ends_at(MomentKind::charged))
+    return {cause,
+            "Keep the key after a 5xx from the provider, as after a timeout: the card may have been charged "
+            "anyway."};
+  return {cause,
+          "Send the same key every time. Build it only from values that every message and every attempt for "
+          "the payment share."};
+}
+
+Diagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
+  const std::string cause = "The provider cannot recognize a repeated request.";
+  if (!seen.answer.has_keys || seen.shows(Clue::same_key))
+    return {cause,
+            "Record the payment before you charge it, and on a redelivery look it up at the provider first. "
+            "This provider does not support idempotency keys."};
+  if (seen.shows(Clue::changed_key)) return diagnosis_of_changed_key(seen);
+  if (seen.shows(Clue::other_api))
+    return {"The request to " + seen.text_of(Clue::other_api) + " is sent again.",
+            "Look for the result of an earlier request first, unless that API can deduplicate. If a repeat "
+            "is harmless, add --compare \"not " +
+                seen.text_of(Clue::other_api) + "\"."};
+  return {cause,
+          "Send an Idempotency-Key derived from the payment ID with every charge. A record in your own "
+          "database cannot prevent a second charge at the provider."};
+}
+
+// The consumer recognizes a plain redelivery, but not this copy.
+MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
+  if (seen.has(FaultAction::second_event_race) && seen.passes_with(FaultAction::second_event) &&
+      !seen.shows(Clue::unique_record))
+    return Diagnosis{
+        "Two events for one payment both pass the check before either has written.",
+        "Make the check and the write one step, for the payment and not for the event: lock the payment's "
+        "row when you read it, or update it with a condition and count the changed rows."};
+  if (seen.shows(Clue::guarded_write))
+    return Diagnosis{"The check that protects " + seen.text_of(Clue::guarded_write) + " does not cover " +
+                         seen.effect() + ".",
+                     "Make both changes in one step, after the same check."};
+  if (seen.has_second_event() && !seen.shows(Clue::unique_record) &&
+      (seen.shows(Clue::event_record) || !seen.answer.is_one_fault))
+    return keyed_by_event();
+  if (seen.makes(Move::shift_clock))
+    return Diagnosis{"A deduplication record expires within a day, or its key contains the date.",
+                     "Keep each record for as long as a redelivery can come. " +
+                         std::string(seen.answer.source->retry_window)};
+  if (seen.has_older_event() && !seen.was_interrupted())
+    return Diagnosis{"An older event for the payment repeats " + seen.effect() + ".",
+                     "Check each event's type, and apply the effect for only one of them."};
+  if (seen.row.faults.size() == 1 && seen.has(FaultAction::republish) && !seen.answer.is_one_fault)
+    return Diagnosis{"A second message for the payment is not recognized.",
+                     "Deduplicate every message by its payment, not by its own ID or its redelivery flag. A "
+                     "publisher that misses its confirm sends the message again."};
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string atomic_record_fix(const Symptom& seen) {
+  // Indexed by TrialAnswer::Store.
+  constexpr std::array kAtomicRecord{
+      "Insert the payment ID into a column with a unique constraint, in the same transaction as the effect.",
+      "Set the payment's key with NX and apply the effect in one Lua script, so that Redis does both or "
+      "neither.",
+      "Insert the payment ID under a unique index in the same transaction as the effect, or use one update "
+      "that filters on the ID and stores it.",
+      "Put the payment ID with attribute_not_exists and apply the effect in one TransactWriteItems call."};
+  const std::string record = seen.text_of(Clue::unique_record, seen.text_of(Clue::kept_record));
+  if (seen.text_of(Clue::atomic_update) == "script")
+    return "In the script that applies the effect, test the payment's key first, and set it nowhere else.";
+  if (record.empty() || seen.answer.store != TrialAnswer::Store::sql)
+    return kAtomicRecord.at(static_cast<std::size_t>(seen.answer.store));
+  if (seen.shows(Clue::other_store))
+    return "Keep the deduplication record in the same store as the effect, and write both in one step.";
+  if (!seen.is_duplicate())
+    return "Commit the row in " + record + " and " + seen.effect() + " in one transaction.";
+  return "Make " + seen.effect() + " only if the insert into " + record + " added a row" +
+         (seen.shows(Clue::one_commit) ? "." : ", and commit both together.");
+}
+
+MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
+  if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
+  if (seen.harm == Harm::duplicate_mail)
+    return seen.has_second_event()
+               ? keyed_by_event()
+               : Diagnosis{"A redelivery sends the mail again.",
+                           "Record that the mail was sent, and do not send it again on a redelivery."};
+  if (MaybeDiagnosis known = diagnosis_of_unrecognized_copy(seen)) return known;
+  if (seen.has(FaultAction::replica) && seen.passes_with(FaultAction::twin))
+    return Diagnosis{"The lock works only within one process.",
+                     "Do not rely on an in-memory lock or a single thread. " + atomic_record_fix(seen) +
+                         " If you never run two processes, even during a deployment, add --replicas 1."};
+  if (!seen.was_interrupted() &&
+      (seen.makes(Move::overtake) || seen.has(FaultAction::related) || seen.has(FaultAction::related_batch)))
+    return diagnosis_of_conflict(seen);
+  if (seen.shows(Clue::unique_record))
+    return Diagnosis{"The record in " + seen.text_of(Clue::unique_record) + " does not stop a repeat of " +
+                         seen.effect() + ".",
+                     atomic_record_fix(seen)};
+  return Diagnosis{"No atomic check stops a second copy of the payment.", atomic_record_fix(seen)};
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,186 @@
+// The causes of a payment that was interrupted and never finished.
+#include "try/diagnosis/symptom.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Whether the consumer still works after its acknowledgment, and has stored nothing before it.
+bool acknowledges_early(const TrialAnswer& answer) {
+  const auto is_write = [](const Sight& sight) {
+    constexpr std::array kWrites{MomentKind::charged, MomentKind::committed, MomentKind::written,
+                                 MomentKind::called,  MomentKind::mailed,    MomentKind::published};
+    return std::ranges::count(kWrites, sight.kind) > 0;
+  };
+  const auto acknowledgment = std::ranges::find(answer.sights, MomentKind::acknowledged, &Sight::kind);
+  return std::any_of(acknowledgment, answer.sights.end(), is_write) &&
+         (answer.uses_celery || std::none_of(answer.sights.begin(), acknowledgment, is_write));
+}
+
+Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
+  return {"The message is acknowledged before the work is done.",
+          answer.uses_celery
+              ? "In Celery, set acks_late and task_reject_on_worker_lost, and make the task idempotent."
+              : std::string(answer.source->advice_on_loss)};
+}
+
+MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
+  if (seen.shows(Clue::lasting_lock))
+    return Diagnosis{
+        "The key " + seen.text_of(Clue::lasting_lock) + " has no expiry, so it blocks the payment for good.",
+        "Set a lock and its lifetime in one command: SET key value NX EX seconds."};
+  if (seen.has(FaultAction::unreadable))
+    return Diagnosis{"An unreadable message holds up the messages behind it.",
+                     "Dead-letter a message that cannot be read, and go on."};
+  if (!seen.row.harms.contains(Harm::no_recovery))
+    return Diagnosis{"The redelivery of a finished payment is rejected.",
+                     "Treat a duplicate as a success, so that it is not delivered again."};
+  if (seen.shows(Clue::kept_record) && seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
+    return Diagnosis{"The row in " + seen.text_of(Clue::kept_record) +
+                         " is committed before the work, and makes each redelivery fail.",
+                     seen.row.harms.contains(Harm::missing_charge)
+                         ? "Let a redelivery resume a payment that is recorded but unfinished."
+                         : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
+  return Diagnosis{
+      "Your consumer does not recover from the fault.",
+      "Find out why your consumer stopped making progress after the fault. Look for an open transaction, a "
+      "lock or lease that never expires, or a lost connection that it does not reopen."};
+}
+
+// The last delivery got an error, and none followed.
+Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
+  const std::string retry(seen.answer.source->advice_on_error);
+  if (seen.answer.uses_celery)
+    return {"Celery does not retry a task that raises an error.",
+            "Set autoretry_for on the task, or call self.retry()."};
+  if (seen.ends_at(MomentKind::batch_entry))
+    return {"A failed entry of a batch goes unnoticed.",
+            "Check Failed in each response of SendMessageBatch, and send those entries again."};
+  if (seen.has(FaultAction::outage))
+    return {"The payment is dropped after its last retry.",
+            "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
+            "the retry delay for the trial, allow more attempts too."};
+  if (seen.has(FaultAction::rate_limit) && seen.passes_with(FaultAction::fail))
+    return {"A 429 is taken for a final result, although a 503 is retried.",
+            "Retry after a 429 too. The provider has done nothing."};
+  if (seen.has(FaultAction::busy))
+    return {
+        "The payment is given up when its redelivery gets an error, here a 409.",
+        "Retry again, with the same key. A 409 means neither that the charge succeeded nor that it failed."};
+  if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
+    return {"The payment is given up at its second error.",
+            "Keep retrying, with a delay, for as long as the error may pass."};
+  if (seen.has(FaultAction::batch_fail))
+    return {"A failed message is acknowledged with the rest of its batch.", retry};
+  const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
+                           seen.ends_at(MomentKind::committing);
+  return {"An error does not lead to a redelivery.",
+          is_database ? retry + " Of all database errors, only a unique violation (23505) means a duplicate."
+                      : retry};
+}
+
+// The payment came again, and the consumer accepted it without finishing it.
+MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
+  const std::string record = seen.text_of(Clue::kept_record),
+                    where = record.empty() ? "" : " It finds the record in " + record + ".";
+  if (seen.shows(Clue::write_after_error))
+    return Diagnosis{"After the error, your consumer still writes" +
+                         (record.empty() ? " to its store" : " to " + record) +
+                         ", so the redelivery is skipped.",
+                     "Make that write only after a success, not in a finally block or after a caught error."};
+  if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)
+    return Diagnosis{"The payment is marked as done before its mail is sent.",
+                     "Write the mail to an outbox in the same transaction as the effect, and send it from "
+                     "there until the mail server accepts it."};
+  if (seen.row.lacks_only_messages)
+    return Diagnosis{"The payment is marked as done before its message is published.",
+                     "Write the message to an outbox in the same transaction as the effect, and publish it "
+                     "from there. Alternatively, publish it again on every redelivery."};
+  if (seen.makes(Move::shift_clock) && seen.passes_with(FaultAction::kill))
+    return Diagnosis{"An unfinished payment is dropped because it is old.",
+                     "Finish a payment however late its redelivery comes."};
+  if (seen.shows(Clue::no_trace))
+    return Diagnosis{
+        "The redelivery is skipped, although no store that Ackboard reads has a record of the payment.",
+        "Do not skip a message because it is flagged as redelivered, or because it was seen before. It may "
+        "never have been processed."};
+  if (seen.row.harms.contains(Harm::missing_charge))
+    return Diagnosis{
+        "The redelivery is skipped, although the provider was not called." + where,
+        std::string(
+            "Mark a payment as done only after the provider has responded, and resume an unfinished one") +
+            (seen.answer.has_keys ? " with the same idempotency key." : " after a lookup.")};
+  if (seen.harm == Harm::wrong_state && seen.shows(Clue::changed_place) && record.empty())
+    return std::nullopt;
+  const bool is_unknown_sql = record.empty() && seen.answer.store == TrialAnswer::Store::sql;
+  return Diagnosis{"The redelivery is skipped, although the work was not finished." + where,
+                   seen.shows(Clue::one_commit) && !seen.shows(Clue::other_store) ? ""
+                   : is_unknown_sql
+                       ? "Mark a payment as done in the same transaction as its effect, never earlier."
+                       : atomic_record_fix(seen)};
+}
+
+// The evidence in the stores and the broker, whatever the fault was.
+MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
+  if (seen.shows(Clue::pending_row))
+    return Diagnosis{
+        "The payment's row in " + seen.text_of(Clue::pending_row) +
+            " was never sent or finished by your relay.",
+        "Let the relay take up every unfinished row again: one that failed, one that a dead process had "
+        "claimed, and one that committed after a later row. Mark a row only after its work has succeeded."};
+  if (seen.shows(Clue::refused_lock))
+    return Diagnosis{
+        "A delivery is accepted while another copy holds the lock.",
+        std::string(seen.answer.source->has_queue ? "Do not acknowledge" : "Do not respond with 2xx") +
+            " while another copy holds the lock, because that copy may have died. Wait, or have the payment "
+            "redelivered."};
+  if (seen.shows(Clue::rejected_redelivery))
+    return Diagnosis{"The redelivery was rejected without requeue.",
+                     "Requeue a message after a second error too, or send it to a retry queue."};
+  if (seen.answer.auto_ack)
+    return Diagnosis{
+        "The broker deletes each message on delivery.",
+        "Turn off automatic acknowledgments (auto-ack). " + std::string(seen.answer.source->advice_on_loss)};
+  return std::nullopt;
+}
+
+}  // namespace
+
+MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
+  if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
+    return diagnosis_of_stuck_payment(seen);
+  if (MaybeDiagnosis known = diagnosis_of_leftover(seen)) return known;
+  if (!seen.was_interrupted()) {
+    if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;
+    return seen.makes(Move::redeliver) ? diagnosis_of_skipped_redelivery(seen) : std::nullopt;
+  }
+  if (seen.row.was_overtaken)
+    return Diagnosis{"Concurrent payments share a transaction or an acknowledgment.",
+                     "Acknowledge each payment separately, and let no two share a database connection."};
+  if (seen.has_two_copies())
+    return Diagnosis{"A duplicate is accepted while its first copy can still fail.",
+                     "Do not accept a duplicate while the first copy is still in progress. Make it wait for "
+                     "the first copy, or have it redelivered."};
+  const FaultKind& last = kind_of(seen.row.faults.back().action);
+  const bool is_error = (last.makes(Move::fail) || last.makes(Move::cut) || last.makes(Move::delay)) &&
+                        !seen.ends_at(MomentKind::delivered);
+  if (acknowledges_early(seen.answer) && !(is_error && seen.answer.uses_celery))
+    return acknowledged_too_early(seen.answer);
+  // A client may send its request again after a reset, and then find its own mark.
+  const bool is_resent =
+      last.makes(Move::cut) && seen.ends_at(MomentKind::called) && !seen.passes_with(FaultAction::kill);
+  const bool came_again =
+      (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
+  if (last.makes(Move::terminate) && !(came_again && seen.shows(Clue::kept_record)))
+    return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
+                     "On SIGTERM, stop taking messages and finish those in progress, or exit without "
+                     "acknowledging them. Acknowledge only after success, never in a finally block."};
+  if (came_again || (seen.row.lacks_only_messages && !is_error)) return diagnosis_of_skipped_redelivery(seen);
+  if (is_error) return diagnosis_of_dropped_error(seen);
+  if (last.makes(Move::kill_child))
+    return Diagnosis{"The message of a dead child process is acknowledged.",
+                     "Requeue the message when the child process that handles it dies. In Celery, set "
+                     "task_reject_on_worker_lost."};
+  return acknowledged_too_early(seen.answer);
+}
+
+}  // namespace ackboard::trial

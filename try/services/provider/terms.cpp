@@ -1,0 +1,57 @@
+#include "try/services/provider/terms.hpp"
+
+#include "try/core/judge/effects.hpp"
+#include "try/core/judge/names.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kMostTerms = 40, kLongestTerm = 200;
+constexpr std::string_view kTermWords =
+    " amount cent total price fee quantity credit point currency coupon discount plan sku destination "
+    "recipient "
+    "receiver payee beneficiary seller vendor merchant customer account wallet iban to behalf ";
+constexpr std::string_view kRemarkWords =
+    " metadata description note memo attempt retry at time date timestamp nonce ";
+
+// "9.90" and 9.9 are the same amount.
+std::string term_text(const Fields& value) {
+  const std::string text = plain_text(value);
+  if (text.size() > kLongestTerm) return text.substr(0, kLongestTerm) + "...";
+  const std::optional<double> number = text.find('.') == text.npos ? std::nullopt : number_in(text);
+  return number ? number_text(*number) : text;
+}
+
+void add_terms(Values& terms, const std::string& name, const Fields& value) {
+  if (terms.size() >= kMostTerms || name.size() > kLongestTerm || has_word(name, kRemarkWords)) return;
+  if (value.is_structured()) {
+    for (const auto& member : value.items())
+      add_terms(terms, name + (name.empty() ? "" : ".") + member.key(), member.value());
+  } else if (!value.is_null() && (has_word(name, kTermWords) || name == "value" || name == "payload.value")) {
+    terms[name] = term_text(value);
+  }
+}
+
+}  // namespace
+
+Values terms_of(const ProviderRequest& request) {
+  Values terms;
+  add_terms(terms, "", request_fields(request.body));
+  add_terms(terms, "", request_fields(request.query));
+  if (operation_of(request.path) != request.path) terms[kPathTerm] = request.path.substr(0, kLongestTerm);
+  return terms;
+}
+
+void add_implied_terms(Values& terms, const ProviderAnswer& answer) {
+  if (!terms.contains(kPathTerm) || !has_word(terms.at(kPathTerm), " confirm capture pay ")) return;
+  const Fields object = Fields::parse(answer.body, nullptr, false);
+  for (const char* const name : {"amount", "currency"}) {
+    if (!field_at(object, name).is_null()) terms.emplace(name, term_text(field_at(object, name)));
+  }
+}
+
+bool is_login(const std::string& path) {
+  return has_word(path.substr(path.rfind('/') + 1), " token login signin auth authenticate oauth ");
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,146 @@
+#include "try/services/sqlite/sqlite_snapshot.hpp"
+
+#include <sqlite3.h>
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <filesystem>
+#include <fstream>
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kSqliteEndings{"", "-wal", "-journal"};
+using SqliteBytes = std::array<std::string, kSqliteEndings.size()>;
+
+// Returns nothing if a file is too large.
+std::optional<SqliteBytes> read_database_files(const std::string& path) {
+  SqliteBytes all;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    std::error_code missing;
+    const std::uintmax_t size = std::filesystem::file_size(path + kSqliteEndings.at(i), missing);
+    if (missing) continue;
+    if (size > kMostSnapshotBytes) return std::nullopt;
+    all.at(i).resize(size);
+    std::ifstream(path + kSqliteEndings.at(i), std::ios::binary)
+        .read(all.at(i).data(), static_cast<std::streamsize>(size));
+  }
+  return all;
+}
+
+std::string_view sqlite_cell(sqlite3_stmt* row, int column) {
+  const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(row, column));
+  return {bytes, static_cast<std::size_t>(sqlite3_column_bytes(row, column))};
+}
+
+class SqliteCopy {
+ public:
+  explicit SqliteCopy(const std::string& path) {
+    sqlite3* opened = nullptr;
+    sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
+    database_.reset(opened);
+    sqlite3_exec(opened, "pragma locking_mode = exclusive; pragma synchronous = off", nullptr, nullptr,
+                 nullptr);
+  }
+
+  Snapshot read(const std::string& store) {
+    Snapshot snapshot;
+    const bool is_read = for_each_row(
+        "select name from sqlite_master t where type = 'table' and rootpage > 0 and name not glob 'sqlite_*' "
+        // A virtual table, such as a full-text index, keeps its data in tables that start with its name.
+        "and not exists (select 1 from sqlite_master v where v.type = 'table' and v.rootpage = 0 and t.name "
+        "glob v.name || '_*')",
+        [&](sqlite3_stmt* row) {
+          read_table({store, std::string(sqlite_cell(row, 0))}, snapshot);
+        });
+    if (!is_read) snapshot.unread[{store, ""}] = sqlite3_errmsg(database_.get());
+    return snapshot;
+  }
+
+ private:
+  bool for_each_row(const std::string& sql, const std::function<void(sqlite3_stmt*)>& on_row) {
+    sqlite3_stmt* statement = nullptr;
+    if (sqlite3_prepare_v2(database_.get(), sql.c_str(), -1, &statement, nullptr) != SQLITE_OK) return false;
+    while (sqlite3_step(statement) == SQLITE_ROW) on_row(statement);
+    return sqlite3_finalize(statement) == SQLITE_OK;
+  }
+
+  PlaceInfo info_of(const std::string& literal) {
+    PlaceInfo info;
+    for_each_row("select name from pragma_table_info(" + literal + ") where pk",
+                 [&](sqlite3_stmt* row) { info.key.emplace_back(sqlite_cell(row, 0)); });
+    info.unique.insert(info.key.begin(), info.key.end());
+    for_each_row("select c.name from pragma_index_list(" + literal +
+                     ") i, pragma_index_info(i.name) c where i.\"unique\"",
+                 [&](sqlite3_stmt* row) { info.unique.emplace(sqlite_cell(row, 0)); });
+    return info;
+  }
+
+  void read_table(const StorePlace& place, Snapshot& snapshot) {
+    const std::string literal = "'" + boost::replace_all_copy(place.name, "'", "''") + "'";
+    Table table{info_of(literal), {}};
+    const bool is_read =
+        for_each_row("select * from " + literal + " limit " + std::to_string(kMostSnapshotRows + 1),
+                     [&](sqlite3_stmt* row) {
+                       std::string& packed = table.rows.emplace_back();
+                       for (int i = 0; i < sqlite3_column_count(row); ++i) {
+                         if (sqlite3_column_type(row, i) != SQLITE_NULL)
+                           pack_column(packed, sqlite3_column_name(row, i), sqlite_cell(row, i));
+                       }
+                     });
+    if (is_read && table.rows.size() <= kMostSnapshotRows) {
+      snapshot.tables[place] = sorted_table(std::move(table));
+    } else {
+      snapshot.unread[place] = is_read ? kTooLarge : sqlite3_errmsg(database_.get());
+    }
+  }
+
+  std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_{nullptr, sqlite3_close};
+};
+
+}  // namespace
+
+// The consumer may be in the middle of a write, so the files count only when two readings agree.
+void SqliteReader::refresh(const std::string& path, File& file) const {
+  constexpr int kMostReadings = 20;
+  std::optional<SqliteBytes> bytes = read_database_files(path), earlier;
+  if (bytes == file.bytes) return;
+  for (int readings = 1; bytes && bytes != earlier && readings < kMostReadings; ++readings)
+    earlier = std::exchange(bytes, read_database_files(path));
+  file = {file.name};
+  if (!bytes || bytes != earlier) {
+    file.contents.unread[{file.name, ""}] = bytes ? "it never stops changing" : kTooLarge;
+    return;
+  }
+  for (std::size_t i = 0; i < bytes->size(); ++i) {
+    const std::string copy = copy_ + kSqliteEndings.at(i);
+    std::filesystem::remove(copy);
+    if (i > 0 && bytes->at(i).empty()) continue;
+    if (std::ofstream(copy, std::ios::binary) << bytes->at(i) << std::flush) continue;
+    file.contents.unread[{file.name, ""}] = "Ackboard cannot write a temporary copy";
+    return;
+  }
+  file.contents = SqliteCopy(copy_).read(file.name);
+  file.bytes = std::move(*bytes);
+}
+
+void SqliteReader::add_file(const std::string& path) {
+  if (files_.contains(path)) return;
+  const std::string name = std::filesystem::path(path).filename();
+  const bool is_taken =
+      std::ranges::any_of(files_, [&](const auto& each) { return each.second.name == name; });
+  File& file = files_[path] = {is_taken ? path : name};
+  refresh(path, file);
+  initial_.insert(file.contents.tables.begin(), file.contents.tables.end());
+}
+
+void SqliteReader::read(Snapshot& snapshot) {
+  snapshot.initial.insert(initial_.begin(), initial_.end());
+  for (auto& [path, file] : files_) {
+    refresh(path, file);
+    snapshot.tables.insert(file.contents.tables.begin(), file.contents.tables.end());
+    snapshot.unread.insert(file.contents.unread.begin(), file.contents.unread.end());
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,33 @@
+// Reads the SQLite databases that the consumer writes. It opens a copy, so it takes no lock that could make
+// the consumer wait or fail, and it leaves the recovery after a crash to the consumer.
+#pragma once
+
+#include <array>
+
+#include "try/services/snapshot.hpp"
+
+namespace ackboard::trial {
+
+class SqliteReader {
+ public:
+  // The copies go into `folder`.
+  explicit SqliteReader(const std::string& folder) : copy_(folder + "/snapshot.sqlite") {}
+
+  // Call this before each write to the file.
+  void add_file(const std::string& path);
+  void read(Snapshot& snapshot);
+
+ private:
+  struct File {
+    std::string name;
+    std::array<std::string, 3> bytes{};  // of the database, its write-ahead log and its journal
+    Snapshot contents{};
+  };
+  void refresh(const std::string& path, File& file) const;
+
+  std::string copy_;
+  std::map<std::string, File> files_;  // by path
+  Tables initial_;
+};
+
+}  // namespace ackboard::trial
