@@ -8,12 +8,13 @@
 #include "gui/logic/board_link.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::stored_links_test {
 namespace {
 
-std::vector<std::string> stored_codes() {
-  std::ifstream file(ACKBOARD_SOURCE_DIR "/tests/compat/351f2bc/links.txt");
+std::vector<std::string> stored_codes(const std::string& release = "351f2bc") {
+  std::ifstream file(ACKBOARD_SOURCE_DIR "/tests/compat/" + release + "/links.txt");
   std::vector<std::string> codes;
   for (std::string line; std::getline(file, line);) {
     if (line.starts_with(kScenarioCodeStart)) codes.push_back(line);
@@ -61,6 +62,16 @@ TEST_CASE("the stored link to a fixed shop applies every effect once", "[player]
   CHECK(measured(run, "effects of request") == 5);
   CHECK(run.size() == 107);
   CHECK(run.end() == kStart + 2434ms);
+}
+
+TEST_CASE("the stored playground links give their scenarios byte for byte", "[links]") {
+  const std::vector<std::string> codes = stored_codes("63796bc5"),
+                                 names{"link-broken.json", "link-fixed.json"};
+  for (std::size_t at = 0; at < names.size(); ++at) {
+    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    CHECK(shared.variant == "inbox-and-version");
+    CHECK(shared.text == testing::file_text(testing::source_path("tests/compat/63796bc5/in/" + names[at])));
+  }
 }
 
 }  // namespace ackboard::stored_links_test
