@@ -178,7 +178,7 @@ class Options(Trials):
         file = self.folder / "trial.json"
         self.check(TWICE, "kill after the charge", "--save", file, "--webhook", "/webhook", "--secret", "hidden",
                    "--env", "A={provider}", "--budget", "5min", "--", PYTHON, EXAMPLES / "webhook_naive.py")
-        self.assertNotIn("hidden", file.read_text())
+        self.assertEqual(json.loads(file.read_text())["try"]["secret"], "hidden")
         self.assertEqual(json.loads(file.read_text())["try"]["environment"], {"A": "{provider}"})
         self.check(TWICE, "kill after the charge", file)
         file.write_text('{"try": {"kafak": "a"}}')

@@ -106,7 +106,11 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
   const bool is_named_so =
       std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
                           [&](const char* word) { return boost::icontains(name, word); });
-  const Text widest = names_file(value) ? Text::quoted : is_secret_name(name) ? Text::option : Text::rendered;
+  // A report may name the same file, or use the same phrase.
+  const bool is_phrase = !is_named_so && value.find(' ') != std::string::npos;
+  const Text widest = names_file(value) || is_phrase ? Text::quoted
+                      : is_secret_name(name)         ? Text::option
+                                                     : Text::rendered;
   const std::vector<std::string> parts = literal_parts(value);
   if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))
     add({name, value}, parts.size() == 1 ? widest : Text::quoted);
@@ -207,6 +211,8 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   const auto hide_in = [&](TrialRow& row) {
     hide(row.found);
     hide(row.request);
+    std::ranges::for_each(row.evidence, hide);
+    for (auto& clue : row.clues) hide(clue.second);
     if (!answer.is_one_fault) return;  // no trace is shown
     for (StoryLine& line : row.story) {
       hide(line.text);

@@ -1,0 +1,188 @@
+#!/usr/bin/python3
+"""Tests that `try` loses no file, leaks no secret and keeps its limits: safety.py ACKBOARD [CLASS[.TEST]...]"""
+import json
+import os
+import re
+import resource
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+import xml.etree.ElementTree as xml
+from pathlib import Path
+
+ACKBOARD = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[2]
+CONSUMER = "--", sys.executable, "-S", ROOT / "tests/try/guests/excessive.py"
+HOOK = "--webhook", "/w"
+FAULT = "--fault", "kill after the charge of job 1"
+FORMATS = "json", "junit", "markdown", "github", "csv"
+REPORTS = [f"--report={name}=report.{name}" for name in FORMATS]
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def ackboard(self, status, *words, **variables):
+        done = subprocess.run([ACKBOARD, *words], cwd=self.folder, capture_output=True, text=True, timeout=300,
+                              env={**os.environ, "COLUMNS": "1000", **variables})
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def trial(self, status, *words, **variables):
+        return self.ackboard(status, "try", "--jobs", "1", *words, **variables)
+
+    def read(self, name):
+        return (self.folder / name).read_text()
+
+    def silent_server(self):
+        server = socket.create_server(("127.0.0.1", 0))
+        self.addCleanup(server.close)
+        return f"127.0.0.1:{server.getsockname()[1]}"
+
+
+class Secrets(InFolder):
+    """Every planted secret contains "planted"."""
+
+    OPTIONS = ("--webhook", "/w?token=planted-a&page=2", "--secret", "planted_b", "--env", "SHOP_A=planted<c>&\"'",
+               "--headers", '{"Authorization": "Bearer planted-d", "X-Shop": "planted/e=="}',
+               "--payload", '{"id": "{id}", "apiKey": "planted-f"}', "--older", '{"id": "{id}", "auth": "planted-g"}',
+               "--objects", '{"customer": {"client_secret": "planted-h"}}',
+               "--setup", "PGPASSWORD=planted true mysql -pplanted-i; true curl -u me:planted-j")
+    COMMAND = *CONSUMER, "echo", "--api-key", "planted k", "--password=planted&l", "amqp://me:planted%40m@localhost"
+
+    def check_clean(self, output):
+        for text in [output] + [file.read_text() for file in self.folder.iterdir()]:
+            self.assertNotIn("planted", re.sub(r"\s", "", text), text)
+
+    def test_no_report_or_trace_has_a_secret(self):
+        for view in [], ["--mermaid"]:
+            self.check_clean(self.trial(1, *self.OPTIONS, *REPORTS, *FAULT, *view, *self.COMMAND,
+                                        SHOP_TOKEN="planted-n", COLUMNS="30"))
+        self.assertIn("$SHOP_TOKEN", json.dumps(json.loads(self.read("report.json"))["story"]))
+        self.assertIn("'/w?token='\"$TOKEN\"'&page=2'", "".join(xml.fromstring(self.read("report.junit")).itertext()))
+
+    def test_no_written_board_has_a_secret(self):
+        output = self.trial(1, *self.OPTIONS, *REPORTS, "--write-board", "board.json", *self.COMMAND)
+        self.check_clean(output)
+        self.assertIn("masked in board.json", output)
+
+    def test_no_error_has_a_secret(self):
+        script = "TOKEN=planted-a; echo $TOKEN >&2; false"
+        url = "://me:planted-b@127.0.0.1:99999/test?password=planted-c"
+        for words in [(*HOOK, "--setup", script), (*HOOK, "--effects", script), (*HOOK, "--effect", "a=" + script),
+                      (*HOOK, "--state", "a=" + script), (*HOOK, "--state", "a b " + script),
+                      (*HOOK, "--database", "postgres" + url), (*HOOK, "--proxy", "a=redis" + url),
+                      ("--queue", "q", "--broker", "amqp" + url), ("--sqs", "q", "--emulator", "http" + url),
+                      ("--webhook", "http" + url), (*HOOK, "--env", "TOKEN:planted-d"),
+                      (*HOOK, "--headers", "Authorization: Bearer planted-e")]:
+            with self.subTest(words=words):
+                self.check_clean(self.trial(2, *words, *REPORTS, *FAULT, *CONSUMER, "nothing"))
+
+    def test_an_ordinary_word_as_a_secret_damages_no_report(self):
+        self.trial(1, *HOOK, *REPORTS, *FAULT, "--env", "PASSWORD=test", "--env", "A=schema_version",
+                   *CONSUMER, "nothing")
+        self.assertEqual(xml.fromstring(self.read("report.junit")).tag, "testsuites")
+        self.assertIn("schema_version", json.loads(self.read("report.json")))
+
+
+class Settings(InFolder):
+    MINE = '// mine\n{"try": {"webhook": "/w", "secret": "s3", "budget": "5 min", "payload": {"id":"{id}", "a":1.10}}}'
+    BODY = '{"id":"{id}","a":19.90,"b":123456789012345678901,"c":"é"}'
+    SENT = BODY[BODY.index('"a"'):]
+
+    def save(self, status, *words):
+        return self.trial(status, *words, *FAULT, "--save", "s.json", *CONSUMER, "echo")
+
+    def test_a_handwritten_file_is_updated_but_never_replaced(self):
+        (self.folder / "s.json").write_text(self.MINE)
+        self.assertIn("by hand", self.save(2, *HOOK))
+        self.assertEqual(self.read("s.json"), self.MINE)
+        self.save(1, "s.json")
+        self.assertTrue(self.read("s.json").startswith(self.MINE[:-2]), self.read("s.json"))
+        self.assertEqual((self.folder / "s.json").stat().st_mode & 0o777, 0o600)
+        self.trial(1, "s.json", *FAULT)
+
+    def test_an_edited_value_is_kept_in_a_copy(self):
+        self.save(1, *HOOK)
+        self.assertNotIn("copy as", self.save(1, *HOOK))
+        edited = self.read("s.json").replace('"/w"', '"/mine"')
+        (self.folder / "s.json").write_text(edited)
+        self.assertIn("s.json.replaced-1", self.save(1, *HOOK))
+        self.assertEqual(self.read("s.json.replaced-1"), edited)
+
+    def test_a_saved_trial_has_the_same_body_and_secret(self):
+        self.save(1, *HOOK, "--payload", self.BODY, "--secret", "s3")
+        self.assertEqual((self.folder / "s.json").stat().st_mode & 0o777, 0o600)
+        self.assertEqual(json.loads(self.read("s.json"))["try"]["secret"], "s3")
+        self.assertIn(self.SENT, self.trial(1, "s.json", *FAULT))
+
+    def test_a_payload_can_be_a_file(self):
+        for name, encoding in ("@e.json", "utf-8-sig"), ("e.json", "utf-16"):
+            (self.folder / "e.json").write_text(self.BODY, encoding)
+            self.assertIn(self.SENT, self.save(1, *HOOK, "--payload", name))
+        (self.folder / "e.json").write_text("\n")
+        for payload, error in ("", "payload is empty"), ("@e.json", "e.json is empty"), ("x.json", "cannot read x"):
+            self.assertIn(error, self.save(2, *HOOK, "--payload", payload))
+
+    def test_outputs_cannot_share_a_file(self):
+        self.assertIn("same file", self.save(2, *HOOK, "--write-board", "./s.json"))
+        self.assertIn("its own file", self.save(2, *HOOK, "--report", "json=s.json"))
+
+    def test_a_missing_board_does_not_hide_a_failure(self):
+        self.assertIn("wrote nothing", self.trial(1, *HOOK, *FAULT, "--write-board", "b.json", *CONSUMER, "nothing"))
+        self.trial(1, *HOOK, "--fail-fast", "--write-board", "b.json", *CONSUMER, "nothing")
+
+    def test_check_validates_settings(self):
+        (self.folder / "s.json").write_text(self.MINE)
+        self.assertIn("valid settings file", self.ackboard(0, "check", "s.json"))
+        self.assertIn("`ackboard try`", self.ackboard(2, "run", "s.json"))
+        (self.folder / "s.json").write_text(self.MINE.replace("secret", "secert"))
+        output = self.ackboard(2, "check", "s.json")
+        self.assertIn('did you mean "secret"', output)
+        self.assertNotIn("s3", output)
+
+    def test_sql_is_told_from_shell(self):
+        for sql in "truncate a, b", "DROP TABLE a", "/* a */ select 1", "(select 1)", "set role a", "begin;select 1":
+            self.assertIn("is SQL", self.trial(2, *HOOK, "--setup", sql, *CONSUMER, "nothing"))
+        for shell in "truncate -s 0 log", "set -e; true", "(true)", "table=1 true":
+            self.trial(1, *HOOK, *FAULT, "--setup", shell, *CONSUMER, "nothing")
+
+
+class Limits(InFolder):
+    def tearDown(self):
+        self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024, 200_000_000)
+
+    def test_output_is_dropped(self):
+        self.assertIn("keeps only the last", self.trial(1, *HOOK, *FAULT, *CONSUMER, "output"))
+
+    def test_each_limit_ends_the_trial_and_is_in_the_manual(self):
+        server = self.silent_server()
+        manual = (ROOT / "docs/limits.md").read_text()
+        for action, limit, *words in [
+                ("nesting", "64 levels"), ("values", "100,000 values"), ("form", "100,000 values"), ("body", "8 MiB"),
+                ("header", "1 MiB"), ("chunk", "1 MiB"), ("response", "8 MiB"), ("connections", "112 MiB"),
+                ("requests", "112 MiB"), ("redis", "16 MiB", "--proxy", "redis=" + server),
+                ("mail", "16 MiB", "--smtp"), ("nothing", "16 MiB", "--setup", "yes")]:
+            with self.subTest(action=action):
+                self.assertIn("limit of " + limit, self.trial(2, *HOOK, *words, *CONSUMER, action))
+                self.assertIn(limit, manual)
+
+    def test_a_signal_ends_a_command_that_is_blocked(self):
+        os.mkfifo(self.folder / "pipe")
+        for number, words in [(signal.SIGTERM, ("run", ROOT / "scenarios/mini-board.json", "pipe")),
+                              (signal.SIGINT, ("try", *HOOK, "--setup", "cat pipe", *CONSUMER, "nothing"))]:
+            process = subprocess.Popen([ACKBOARD, *words], cwd=self.folder, stderr=subprocess.DEVNULL,
+                                       preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+            self.addCleanup(process.kill)
+            with open(self.folder / "pipe", "w"):
+                process.send_signal(number)
+                self.assertEqual(process.wait(60), 130)
+
+
+unittest.main()
