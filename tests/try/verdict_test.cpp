@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
+#include "try/core/judge/evidence.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard::trial::verdict_test {
@@ -117,6 +118,24 @@ TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
     REQUIRE(advice.size() == 1);
     CHECK(advice.front().starts_with(start));
   }
+}
+
+TEST_CASE("a lost update gets no advice if the consumer already updates atomically") {
+  TrialAnswer answer = passing_trial();
+  TrialRow& row = answer.rows.back() =
+      run_of(FaultAction::race, MomentKind::committing, Outcome::lost, {Harm::missing_effect});
+  row.clues = {{Clue::changed_place, "wallets.balance"}, {Clue::shared_value, ""}};
+  CHECK(advice_for(answer).at(0).starts_with("Change a shared value in one statement"));
+  row.clues[Clue::atomic_update];
+  CHECK(causes_of(answer).at(0).text == "No known cause fits this evidence.");
+  CHECK(advice_for(answer).empty());
+}
+
+TEST_CASE("a rejected redelivery is not blamed on the 409 that it met") {
+  TrialRow row = run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {Harm::missing_effect});
+  row.faults.push_back({FaultAction::busy, {MomentKind::requested, 1, 2}});
+  row.clues[Clue::rejected_redelivery];
+  CHECK(cause_of_failure(passing_trial(), row).text == "The redelivery was rejected without requeue.");
 }
 
 }  // namespace ackboard::trial::verdict_test

@@ -24,6 +24,20 @@ bool is_from_earlier_trial(const RowChange& change) {
          std::ranges::any_of(change.after.empty() ? change.before : change.after, names_payment);
 }
 
+// A shared balance can name the payment that created its row.
+bool changes_amount(const RowChange& change) {
+  return std::ranges::any_of(change.after, [&](const auto& column) {
+    return change.before.contains(column.first) && change.before.at(column.first) != column.second &&
+           role_of_column(change.place, column.first) == ColumnRole::amount;
+  });
+}
+
+bool was_unfinished(const Run& run, JobId owner) {
+  return std::ranges::any_of(run.jobs, [owner](const Job& job) {
+    return (job.id == owner || job.account == owner) && (!job.missed.empty() || !job.is_settled);
+  });
+}
+
 void append_change(std::vector<RowChange>& rows, const RowChange& change) {
   const auto earlier = std::ranges::find_if(rows, [&](const RowChange& each) {
     return !change.before.empty() && each.place == change.place && each.after == change.before;
@@ -68,7 +82,12 @@ Task<> StoreWatch::update() {
   late_.clear();
   for (RowChange& change : changes_between(start_, last_, known_)) {
     const bool is_late = change.owner != 0 && run_of_id_.at(change.owner) != run_->index;
-    if (!is_from_earlier_trial(change)) (is_late ? late_ : run_->stores.rows).push_back(std::move(change));
+    const bool is_shared = changes_amount(change) &&
+                           (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)
+                                    : change.owner == 0);
+    if (is_shared) change.owner = 0;
+    if (is_shared || !is_from_earlier_trial(change))
+      (is_late && !is_shared ? late_ : run_->stores.rows).push_back(std::move(change));
   }
   record_catalog();
 }
@@ -114,13 +133,12 @@ void StoreWatch::record_late_changes() {
   for (const RowChange& change : late_) {
     if (run_->is_next_day) break;
     Run& earlier = history.runs[run_of_id_.at(change.owner)];
-    const auto job = std::ranges::find(earlier.jobs, change.owner, &Job::id);
-    const bool was_unfinished = job != earlier.jobs.end() && (!job->missed.empty() || !job->is_settled);
+    const bool is_awaited = was_unfinished(earlier, change.owner);
     if (change.after.empty()) {
       history.stores.places[change.place].is_drained = true;
-    } else if (change.before.empty() || was_unfinished) {
+    } else if (change.before.empty() || is_awaited) {
       append_change(earlier.stores.rows, change);
-      if (was_unfinished) finished_late.insert(change.owner);
+      if (is_awaited) finished_late.insert(change.owner);
     }
   }
   run_->stores.late_payments = static_cast<std::uint32_t>(finished_late.size());

@@ -169,7 +169,7 @@ class PlaceComparison {
     const bool is_transfer = usual.gain > 0 && usual.loss > 0;
     const std::string values =
         is_transfer ? "up by " + instead(sum.gain, usual.gain) + ", down by " + instead(sum.loss, usual.loss)
-                    : "by " + instead(sum.net(), usual.net());
+                    : (step_.added > 0 ? "" : "by ") + instead(sum.net(), usual.net());
     const bool is_whole = is_multiple || expected_.payments > 1;
     add(!is_whole ? Kind::different : is_more ? Kind::repeated : Kind::missing, is_clear, name, values);
   }

@@ -1,0 +1,63 @@
+// The endpoints of tests/try/guests/causes.py: each failure shows its evidence, and gets the fix that fits.
+#include <boost/algorithm/string/join.hpp>
+
+#include "tests/try/postgres.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::causes_test {
+
+struct Case {
+  std::string design, fault;
+  Names says;
+  std::string never_says;
+};
+
+void check_cause(const OwnPostgres& postgres, const Case& each) {
+  TrialOptions options;
+  options.command = {python_with_pika(), guest_program("causes.py"), each.design};
+  options.settings = {{"webhook", "/"}, {"payload", "{id}"}, {"database", postgres.url()}};
+  options.jobs = 1;
+  options.fault = each.fault + " of job 1";
+  const TrialAnswer answer = run_trial(options);
+  std::string text = verdict_line(answer);
+  for (const Cause& cause : causes_of(answer))
+    text.append(boost::join(cause.runs.front()->evidence, "\n"))
+        .append(cause.text)
+        .append(boost::join(cause.fixes, " "));
+  INFO(each.design << ": " << answer.trouble << answer.output << text);
+  for (const std::string& part : each.says) CHECK(text.find(part) != text.npos);
+  CHECK(text.find(each.never_says) == text.npos);
+}
+
+TEST_CASE("a cause cites the requests, and asks for nothing that they show", "[real][state]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2'");
+  const OwnPostgres postgres;
+  NEEDS_POSTGRES(postgres);
+  const std::vector<Case> cases{
+      {"changing_key",
+       "kill after the charge",
+       {"key changed", "Delivery 1: /v1/charges, amount 499, key {id}:", "Delivery 2: /v1/charges"},
+       "Send an Idempotency-Key"},
+      {"comments", "kill after the charge", {"/issues/comments is sent again"}, "charge"},
+      {"marks_in_finally",
+       "fail before the charge",
+       {"after the error: insert into seen values ('{id}')", "still writes to seen"},
+       "acknowledged"},
+      {"credits_outside",
+       "kill after the commit",
+       {"Delivery 2: insert into credits", "outside the payment's transaction"},
+       "unique"}};
+  for (const Case& each : cases) check_cause(postgres, each);
+}
+
+TEST_CASE("the row that a relay abandons is named", "[long][real][state]") {
+  NEEDS(python_with_pika() + " -c 'import psycopg2'");
+  const OwnPostgres postgres;
+  NEEDS_POSTGRES(postgres);
+  check_cause(postgres, {"abandons_row",
+                         "kill before the charge",
+                         {"Left in outbox: id={id}, status=sending", "never sent"},
+                         "2xx"});
+}
+
+}  // namespace ackboard::trial::causes_test

@@ -1,0 +1,351 @@
+// The comparison of end states, without any process. A handler is SQL that runs on a real SQLite file.
+#include <sqlite3.h>
+
+#include <boost/algorithm/string/replace.hpp>
+#include <ctime>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/services/sqlite/sqlite_snapshot.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::end_state_test {
+
+using Texts = std::vector<std::string>;
+
+// In the SQL, {id} stands for the payment, {customer} for its account and {process} for a process ID.
+class Shop {
+ public:
+  struct Design {
+    std::string schema, handler, setup{}, compare{}, at_start{};
+  };
+
+  explicit Shop(Design design) : design_(std::move(design)) {
+    sqlite3* opened = nullptr;
+    sqlite3_open(folder_.file("shop.db").c_str(), &opened);
+    database_.reset(opened);
+    execute("pragma synchronous = off; " + design_.schema, {});
+    reader_.add_file(folder_.file("shop.db"));
+    options.settings = {{"webhook", "/"}, {"compare", design_.compare}};
+    for (history.fault_free_runs = 0; history.runs.empty() || needs_fault_free_run(history);) {
+      add_run(Texts(++history.fault_free_runs == 2 ? 2 : 3, design_.handler));
+      history.baseline = baseline_of(options, history);
+    }
+    history.is_counted = true;
+  }
+
+  // What a run is found to have done if payment 1 executes this instead of the handler.
+  std::string after(const std::string& sql) {
+    return judged(add_run({sql, design_.handler}), FaultAction::kill);
+  }
+  std::string after_repeat() { return after(design_.handler + ";" + design_.handler); }
+
+  // The whole handler follows the charge.
+  std::string after_decline(const std::string& sql) {
+    for (const RowChange& row : history.fault_free().stores.rows) {
+      for (const auto& column : row.after)
+        history.stores.after["/charges"].columns[row.place].insert(column.first);
+    }
+    Run& run = add_run({sql, design_.handler});
+    run.jobs[0].role = JobRole::declined;
+    run.jobs[0].charges.clear();
+    return judged(run, FaultAction::decline);
+  }
+
+  // The first of these runs is the reference of the later ones.
+  std::string after_related(const Texts& handlers) {
+    return with_reference(add_run(handlers, true), FaultAction::related);
+  }
+  std::string after_two_events(const std::string& sql) {
+    return with_reference(add_run({sql}), FaultAction::late_event);
+  }
+
+  [[nodiscard]] TrialAnswer answer() const { return check_history(options, history); }
+
+  TrialOptions options;
+  History history;
+
+ private:
+  void execute(std::string sql, const Job& job) {
+    boost::replace_all(sql, "{customer}", "cus_" + id_text(job.account == 0 ? job.id : job.account));
+    boost::replace_all(sql, "{process}", std::to_string(700 + history.runs.size()));
+    const int status =
+        sqlite3_exec(database_.get(), fill_template(sql, job.id).c_str(), nullptr, nullptr, nullptr);
+    INFO(sql << ": " << sqlite3_errmsg(database_.get()));
+    REQUIRE(status == SQLITE_OK);
+  }
+
+  Job& add_job(Run& run) {
+    Job& job = run.jobs.emplace_back();
+    job.run = run.index;
+    job.number = static_cast<std::uint32_t>(run.jobs.size());
+    known_.insert(job.id = ids_.take());
+    job.is_settled = true;
+    job.seen[MomentKind::written] = job.attempts = 1;
+    job.charges["/charges"].emplace_back();
+    job.sights = {{MomentKind::requested, "/charges"}, {MomentKind::settled}};
+    return job;
+  }
+
+  Run& add_run(const Texts& handlers, bool shares_account = false) {
+    Run& run = history.runs.emplace_back();
+    run.index = history.runs.size() - 1;
+    while (run.jobs.size() < handlers.size()) execute(design_.setup, add_job(run));
+    if (shares_account) {
+      const JobId account = run.account.emplace().id = ids_.take();
+      known_.insert(account);
+      for (Job& job : run.jobs) job.account = account;
+    }
+    Snapshot start, end;
+    reader_.read(start);
+    execute(design_.at_start, {});
+    for (const Job& job : run.jobs) execute(handlers[job.number - 1], job);
+    reader_.read(end);
+    run.stores = {changes_between(start, end, known_), std::time(nullptr)};
+    for (const auto& [place, table] : end.tables) history.stores.places[place] = table->info;
+    return run;
+  }
+
+  std::string with_reference(Run& run, FaultAction action) {
+    if (reference_ == 0) reference_ = run.index;
+    run.reference = reference_;
+    return judged(run, action);
+  }
+
+  std::string judged(Run& run, FaultAction action) {
+    run.faults = {{action, {MomentKind::settled}}};
+    run.hits = 1;
+    history.finished = {run.index};
+    const TrialRow row = answer().rows.at(0);
+    return row.outcome == Outcome::inconclusive ? "unclear: " + row.unclear.at(0) : row.found;
+  }
+
+  Design design_;
+  TemporaryFolder folder_;
+  std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_{nullptr, sqlite3_close};
+  SqliteReader reader_{folder_.file("")};
+  JobIds ids_;
+  std::set<JobId> known_;
+  std::size_t reference_ = 0;
+};
+
+constexpr const char* kOrders =
+    "create table orders(id primary key, status, deliveries default 0, attempts default 0, last_error, "
+    "updated_at);";
+constexpr const char* kNewOrder =
+    "insert into orders(id, status, updated_at) values ('{id}', 'new', '2020-01-01 10:00:00')";
+
+std::string update(const std::string& changes) {
+  return "update orders set " + changes + " where id = '{id}';";
+}
+
+TEST_CASE("a period that is extended twice fails, however the time is stored", "[state]") {
+  for (const auto& [start, later] : std::vector<std::pair<std::string, std::string>>{
+           {"'2020-01-01'", "date(until, '+30 days')"},
+           {"datetime('now')", "datetime(until, '+30 days')"},
+           {"strftime('%s') * 1000", "until + 2592000000"},
+           {"null", "datetime(coalesce(until, 'now'), '+30 days')"}}) {
+    const std::string extend = "update subs set until = " + later + " where id = '{id}'";
+    Shop shop({"create table subs(id, until)", extend, "insert into subs values ('{id}', " + start + ")"});
+    CHECK(shop.after(extend).empty());
+    CHECK(shop.after_repeat() == "payment 1 left with the wrong subs.until (by 60 days instead of 30)");
+  }
+}
+
+TEST_CASE("the name and the amounts of a table decide whether a repeated row fails", "[state]") {
+  const auto repeat = [](const std::string& table, const std::string& column) {
+    return Shop({"create table " + table + "(payment, " + column + ")",
+                 "insert into " + table + " values ('{id}', 10)"})
+        .after_repeat();
+  };
+  for (const std::string table :
+       {"credit_events", "BalanceHistory", "event_tickets", "catalog", "pedidos", "payment_history"})
+    CHECK(repeat(table, "credits") == "payment 1 written to " + table + " twice");
+  for (const std::string table : {"audit_log", "shop_auditlog", "WebhookEvent", "payment_attempts",
+                                  "wallet_webhookeventtrigger", "outbox", "shop_historicalorder"})
+    CHECK(repeat(table, "amount").empty());
+  CHECK(repeat("payment_log", "amount") == "unclear: payment_log");
+  CHECK(repeat("payment_log", "level").empty());
+}
+
+TEST_CASE("an unknown counter is unclear, until an option or a named effect decides", "[state]") {
+  Shop::Design design{kOrders, update("status = 'paid', deliveries = deliveries + 1"), kNewOrder};
+  Shop shop(design);
+  CHECK(shop.after_repeat() == "unclear: orders.deliveries");
+  CHECK(shop.answer().rows.at(0).evidence ==
+        Texts{"orders.deliveries changed by 2 instead of 1",
+              "Changed in orders: id={id}, deliveries=0 -> 2, status=new -> paid"});
+  shop.options.settings["effects"] = "true";
+  CHECK(shop.after_repeat().empty());
+  CHECK(shop.answer().notes.back().ends_with("add --compare \"orders.deliveries\"."));
+  design.compare = "not orders.deliveries";
+  CHECK(Shop(design).after_repeat().empty());
+  design.compare = "orders.deliveries";
+  CHECK(Shop(design).after_repeat() == "payment 1 left with the wrong orders.deliveries (by 2 instead of 1)");
+  design.compare = "ordres";
+  CHECK(baseline_error(Shop(design).history).ends_with("(did you mean \"orders\"?)"));
+}
+
+TEST_CASE("attempts, errors and timestamps may differ, but a status may not", "[state]") {
+  const std::string pay = update("status = 'paid', attempts = attempts + 1, updated_at = datetime('now')");
+  Shop shop({kOrders + std::string("create table audit(id)"), pay + "insert into audit values ('{id}')",
+             kNewOrder});
+  CHECK(shop.after(update("attempts = 3, last_error = 'timeout'") + pay).empty());
+  CHECK(shop.answer().compared == Texts{"at the provider: /charges", "in shop.db: orders (status)"});
+  CHECK(shop.answer().ignored.at(0) == "bookkeeping: audit (faults added or lost rows), orders.attempts");
+  CHECK(shop.after(update("status = 'paying'")) ==
+        R"(payment 1 left with the wrong orders.status ("paying" instead of "paid"))");
+  CHECK(shop.after("") == R"(payment 1 left with the wrong orders.status (no change instead of "paid"))");
+}
+
+TEST_CASE("rows that an ORM links by generated IDs are counted", "[state]") {
+  const std::string invoice =
+      "insert into invoices(uuid, ref, made_by, made) values (hex(randomblob(16)), '{id}', {process}, "
+      "datetime('now'));";
+  const std::string line = "insert into lines(invoice_id, cents) select max(id), 499 from invoices;";
+  Shop shop(
+      {"create table invoices(id integer primary key, uuid, ref, made_by, made); create table lines(id "
+       "integer primary key, invoice_id, cents)",
+       invoice + line});
+  CHECK(shop.after(invoice + line).empty());
+  CHECK(shop.after(invoice) == "lines changed too little (new rows: 1 instead of 2)");
+  CHECK(shop.after(invoice + line + line) == "lines changed too much (new rows: 3 instead of 2)");
+}
+
+TEST_CASE("a shared balance is compared by its change, apart from what a start writes", "[state]") {
+  const std::string pay =
+      "update pots set balance = balance + iif(name = 'shop', 9.99, -9.99), latest = '{id}';";
+  Shop shop({.schema = "create table pots(name primary key, balance, latest); create table boots(at)",
+             .handler = pay,
+             .at_start = "insert or ignore into pots values ('shop', 50, null), ('bank', 0, null); insert "
+                         "into boots values (1), (2)"});
+  CHECK(shop.history.fault_free_runs == 3);
+  CHECK(shop.after(pay + "insert into boots values (1), (2)").empty());
+  CHECK(shop.after_repeat() ==
+        "pots.balance changed too much (up by 29.97 instead of 19.98, down by 29.97 instead of 19.98)");
+}
+
+TEST_CASE("the members of a JSON column are compared separately", "[state]") {
+  const auto add = [](const std::string& member) {
+    return "update users set data = json_set(data, '$." + member + "', json_extract(data, '$." + member +
+           "') + 5) where id = '{id}';";
+  };
+  Shop shop({"create table users(id, data)", add("credits") + add("retries"),
+             R"(insert into users values ('{id}', '{"credits": 1, "retries": 0}'))"});
+  CHECK(shop.after(add("credits")).empty());
+  CHECK(shop.after_repeat() == "payment 1 left with the wrong users.data.credits (by 10 instead of 5)");
+}
+
+TEST_CASE("an extra row fails only if it repeats the usual one", "[state]") {
+  const auto row = [](const std::string& values) {
+    return "insert into payments values ('{id}', " + values + ");";
+  };
+  Shop shop(
+      {"create table payments(id, status, amount); create table reviews(id); create table failed_jobs(id)",
+       row("'paid', 5")});
+  CHECK(shop.after_repeat() == "payment 1 written to payments twice");
+  CHECK(shop.after(row("'paid', 7")) == "payment 1 left with the wrong payments.amount (7 instead of 5)");
+  CHECK(shop.after(row("'failed', 5") + row("'paid', 5")) == "unclear: payments");
+  CHECK(shop.after(row("'paid', 5") + row("'paid', -5") + row("'paid', 5")) == "unclear: payments");
+  CHECK(shop.after(row("'failed', 5") + row("'failed', 5"))
+            .starts_with("payment 1 left with the wrong payments.status"));
+  CHECK(shop.after(row("'paid', 5") + "insert into reviews values ('{id}')") == "unclear: reviews");
+  CHECK(shop.after(row("'paid', 5") + "insert into failed_jobs values ('{id}')").empty());
+}
+
+TEST_CASE("a second event may add its own record, but no shipment", "[state]") {
+  const std::string first =
+      "insert into vistos values ('evt_{id}'); insert into shipments values ('evt_{id}', '{id}');";
+  Shop shop({"create table vistos(id primary key); create table shipments(cause primary key, ref)", first});
+  CHECK(shop.after(first + "insert into vistos values ('evt_2_{id}')").empty());
+  CHECK(shop.after(first + "insert into shipments values ('evt_2_{id}', '{id}')") ==
+        "payment 1 written to shipments twice");
+}
+
+TEST_CASE("a row of an outbox must not be lost", "[state]") {
+  CHECK(Shop({"create table outbox(body)", "insert into outbox values ('{id}')"}).after("") ==
+        "payment 1 never written to outbox");
+}
+
+TEST_CASE("the payments of one customer must end as they do in turn", "[state]") {
+  const auto credit = [](const std::string& balance) {
+    return "insert into wallets values ('{customer}', 5, '{id}') on conflict do update set latest = '{id}', "
+           "balance = " +
+           balance + "; insert into ledger select '{id}', id, balance from wallets where id = '{customer}'";
+  };
+  const std::string add = credit("balance + 5");
+  Shop shop(
+      {"create table wallets(id primary key, balance, latest); create table ledger(payment, customer, "
+       "balance_after)",
+       add});
+  SECTION("a race loses an update") {
+    CHECK(shop.after_related({add, add}).empty());
+    CHECK(shop.after_related({add, add}).empty());
+    CHECK(shop.after_related({add, credit("5")})
+              .ends_with("wallets.balance changed too little (5 instead of 10)"));
+  }
+  SECTION("the second payment is skipped") {
+    CHECK(shop.after_related({add, ""}) == "payment 2 never written to ledger");
+  }
+}
+
+TEST_CASE("a late event may be ignored or applied, but must not undo the newer one", "[state]") {
+  const std::string pay = update("status = 'paid'") + "insert into notices values ('{id}', 'thanks');";
+  const std::string notice = "insert into notices values ('{id}', 'wait');",
+                    older = update("status = 'pending'") + notice;
+  Shop shop({kOrders + std::string("create table notices(id, text)"), pay, kNewOrder});
+  CHECK(shop.after_two_events(older + pay).empty());
+  CHECK(shop.after_two_events(pay).empty());
+  CHECK(shop.after_two_events(pay + notice).empty());
+  CHECK(shop.after_two_events(pay + older) ==
+        R"(payment 1 left with the wrong orders.status ("pending" instead of "paid"))");
+}
+
+TEST_CASE("a declined payment fails only with the changes of a success", "[state]") {
+  const std::string record = "insert into marks values ('{id}'); insert into items values ('{id}', 2);",
+                    take = "update stock set units = units - 1;";
+  const std::string fail = update("status = 'declined'") + record;
+  Shop shop({kOrders + std::string("create table marks(id primary key); create table items(id, quantity); "
+                                   "create table stock(units); insert into stock values (99)"),
+             update("status = 'paid'") + record + take, kNewOrder});
+  CHECK(shop.after_decline("").empty());
+  CHECK(shop.after_decline(fail).empty());
+  CHECK(shop.after_decline(update("status = 'paid'")) ==
+        "payment 1 declined, but written to orders.status as if it were paid");
+  CHECK(shop.after_decline(fail + take) ==
+        "payment 1 declined, but written to stock.units as if it were paid");
+}
+
+TEST_CASE("a trial that compares nothing, or cannot read a table, does not pass", "[state]") {
+  Shop shop({"create table processed_events(id)", "insert into processed_events values ('{id}')"});
+  shop.history.stores.unread[{"shop.db", "ledger"}] = kTooLarge;
+  CHECK(verdict_line(shop.answer()).starts_with("INCONCLUSIVE: Ackboard could not read ledger in shop.db"));
+  shop.history.baseline.operations.clear();
+  CHECK(baseline_error(shop.history).find("ignored its changes in processed_events") != std::string::npos);
+}
+
+TEST_CASE("provider operations are compared with their terms", "[state]") {
+  Shop shop({"", ""});
+  const auto transfer = [](const char* seller, const char* amount) {
+    return Values{{"amount", amount}, {"to", seller}};
+  };
+  const Values first = transfer("a", "600"), second = transfer("b", "399");
+  shop.after("");
+  for (Run& run : shop.history.runs) {
+    for (Job& job : run.jobs) job.charges = {{"/transfers", {first, second}}};
+  }
+  shop.history.runs.front().jobs.front().charges["/v1/handshake"].emplace_back();  // once for each process
+  shop.history.baseline = baseline_of(shop.options, shop.history);
+  const auto found = [&](const std::vector<Values>& sent) {
+    shop.history.runs.back().jobs.front().charges["/transfers"] = sent;
+    return shop.answer().rows.at(0).found;
+  };
+  CHECK(baseline_error(shop.history).empty());
+  CHECK(found({second, first}).empty());
+  CHECK(found({first}) == "payment 1 never sent to /transfers (amount 399, to b)");
+  CHECK(found({first, first, second}) == "payment 1 sent to /transfers (amount 600, to a) twice");
+  CHECK(found({first, transfer("a", "399")}) == "payment 1 sent to /transfers wrongly (to a instead of b)");
+}
+
+}  // namespace ackboard::trial::end_state_test

@@ -1,0 +1,129 @@
+// Snapshots of real stores.
+#include <sqlite3.h>
+
+#include "tests/support/temporary_folder.hpp"
+#include "tests/try/local_server.hpp"
+#include "tests/try/postgres.hpp"
+#include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/postgres_snapshot.hpp"
+#include "try/services/provider/terms.hpp"
+#include "try/services/proxy/redis_snapshot.hpp"
+#include "try/services/proxy/redis_tables.hpp"
+#include "try/services/sqlite/sqlite_snapshot.hpp"
+
+namespace ackboard::trial::snapshots_test {
+
+template <class Reader>
+Snapshot snapshot_by(Reader& reader, Loop& loop) {
+  Snapshot snapshot;
+  loop.spawn(reader.read(snapshot));
+  loop.io().restart();
+  loop.io().run();
+  return snapshot;
+}
+
+Names changes(const Snapshot& before, const Snapshot& after) {
+  Names lines;
+  for (const RowChange& row : changes_between(before, after, {})) {
+    std::string& line = lines.emplace_back((row.before.empty()  ? "insert "
+                                            : row.after.empty() ? "delete "
+                                                                : "update ") +
+                                           row.place.name);
+    for (const auto& [name, value] : row.after) line.append(" ").append(name).append("=").append(value);
+  }
+  return lines;
+}
+
+TEST_CASE("PostgreSQL is read on one session, with each kind of password", "[real][state]") {
+  const OwnPostgres postgres;
+  NEEDS_POSTGRES(postgres);
+  const auto sql = [&](const std::string& text) {
+    REQUIRE(works("psql " + postgres.url() + " -c \"" + text + "\""));
+  };
+  sql(R"(create schema shop; create table shop.\"Order\"(id serial primary key, data jsonb); insert into shop.\"Order\" values (1, null);
+         create table parts(n int) partition by range (n); create table part partition of parts default;
+         create table big as select generate_series(0, 50000))");
+  Loop loop;
+  const Url url(postgres.url());
+  PostgresReader reader(loop, url);
+  const Snapshot start = snapshot_by(reader, loop);
+  CHECK(start.unread.at({"PostgreSQL", "big"}) == kTooLarge);
+  sql(R"(update shop.\"Order\" set data = jsonb_build_object('plan', 'pro'); insert into parts values (7), (7))");
+  const Snapshot next = snapshot_by(reader, loop);
+  CHECK(changes(start, next) ==
+        Names{"insert parts n=7", "insert parts n=7", "update shop.Order data.plan=pro id=1"});
+  sql("create table late as select count(pg_terminate_backend(pid)) from pg_stat_activity where "
+      "application_name = 'ackboard'");
+  CHECK(changes(next, snapshot_by(reader, loop)) == Names{"insert late count=1"});
+
+  sql("create user scram password 'p@ss'; set password_encryption = md5; create user old password 'p@ss'; "
+      "grant select on late to public");
+  sql(R"(do \$\$ begin execute format('copy (values (''host all postgres all trust''), (''host all all all md5'')) to %L', current_setting('hba_file')); end \$\$; select pg_reload_conf(), pg_sleep(0.5))");
+  for (const std::string login : {"scram:p%40ss@", "old:p%40ss@", "scram:wrong@"}) {
+    Url other = url;
+    other.credentials = login;
+    PostgresReader limited(loop, other);
+    const Snapshot snapshot = snapshot_by(limited, loop);
+    INFO(login << snapshot.unread.begin()->second);
+    CHECK(snapshot.lacks({"PostgreSQL", "parts"}));
+    CHECK(snapshot.lacks({"PostgreSQL", "late"}) == login.ends_with("wrong@"));
+  }
+}
+
+TEST_CASE("each type of Redis key becomes rows, in the database that the consumer selects", "[real][state]") {
+  NEEDS("redis-server --version");
+  const OwnRedis redis;
+  Loop loop;
+  RedisReader reader(loop, "redis", Url("redis://127.0.0.1:" + redis.port));
+  reader.observe("SELECT", {"select", "3"});
+  const auto send = [&](const std::string& lines) {
+    REQUIRE(works("printf '" + lines + "\\n' | redis-cli -n 3 -p " + redis.port));
+  };
+  send("set total 1");
+  const Snapshot start = snapshot_by(reader, loop);
+  send(
+      "incr total\nhset credits 42 5\nhset order:42 status paid\nrpush list a a\nsadd set a\nzadd top 2 "
+      "a\nxadd out * n 1\nset lock:42 x ex 99");
+  CHECK(changes(start, snapshot_by(reader, loop)) ==
+        Names{"insert credits key=credits member=42 value=5", "insert list key=list value=a",
+              "insert list key=list value=a", "insert lock:* (ttl)=set key=lock:42 value=x",
+              "insert order:* key=order:42 status=paid", "insert out key=out n=1",
+              "insert set key=set member=a", "insert top key=top member=a value=2",
+              "update total key=total value=2"});
+  CHECK(redis_key_form("app:v2:user:7:credits") == "app:v2:user:*:credits");
+  CHECK(redis_key_form("done_evt_2_try-123456789") == "done_*");
+}
+
+TEST_CASE("SQLite is read while a writer holds its lock, without the uncommitted rows", "[state]") {
+  for (const std::string mode : {"delete", "wal"}) {
+    const TemporaryFolder folder;
+    sqlite3* database = nullptr;
+    sqlite3_open(folder.file("shop.db").c_str(), &database);
+    // The small cache makes the open transaction spill into the file.
+    const std::string sql = "pragma journal_mode = " + mode +
+                            "; pragma cache_size = 1; create table t(n); insert into t values (1); "
+                            "begin exclusive; update t set n = 2; insert into t values (zeroblob(500000))";
+    CHECK(sqlite3_exec(database, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK);
+    SqliteReader reader(folder.file(""));
+    reader.add_file(folder.file("shop.db"));
+    Snapshot snapshot;
+    reader.read(snapshot);
+    snapshot.initial.clear();
+    CHECK(changes({}, snapshot) == Names{"insert t n=1"});
+    CHECK(sqlite3_exec(database, "commit", nullptr, nullptr, nullptr) == SQLITE_OK);
+    sqlite3_close(database);
+  }
+}
+
+TEST_CASE("a request's terms are its amounts, currencies and recipients", "[state]") {
+  CHECK(terms_of({"POST", "/v1/charges",
+                  "amount=5&currency=usd&transfer_data[destination]=a&metadata[fee]=1&description=x", ""}) ==
+        Values{{"amount", "5"}, {"currency", "usd"}, {"transfer_data.destination", "a"}});
+  CHECK(terms_of({"POST", "/sellers/s_42/payouts", R"({"items": [{"amount": {"value": "9.90"}}]})", ""}) ==
+        Values{{"items.0.amount.value", "9.9"}, {"path", "/sellers/s_42/payouts"}});
+  CHECK((is_login("/app/installations/1/access_tokens") && !is_login("/v1/authorizations")));
+  CHECK(without_values("update t /* trace */\n set a = 'it''s', b2 = 5 where c = $1") ==
+        "update t set a = ?, b2 = ? where c = ?");
+}
+
+}  // namespace ackboard::trial::snapshots_test
