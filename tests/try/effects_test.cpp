@@ -38,7 +38,7 @@ struct TwoRuns {
           REQUIRE(record_line(command, fill_template(line, job.id), job));
       }
     }
-    history.baseline = baseline_of(options, history.fault_free());
+    history.baseline = baseline_of(options, history);
     const std::string error = baseline_error(history);
     return error.empty() ? check_history(options, history).rows.at(0).found : error;
   }
