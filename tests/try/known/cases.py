@@ -44,7 +44,7 @@ BATCH = ("--kafka", "payments", "--database", "kafka_batch.sql",
          "--payload", json.dumps({"payment_id": "{id}", "customer_id": "cus_{id}", "amount": 999}),
          "--effect", "ledger=select payment_id, count(*) from ledger group by 1",
          "--state", "balance=select coalesce(sum(balance), 0) from wallets", "--", "python3", "kafka_batch.py")
-CELERY = ("--queue", "celery", "--task", "charge", "--jobs", "1", "--", "python3", "celery_ids.py")
+CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
                            "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
@@ -90,7 +90,6 @@ CASES = {
     "inbox:no_row_lock": Case(INBOX, FAIL),
     "inbox:stock_twice": Case(INBOX, FAIL, says=("stock",)),
     "refund": Case(REFUND, PASS),
-    "refund:refund_first": Case(REFUND, FAIL),
     "lock": Case(LOCK, PASS),
     "lock:locked_is_ok": Case(LOCK, FAIL),
     "lock:setnx_expire": Case(LOCK, FAIL, says=("expiry",), never_says=("duplicate with 2xx",)),

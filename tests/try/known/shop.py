@@ -29,7 +29,7 @@ def post(path, key, **body):
 
 
 def charge(order, key=None, amount=999):
-    post("/v1/charges", key or order, order=order, amount=amount)
+    post("/v1/charges", key or order, order=order, amount=amount, currency="usd")
 
 
 class Endpoint(BaseHTTPRequestHandler):
