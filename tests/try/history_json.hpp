@@ -34,18 +34,24 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
                                                 is_wanted_later, seen, seen_of_copy, sights, charges,
                                                 messages, lines, counts, states, mails, uncommitted_messages,
-                                                missed, put_aside)
+                                                missed, put_aside, role, is_withheld, account, seeks,
+                                                is_answered)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
                                                 hits, moments_at_hit, is_stuck, trouble, reused_key,
                                                 awaits_retry, had_ack_timeout, has_lost_replica,
                                                 gave_up_early, totals, absorbed_error, account, gap,
-                                                is_next_day, awaits_rows)
+                                                is_next_day, awaits_rows, waves, target, target_role,
+                                                has_fresh_payment, reference, is_blocked,
+                                                moments_of_first_wave, waited)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
                                                 sends_second_event, sends_older_event, republishes,
-                                                redelivers, overtakes, batches, relates, shifts_clock)
+                                                redelivers, overtakes, batches, relates, shifts_clock,
+                                                sends_rivals, sends_unreadable)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, shares_transactions, auto_ack,
                                                 rows_come_late, replica_fails, charges_name_jobs, has_relay,
                                                 relay_has_failed, gave_up_waiting, has_dead_letters,
@@ -53,7 +59,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, s
                                                 longest_lease, longest_retry, shared_queue,
                                                 filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
                                                 other_servers, gaps)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
+                                                fault_free_runs)
 
 // Removes the members that are equal to their defaults.
 inline void remove_defaults(nlohmann::json& value) {
@@ -62,7 +69,7 @@ inline void remove_defaults(nlohmann::json& value) {
     bool is_default = false;
     if (value.is_object()) {
       const std::string& key = member.key();
-      if (key == "job" || key == "count" || key == "number") {
+      if (key == "job" || key == "count" || key == "number" || key == "payment" || key == "target") {
         is_default = *member == 1;
       } else if (member->is_boolean()) {
         is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers");

@@ -64,7 +64,11 @@ struct SavedTrial {
       : options(options_of(name)),
         history(nlohmann::json::parse(std::ifstream(path_of(name))).get<History>()) {}
 
-  [[nodiscard]] TrialAnswer answer() const { return check_history(options, history); }
+  [[nodiscard]] TrialAnswer answer() const {
+    TrialAnswer judged = check_history(options, history);
+    add_untested(options, history, judged);
+    return judged;
+  }
   [[nodiscard]] TrialRow only_row() const { return answer().rows.at(0); }
   Run& only_run() { return history.runs.at(history.finished.at(0)); }
 
@@ -80,6 +84,14 @@ struct SavedTrial {
     for (const FaultSchedule& each : plan(stage, finished).schedules)
       names.push_back(fault_name(each.faults, source_of(options)));
     return names;
+  }
+
+  // Plans a stage after the runs of all stages before it.
+  [[nodiscard]] Names planned(Stage stage) const {
+    std::size_t finished = 0;
+    for (const Stage earlier : kStages)
+      finished += earlier < stage ? plan(earlier, finished).schedules.size() : 0;
+    return planned(stage, finished);
   }
 
   TrialOptions options;
@@ -168,10 +180,10 @@ TEST_CASE("history: options add faults, select one, or name one that does not ex
   CHECK(trial.planned(Stage::pairs, 12).at(0) ==
         "kill at the delivery of job 1, then kill at the 2nd delivery of job 1");
   trial.options.fault = "fail after the charge of job 1";
-  CHECK(trial.planned(Stage::singles, 0) == Names{trial.options.fault});
+  CHECK(trial.planned(Stage::late_errors, 0) == Names{trial.options.fault});
   trial.options.fault = "kill after the chrage of job 1";
-  CHECK(trial.plan(Stage::singles, 0).nearest == "kill after the charge of job 1");
-  CHECK(trial.plan(Stage::singles, 0)
+  CHECK(trial.plan(kStages.back(), 0).nearest == "kill after the charge of job 1");
+  CHECK(trial.plan(kStages.back(), 0)
             .error.starts_with("there is no fault \"kill after the chrage of job 1\". Each job"));
 }
 
@@ -185,32 +197,41 @@ TEST_CASE("history: a bug that affects only the third payment is found there") {
 
 TEST_CASE("history: an error after the charge is planned only for a consumer that changes its key") {
   const SavedTrial trial("webhook-new-key");
-  CHECK(trial.planned(Stage::late_errors, 12) ==
-        Names{"fail after the charge of job 1", "outage before the charge of job 1"});
+  CHECK(trial.planned(Stage::late_errors, 12) == Names{"outage before the charge of job 1",
+                                                       "rate limit before the charge of job 1",
+                                                       "fail after the charge of job 1"});
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"fail after the charge"});
-  CHECK(SavedTrial("queue-keyed").planned(Stage::late_errors, 12).empty());
+  CHECK(SavedTrial("queue-keyed").planned(Stage::late_errors) ==
+        Names{"rate limit before the charge of job 1"});
 }
 
 TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill of that copy") {
   const TrialAnswer answer = SavedTrial("webhook-trusts-first-copy").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 25);
-  CHECK(answer.pairs.at(0).name == "twin before the charge of job 1, then kill before the charge of job 1");
-  CHECK(answer.pairs.at(0).found == "payment 1 never charged");
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
+  REQUIRE(first_failure(answer) != nullptr);
+  CHECK(first_failure(answer)->name ==
+        "twin before the charge of job 1, then kill before the charge of job 1");
+  CHECK(first_failure(answer)->found == "payment 1 never charged");
 }
 
 TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
   SavedTrial trial("queue-keyed");
   CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1"});
-  CHECK(trial.planned(Stage::batches, 17) ==
+  CHECK(trial.planned(Stage::batches) ==
         Names{"batch after the acknowledgment of job 1", "fail in a batch before the charge of job 2"});
-  CHECK(trial.planned(Stage::pairs, 13) ==
-        Names{"kill after the charge of job 1, then busy before the 2nd charge of job 1"});
+  CHECK(trial.planned(Stage::pairs) ==
+        Names{"fail before the charge of job 1, then fail before the 2nd charge of job 1",
+              "kill after the charge of job 1, then busy before the 2nd charge of job 1",
+              "republish after the acknowledgment of job 1, then fail before the 2nd charge of job 1",
+              "republish after the acknowledgment of job 1, then kill after the 2nd charge of job 1",
+              "batch after the acknowledgment of job 1, then fail before the charge of job 2",
+              "batch after the acknowledgment of job 1, then kill after the charge of job 2"});
   CHECK(trial.planned(Stage::concurrent_faults, 27) ==
         Names{"kill before the charge of job 1", "kill after the charge of job 8",
               "cut after the charge of job 8", "kill before the acknowledgment of job 8",
               "cut before the acknowledgment of job 8"});
   CHECK(verdict_line(trial.answer()) ==
-        "PASS: 27 single faults and 1 pair caused no duplicate or missing charge.");
+        "PASS: 30 single faults and 6 pairs caused no duplicate or missing charge.");
   SECTION("and --skip applies to the concurrent runs too") {
     trial.options.settings["skip"] = "kill";
     CHECK(trial.planned(Stage::concurrent_faults, 27) ==
@@ -219,7 +240,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
   SECTION("but not with exactly one mail if a concurrent run repeats it") {
     trial.history.baseline.effects = {{Effect::Kind::mail, "mail"}};
     for (Run& run : trial.history.runs) {
-      for (Job& job : run.jobs) job.mails = run.is_serial() ? 1 : 2;
+      for (Job& job : run.jobs) job.mails = !job.can_succeed() ? 0 : run.is_serial() ? 1 : 2;
     }
     CHECK(verdict_line(trial.answer()).ends_with("and no lost mail."));
   }
@@ -232,12 +253,12 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
   }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
-    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 28 faults could not be injected.");
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 36 faults could not be injected.");
   }
   SECTION("unless a retry is still pending") {
     trial.only_run().awaits_retry = true;
     trial.only_run().jobs.at(0).put_aside = {"payments.retry"};
-    CHECK(trial.only_row().found == "payment 1 still waits for its retry");
+    CHECK(trial.only_row().found.starts_with("payment 1 still waits for its retry; Ackboard waited"));
     CHECK(trial.only_row().outcome == Outcome::inconclusive);
   }
   SECTION("unless a charge came only after the wait for it was given up") {
@@ -254,7 +275,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
 
 TEST_CASE("history: state that payments share fails only when one is overtaken") {
   const TrialAnswer answer = SavedTrial("webhook-shared-state").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 25);
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
   CHECK(answer.crowd.value().was_overtaken);
   CHECK(answer.crowd.value().found == "payments are never charged");
 }
@@ -281,7 +302,7 @@ TEST_CASE("history: a worker with auto-ack meets no duplicate, because the broke
   SavedTrial trial("queue-auto-ack");
   trial.options.fault.clear();
   const Names faults = trial.planned(Stage::singles, 0);
-  CHECK(faults.size() == 21);
+  CHECK(faults.size() == 10);
   for (const std::string& fault : faults) CHECK_FALSE(fault.starts_with("twin"));
 }
 
