@@ -160,11 +160,14 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   const auto json = nlohmann::json::parse(content(report + ".json"));
   CHECK(json["status"] == 1);
   CHECK(json["faults"].size() == 12);
-  CHECK(json["faults"][6] == nlohmann::json{{"fault", "kill after the charge of job 1"},
-                                            {"outcome", "twice"},
-                                            {"found", "payment 1 charged twice"},
-  json["faults"][6].erase("evidence");
-                                            {"on_the_board", "holds"}});
+  CHECK(json["faults"][6] ==
+        nlohmann::json{
+            {"fault", "kill after the charge of job 1"},
+            {"outcome", "twice"},
+            {"found", "payment 1 charged twice"},
+            {"evidence", nlohmann::json::array({"Delivery 1: /v1/charges, amount 999, no idempotency key",
+                                                "Delivery 2: /v1/charges, amount 999, no idempotency key"})},
+            {"on_the_board", "holds"}});
   CHECK(content(report + ".xml").find("tests=\"12\" failures=\"6\" errors=\"0\"") != std::string::npos);
   CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(

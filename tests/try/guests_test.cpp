@@ -375,8 +375,9 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
     const TrialAnswer answer = run_trial(options);
     CHECK(answer.end == TrialEnd::bad_input);
     CHECK(answer.nearest == "kill after the charge of job 1");
-    CHECK(answer.trouble.find("Each job has these faults, which `ackboard try --help` explains: kill at the "
-                              "delivery, cut at the delivery,") != std::string::npos);
+    CHECK(answer.trouble.find(
+              "Each job has these actions, which `ackboard try --help` explains: kill, cut, fail,") !=
+          std::string::npos);
   }
 }
 

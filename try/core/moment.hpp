@@ -132,7 +132,7 @@ std::string moment_sentence(const Moment& moment, const SourceKind& source);
 struct FurtherFaults {
   bool commits_fail = false;  // the database may refuse one, as it does with serializable transactions
   bool has_replica = false;
-  bool provider_stalls = false;
+
   bool works_in_child = false;
   bool commits_on_timer = false;  // the client library may acknowledge a job in the background
   bool sends_second_event = false, sends_older_event = false, republishes = false, sends_unreadable = false;

@@ -82,8 +82,9 @@ class FaultWriter {
     if (moment.kind == MomentKind::settled)
       return Json::array({crash("after", SteppedOn{.step = "ack", .nth = 1}, moment.job)});
     if (moment.kind == MomentKind::queried)
-      return queries == queries_.size() ? Json::array({fail(queries_[moment.count - 1], moment.job)})
-                                        : Json();
+      return fault.action == FaultAction::fail && queries == queries_.size()
+                 ? Json::array({fail(queries_[moment.count - 1], moment.job)})
+                 : Json();
     const bool is_before = moment.kind == MomentKind::requested || moment.kind == MomentKind::committing;
     if (moment.kind == MomentKind::delivered || moment.kind == MomentKind::acknowledged) {
       const bool is_delivery = moment.kind == MomentKind::delivered;

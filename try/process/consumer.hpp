@@ -44,6 +44,9 @@ struct Connection {
 
   ConsumerPointer consumer;
   tcp::socket socket;
+  // A consumer that waits for a working server is not idle. One that waits for a lock there is.
+  bool is_logging_in = false;
+  pid_t server_process = 0;             // if it is on this machine, and serves only this connection
   const ServiceError* error = nullptr;  // set by the injector: the service must fail the current request
 };
 

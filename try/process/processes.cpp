@@ -377,6 +377,11 @@ bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
          std::ranges::any_of(members_of(group), [&](pid_t each) { return has_open(each, socket); });
 }
 
+bool is_running(pid_t process) {
+  const char state = process_line("/proc/" + std::to_string(process)).state;
+  return state == 'R' || state == 'D';
+}
+
 Activity activity_of(pid_t group) {
   Activity activity;
   if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;

@@ -95,5 +95,7 @@ struct Activity {
   std::uint64_t work = 0;  // nanoseconds
 };
 Activity activity_of(pid_t group);
+// Whether a process has, or waits for, a processor or a disk.
+bool is_running(pid_t process);
 
 }  // namespace ackboard::trial

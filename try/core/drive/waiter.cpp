@@ -6,6 +6,19 @@
 
 namespace ackboard::trial {
 
+namespace {
+
+bool is_being_served(const Consumer& consumer) {
+  return std::ranges::any_of(consumer.connections, [](const std::weak_ptr<Connection>& each) {
+    const ConnectionPointer connection = each.lock();
+    return connection && connection->socket.is_open() &&
+           (connection->is_logging_in ||
+            (connection->server_process > 0 && is_running(connection->server_process)));
+  });
+}
+
+}  // namespace
+
 Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
                               const Condition& is_done) {
   if (consumer->is_dead) co_return Rest::done;
@@ -29,7 +42,9 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
       co_await loop.changed(due - loop.now());
     }
     const Activity now = activity_of(consumer->group);
-    if (now.is_running || supervisor_.is_probing ||
+    // While Ackboard itself was held up, the consumer may have been waiting for a proxy.
+    since += std::max<Elapsed>(loop.now() - due - Timeouts::kCpuSample, Elapsed(0));
+    if (now.is_running || is_being_served(*consumer) || supervisor_.is_probing ||
         std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
       since = loop.now();
       before = now;

@@ -94,8 +94,7 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
     case Move::delay:
       return at.kind == MomentKind::charged && options.wait > Millis(0);
     case Move::redeliver:  // a queue always redelivers to a second process
-      return at.faults >= PointFaults::duplicate && can_.redelivers &&
-             (kind.processes == Processes::one || can_.has_replica);
+      return can_pause_at(at) && can_.redelivers && (kind.processes == Processes::one || can_.has_replica);
     case Move::send_rival:
       return can_pause_at(at) && can_send_rival(kind);
     case Move::overtake:

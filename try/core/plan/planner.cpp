@@ -2,6 +2,7 @@
 #include "try/core/plan/planner.hpp"
 
 #include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/choices.hpp"
 
@@ -34,22 +35,26 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
   const auto is_wanted = [&](const Run& run) { return choices.name_of(run) == wanted; };
   if (std::ranges::any_of(finished_runs(choices.history), is_wanted)) return;
   std::vector<std::string> names;
-  std::string known;
+  std::vector<std::string> actions, points;
+  const auto note = [](std::vector<std::string>& list, std::string_view word) {
+    if (std::ranges::count(list, word) == 0) list.emplace_back(word);
+  };
   for (const Stage stage : kStages) {
     for (const auto& [schedule, is_default] : candidates_of(choices, stage)) {
       if (!has_name(schedule)) continue;
       const std::string& name = names.emplace_back(choices.name_of(schedule));
       if (name == wanted) return;
-      if (schedule.faults.size() == 1 && name.ends_with(" of job 1"))
-        known += (known.empty() ? "" : ", ") + name.substr(0, name.rfind(" of job 1"));
+      note(actions, action_words(schedule.faults.back().action).name);
+      note(points, point_of(schedule.faults.back().moment.kind, choices.source).name);
     }
   }
   const std::string unknown =
       choices.history.finished.empty() ? wanted.substr(0, wanted.find(", then ")) : wanted;
   plan.nearest = nearest_name(unknown, std::vector<std::string_view>(names.begin(), names.end()));
   plan.error = "there is no fault \"" + choices.options.fault + "\".";
-  if (!known.empty() && unknown.find(", then ") == unknown.npos)
-    plan.error += " Each job has these faults, which `ackboard try --help` explains: " + known;
+  if (!names.empty())
+    plan.error += " Each job has these actions, which `ackboard try --help` explains: " + listed(actions) +
+                  ". Its points are " + listed(points) + ". An example is \"" + names.front() + '"';
 }
 
 // A single fault is the easiest to understand, so the trial looks further only while none has failed.

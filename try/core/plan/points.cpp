@@ -1,5 +1,6 @@
 #include "try/core/plan/points.hpp"
 
+#include <boost/algorithm/string/predicate.hpp>
 #include <tuple>
 
 namespace ackboard::trial {
@@ -47,6 +48,16 @@ bool repeats_earlier_payment(const Run& run, std::uint32_t payment) {
 
 bool follows_write(const InjectionPoint& point) {
   return point.is_inbound && point.kind != MomentKind::delivered;
+}
+
+bool follows_read(const Run& run, const Moment& moment) {
+  bool has_read = false;
+  for (const Point& point : points_of(run)) {
+    if (point.moment == moment) break;
+    if (point.moment.job == moment.job)
+      has_read = point.moment.kind == MomentKind::looked_up || boost::icontains(point.operation, "select");
+  }
+  return has_read;
 }
 
 std::optional<Moment> retry_with_same_key(const Run& run) {

@@ -19,6 +19,8 @@ std::vector<Point> points_of(const Run& run);
 bool repeats_earlier_payment(const Run& run, std::uint32_t payment);
 // Whether a service has executed a request at this point, and the consumer does not know that yet.
 bool follows_write(const InjectionPoint& point);
+// Whether the job's step before this one only read something.
+bool follows_read(const Run& run, const Moment& moment);
 // After a first fault at a charge: the job's next request for the same operation, if it has the same key.
 std::optional<Moment> retry_with_same_key(const Run& run);
 

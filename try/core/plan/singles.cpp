@@ -40,8 +40,7 @@ class Singles {
     for (const FaultKind& kind : fault_kinds()) {
       const std::uint32_t last_job = kind.workload == WorkloadKind::plain ? choices_.options.jobs : 1;
       TrialFault fault{kind.action, point.moment};
-      if (!kind.has_moves() || (is_error_after_write(fault) ? Stage::late_errors : kind.stage) != stage_ ||
-          point.moment.job > last_job ||
+      if (!kind.has_moves() || stage_of(fault) != stage_ || point.moment.job > last_job ||
           workload_of(kind.workload, 1).waves.front().messages.front().form != form ||
           !choices_.allows(kind, point))
         continue;
@@ -59,6 +58,16 @@ class Singles {
     return fault.action == FaultAction::fail && follows_write(point_of(fault.moment.kind, choices_.source));
   }
 
+  [[nodiscard]] bool is_duplicate_at_query(const TrialFault& fault) const {
+    return kind_of(fault.action).makes(Move::redeliver) &&
+           point_of(fault.moment.kind, choices_.source).faults < PointFaults::duplicate;
+  }
+
+  [[nodiscard]] Stage stage_of(const TrialFault& fault) const {
+    if (is_error_after_write(fault)) return Stage::late_errors;
+    return is_duplicate_at_query(fault) ? Stage::races : kind_of(fault.action).stage;
+  }
+
   [[nodiscard]] bool has_reference(const FaultKind& kind) const {
     if (!kind.reference || kind_of(*kind.reference).stage == kind.stage) return true;
     const Run* const run = choices_.run_of(workload_fault(kind_of(*kind.reference)));
@@ -70,6 +79,11 @@ class Singles {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.rival == Form::older) return !older_points_.empty();
     if (kind.spread == Spread::retries) return retries_within_delivery(fault.moment);
+    // At its commit, the first copy has the row locks that it lacks between a read and the next query.
+    if (is_duplicate_at_query(fault))
+      return choices_.options.adds_second_job && follows_read(choices_.history.fault_free(), fault.moment) &&
+             (kind.processes == Processes::two) ==
+                 (choices_.history.traits.further.has_replica && !choices_.history.traits.replica_fails);
     if (!is_error_after_write(fault)) return true;
     const Run* const run =
         choices_.run_of({FaultAction::fail, {MomentKind::requested, fault.moment.job, fault.moment.count}});

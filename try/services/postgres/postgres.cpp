@@ -162,6 +162,13 @@ std::string database_error(const Url& url) {
   return "the database " + name + " does not look like a test database: use one with \"test\" in its name";
 }
 
+void follow_login(const PostgresMessage& response, Connection& client) {
+  if (response.type == 'Z') client.is_logging_in = false;
+  if (response.type != 'K') return;
+  const auto backend = static_cast<pid_t>(read_int32(response.body()));
+  if (process_name(backend) == "postgres") client.server_process = backend;
+}
+
 struct PostgresLink {
   PostgresLink(ConnectionPointer accepted, Loop& loop) : client(std::move(accepted)), server(loop.io()) {}
 
@@ -237,6 +244,7 @@ class PostgresProxy : public Service, private ServiceContext {
  private:
   Task<> serve(ConnectionPointer client) {
     const auto link = std::make_shared<PostgresLink>(client, loop);
+    client->is_logging_in = true;
     while (ending_sessions_ > 0) co_await loop.changed();  // a dead consumer's transaction rolls back first
     const auto port = static_cast<std::uint16_t>(url_.port.value_or(5432));
     ErrorCode error = co_await connect_to(link->server, url_.host, port);
@@ -476,6 +484,7 @@ class PostgresProxy : public Service, private ServiceContext {
       const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
       if (!message) break;
       if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
+      follow_login(*message, *link->client);
       const std::string response = link->errors.rewrite(*message);
       log_response(*link, response);
       held += response;
