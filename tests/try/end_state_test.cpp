@@ -167,6 +167,25 @@ TEST_CASE("the name and the amounts of a table decide whether a repeated row fai
     CHECK(repeat(table, "amount").empty());
   CHECK(repeat("payment_log", "amount") == "unclear: payment_log");
   CHECK(repeat("payment_log", "level").empty());
+  CHECK(repeat("deliveries", "level") == "unclear: deliveries");
+  CHECK(repeat("versuche", "attempt") == "unclear: versuche");
+}
+
+TEST_CASE("a repeated event is a question, unless every redelivery adds one", "[state]") {
+  Shop shop({"create table event(name, data)", "insert into event values ('order_placed', '{id}')"});
+  shop.after_repeat();
+  CHECK(
+      verdict_line(shop.answer()).ends_with("left 2 rows for payment 1 in event in shop.db, instead of 1."));
+  shop.history.runs.back().faults.front().moment.kind = MomentKind::acknowledged;
+  CHECK(verdict_line(shop.answer()).starts_with("PASS"));
+}
+
+TEST_CASE("a declined booking must not be confirmed, even without the ID of a charge", "[state]") {
+  Shop shop({"create table bookings(id, status, charge_id)",
+             "insert into bookings values ('{id}', 'confirmed', hex(randomblob(9)))"});
+  CHECK(shop.after_decline("insert into bookings values ('{id}', 'open', null)").empty());
+  CHECK(shop.after_decline("insert into bookings values ('{id}', 'confirmed', null)")
+            .starts_with("payment 1 declined, but"));
 }
 
 TEST_CASE("an unknown counter is unclear, until an option or a named effect decides", "[state]") {

@@ -204,7 +204,7 @@ TEST_CASE("no value of --env reaches a report, and each report lists what was no
     const std::string report = testing::shell_says(command + " reference broken hunter2 2>/dev/null").out;
     INFO(report);
     CHECK_FALSE(has(report, "hunter2"));
-    CHECK(has(report, "$API_TOKEN"));
+    CHECK(has(report, format == "markdown" ? "#36;API_TOKEN" : "$API_TOKEN"));
     CHECK(has(report, "Not tested"));
   }
 }

@@ -71,7 +71,7 @@ TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][
   for (const std::string mode : {"delete", "wal"}) {
     REQUIRE(works(sqlite("pragma journal_mode = " + mode)));
     CHECK(found("reads_before_lock", "race before the SQLite write of job 1") ==
-          "the balance changed too little (by 999 instead of 1998)");
+          "the balance changed too little (by 1998 instead of 2997)");  // a fresh payment follows the two
   }
 }
 

@@ -71,20 +71,57 @@ std::vector<std::string> compared_phrases(const TrialOptions& options, const His
   return phrases;
 }
 
-// Whether a fault changed the number of a payment's rows. In an ignored ledger, that would be a bug.
-bool has_other_row_count(const History& history, const StorePlace& place) {
-  const auto rows_of = [&](const Job& job) {
-    return std::ranges::count_if(history.runs[job.run].stores.rows, [&](const RowChange& row) {
-      return row.owner == job.id && row.place == place && row.before.empty();
-    });
-  };
-  const auto usual = rows_of(history.fault_free().jobs.back());
-  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
-    const bool has_one_event = run.reference == 0 && run.unusual_wave == 0 && !run.makes(Move::send_rival);
-    return has_one_event && usual > 0 && std::ranges::any_of(run.jobs, [&](const Job& job) {
-             return run.owes(job) && rows_of(job) != usual;
-           });
+std::ptrdiff_t new_rows_of(const History& history, const Job& job, const StorePlace& place) {
+  return std::ranges::count_if(history.runs[job.run].stores.rows, [&](const RowChange& row) {
+    return row.owner == job.id && row.place == place && row.before.empty();
   });
+}
+
+// The payments for which a fault changed the number of rows. In an ignored ledger, that would be a bug.
+std::vector<const Job*> jobs_with_other_rows(const History& history, const StorePlace& place) {
+  const auto usual = new_rows_of(history, history.fault_free().jobs.back(), place);
+  std::vector<const Job*> jobs;
+  for (const Run& run : finished_runs(history)) {
+    if (usual == 0 || run.reference != 0 || run.unusual_wave != 0 || run.makes(Move::send_rival)) continue;
+    for (const Job& job : run.jobs) {
+      if (run.owes(job) && new_rows_of(history, job, place) != usual) jobs.push_back(&job);
+    }
+  }
+  return jobs;
+}
+
+// A table such as "events" may hold domain events. Unlike a log of deliveries, it then gets no row when a
+// finished payment is redelivered. Unlike an inbox, it does not have the ID as its key.
+bool may_hold_domain_events(const History& history, const StorePlace& place) {
+  const Job& usual = history.fault_free().jobs.back();
+  const ChangeSum changes = sum_of_changes(history.fault_free(), {usual.id});
+  const auto has_id = [&](const std::string& column) { return sum_at(changes, place).column(column).has_id; };
+  if (!names_domain_events(place.name) || std::ranges::any_of(info_at(history, place).unique, has_id))
+    return false;
+  return std::ranges::none_of(jobs_with_other_rows(history, place), [&](const Job* job) {
+    const Run& run = history.runs[job->run];
+    return run.faults.size() == 1 && run.faults.front().moment.kind == MomentKind::acknowledged;
+  });
+}
+
+void question_ignored_events(const History& history, const ExpectedState& state, TrialAnswer& answer) {
+  for (const auto& [place, reason] : state.ignored_own) {
+    if (reason != IgnoredAs::bookkeeping || !may_hold_domain_events(history, place)) continue;
+    const auto usual = new_rows_of(history, history.fault_free().jobs.back(), place);
+    for (const Job* const job : jobs_with_other_rows(history, place)) {
+      const Run& run = history.runs[job->run];
+      if (!run.is_serial() || new_rows_of(history, *job, place) % usual != 0) continue;
+      const std::string found = '"' + fault_name(run.faults, *answer.source) + "\" left " +
+                                std::to_string(new_rows_of(history, *job, place)) + " rows for " +
+                                job->name() + " in " + place_text(place) + ", instead of " +
+                                std::to_string(usual);
+      const std::string advice = "If something acts on these rows, add --compare \"" + place.name +
+                                 "\". If they are a log, add --compare \"not " + place.name + "\".";
+      if (answer.counts_rows) answer.notes.push_back((found + ". ").append(advice));
+      if (!answer.counts_rows) answer.doubts[found] = advice;
+      break;
+    }
+  }
 }
 
 std::map<StorePlace, IgnoredAs> ignored_places(const History& history, const ExpectedState& state) {
@@ -112,7 +149,7 @@ std::vector<std::string> ignored_phrases(const History& history, const ExpectedS
                                 "by --compare"};  // by IgnoredAs
   std::map<IgnoredAs, NameSet> names;
   for (const auto& [place, reason] : ignored_places(history, state)) {
-    const bool differs = reason == IgnoredAs::bookkeeping && has_other_row_count(history, place);
+    const bool differs = reason == IgnoredAs::bookkeeping && !jobs_with_other_rows(history, place).empty();
     names[reason].insert(place.name + (differs ? " (faults added or lost rows)" : ""));
   }
   for (const auto& [column, reason] : state.ignored_columns) names[reason].insert(column);
@@ -239,6 +276,7 @@ void add_coverage(const TrialOptions& options, const History& history, TrialAnsw
   for (const std::string& error : unknown_entries(history, true))
     answer.doubts[error] = "Correct the name in --compare.";
   for (const std::string& error : unknown_entries(history, false)) answer.notes.push_back(error + ".");
+  question_ignored_events(history, state, answer);
   note_unclear_differences(answer);
 }
 

@@ -93,7 +93,12 @@ class DeclineJudge {
       case Invariant::value:
         return std::ranges::any_of(usual.values, [&](const auto& each) {
           const bool is_yes = each.first == "t" || each.first == "true" || each.first == "1";
-          return sum.times(each.first) > 0 && (means_paid(each.first) || (is_yes && means_paid(name)));
+          const bool is_success =
+              expected.role == PlaceRole::business && !tells_of_failure(expected, actual) &&
+              has_word(is_yes ? name : each.first,
+                       " succeeded success successful confirmed approved active complete completed ");
+          return sum.times(each.first) > 0 &&
+                 (is_success || means_paid(each.first) || (is_yes && means_paid(name)));
         });
       case Invariant::change:
         return (names_asset(name) || names_asset(expected.place.name)) &&

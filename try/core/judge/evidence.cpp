@@ -62,7 +62,9 @@ class EvidenceFinder {
       row_.clues[Clue::one_commit];
     if (row_.outcome == Outcome::twice) return find_guards();
     if (run_.reused_key) find_shared_key();
-    if (row_.harms.contains(Harm::unpaid_effect)) return;
+    if (row_.harms.contains(Harm::unpaid_effect) ||
+        (row_.harms.contains(Harm::wrong_charge) && job_.attempts == 1))
+      return;
     find_leftovers();
     inspect_deliveries();
     inspect_last_delivery();
@@ -90,8 +92,9 @@ class EvidenceFinder {
       if (!request.took_effect && request.error.empty()) text += " (not executed)";
     }
     if (!request.error.empty()) text += " (error: " + shortened(request.error, 120) + ")";
-    // Two copies that run at once cannot be told apart.
-    const bool has_copies = !job_.seen_of_copy.empty() || !run_.is_serial();
+    // Deliveries have numbers only while one message is delivered again and again.
+    const bool has_copies =
+        !job_.seen_of_copy.empty() || !run_.is_serial() || run_.unusual_wave != 0 || run_.reference != 0;
     show((other != nullptr ? "Payment " + std::to_string(other->number)
           : has_copies     ? "Request"
                            : "Delivery " + std::to_string(request.delivery)) +

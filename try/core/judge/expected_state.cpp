@@ -23,6 +23,7 @@ bool agree_on(const Samples& samples, const std::string& column,
 }
 
 std::optional<Invariant> invariant_of(const Samples& samples, const std::string& column, ColumnRole role) {
+  constexpr double kLargestDuration = 2e6;  // a Julian day is larger
   const ColumnSum& last = samples.back().column(column);
   const auto same_change = [](const ColumnSum& one, const ColumnSum& other) {
     return one.is_number() && is_same_number(one.gain, other.gain) && is_same_number(one.loss, other.loss);
@@ -33,9 +34,12 @@ std::optional<Invariant> invariant_of(const Samples& samples, const std::string&
   const auto same_presence = [](const ColumnSum& one, const ColumnSum& other) {
     return is_same_number(one.filled, other.filled);
   };
-  const bool is_constant = !last.has_time && !last.has_id && agree_on(samples, column, has_same_values);
+  const bool is_time = last.has_time || (role == ColumnRole::unnamed && names_moment(column) &&
+                                         (last.has_text || last.gain > kLargestDuration));
+  const bool is_constant = !is_time && !last.has_id && agree_on(samples, column, has_same_values);
   if (is_constant && role == ColumnRole::status) return Invariant::value;
-  if (role != ColumnRole::identifier && agree_on(samples, column, same_change)) return Invariant::change;
+  if (role != ColumnRole::identifier && !is_time && agree_on(samples, column, same_change))
+    return Invariant::change;
   if (is_constant) return Invariant::value;
   if (last.days > 0 && agree_on(samples, column, same_days)) return Invariant::days;
   if (last.filled > 0 && agree_on(samples, column, same_presence)) return Invariant::presence;

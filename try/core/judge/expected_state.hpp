@@ -42,6 +42,10 @@ struct ExpectedState {
   bool has_other_effects = false;    // at the provider, or named by the user
   bool has_uneven_changes = false;   // the first run may have created rows that later ones reuse
 
+  // A cache, because each stage judges all runs again: those without a difference, with their numbers of
+  // rows.
+  mutable std::map<std::size_t, std::size_t> equal_runs;
+
   [[nodiscard]] bool compares_anything() const { return !own.empty() || !shared.empty(); }
   [[nodiscard]] bool has_one_effect() const { return !has_other_effects && own.size() + shared.size() == 1; }
 };

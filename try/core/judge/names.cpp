@@ -12,7 +12,8 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::string_view kAssetWords =
-    " balance credit debit ledger wallet point coin tokens fund stock inventory quota seat revenue reward "
+    " balance credit debit ledger journal wallet point coin tokens fund stock inventory quota seat revenue "
+    "reward "
     "bonus "
     "payout shipment ticket license licence entitlement grant fulfillment fulfilment enrollment ";
 constexpr std::string_view kMoneyWords = " amount cent price fee cost tax subtotal discount quantity qty ";
@@ -128,6 +129,7 @@ PlaceRole role_of_place(const StorePlace& place, const PlaceInfo& info, PlaceSig
   if (has_word(name, kRecordWords) || (!words.empty() && is_listed(words.front(), " log history ")))
     return of_log;
   if (info.is_stream && !names_asset(name)) return PlaceRole::outbox;
+  if (!has_amounts && has_word(name, " journal ")) return of_log;
   if (!words.empty() && is_business_word(words.back())) return PlaceRole::business;
   if (is_log_of_asset(words)) return has_amounts ? PlaceRole::business : PlaceRole::doubtful;
   if (has_amounts && has_word(name, " history ") && has_word(name, " payment transaction billing purchase "))
@@ -135,6 +137,9 @@ PlaceRole role_of_place(const StorePlace& place, const PlaceInfo& info, PlaceSig
   if (has_word(name, kMachineryWords)) return PlaceRole::bookkeeping;
   if (has_word(name, kQueueWords) && !has_word(name, " log history result ")) return PlaceRole::outbox;
   if (has_word(name, kLogWords) || has_word(name, kQueueWords)) return of_log;
+  if (!has_amounts && !words.empty() &&
+      is_listed(words.back(), " delivery call trail note hit execution invocation "))
+    return PlaceRole::doubtful;
   return has_amounts || std::ranges::any_of(words, is_business_word) ? PlaceRole::business
                                                                      : PlaceRole::unnamed;
 }
@@ -168,8 +173,17 @@ ColumnRole role_of_column(const StorePlace& place, const std::string& column) {
 bool names_asset(std::string_view name) { return has_word(name, kAssetWords); }
 bool names_account(std::string_view name) { return has_word(name, kAccountWords); }
 bool names_lock(std::string_view name) { return has_word(name, kLockWords); }
+bool names_moment(std::string_view column) {
+  return has_word(column, " at time timestamp ts created updated modified ");
+}
 bool names_queue(std::string_view name) {
   return has_word(name, kQueueWords) || has_word(name, " inbox pending ");
+}
+
+bool names_domain_events(std::string_view name) {
+  return has_word(name, " event message request claim session ") &&
+         !has_word(name, " log history activity delivery stripe ") && !has_word(name, kBookkeepingWords) &&
+         !has_word(name, kMachineryWords) && !has_word(name, kRecordWords);
 }
 
 bool means_paid(std::string_view value) {

@@ -107,6 +107,7 @@ std::vector<std::string> operations_of(const Run& fault_free, const CompareRule&
 }
 
 std::vector<std::string> unexpected_operations(const History& history, const Job& job) {
+  if (job.charges == history.fault_free().jobs.front().charges) return {};
   Run alone;
   alone.jobs.emplace_back().charges = job.charges;
   std::vector<std::string> unexpected =
@@ -124,6 +125,7 @@ std::vector<Values> expected_terms(const History& history, const std::string& op
 
 std::optional<OperationDifference> compare_operation(const History& history, const Job& job,
                                                      const std::string& operation) {
+  if (job.account == 0 && job.charges == history.fault_free().jobs.front().charges) return std::nullopt;
   const Run& run = history.runs[job.run];
   const Executions expected = expected_terms(history, operation),
                    actual = compared_executions(history, {&job}, operation);

@@ -109,6 +109,12 @@ class PlaceComparison {
     return is_above(sum.filled, usual.filled);
   }
 
+  [[nodiscard]] bool describes_attempts() const {
+    return std::ranges::any_of(step_.columns, [](const auto& each) {
+      return has_word(each.first, " attempt redelivered worker pid duration outcome ");
+    });
+  }
+
   void judge_extra_rows() {
     const bool is_copy = std::ranges::all_of(
         expected_.columns, [this](const auto& each) { return is_repeated(each.first, each.second); });
@@ -118,7 +124,8 @@ class PlaceComparison {
     const bool is_record = expected_.is_marker || expected_.role == PlaceRole::doubtful ||
                            (!is_business && expected_.id_columns.size() == 1);
     if (is_of_events && is_record && !state_.has_one_effect()) return;
-    add_for_rows(is_copy ? Kind::repeated : Kind::extra, is_copy && (is_business || !is_of_events));
+    add_for_rows(is_copy ? Kind::repeated : Kind::extra,
+                 is_copy && (is_business || (!is_of_events && !describes_attempts())));
     for (const auto& [name, column] : expected_.columns) {
       if (column.invariant == Invariant::value && column.role == ColumnRole::status && lacks_value(name))
         compare_value(name, column);

@@ -221,10 +221,19 @@ Differences store_differences(const History& history, const Run& run, const Job&
 }
 
 Differences store_differences(const History& history, const Run& run) {
+  if (!history.baseline.stores) return {};
+  // A finished run changes only when a late row is added.
+  const bool is_final =
+      std::ranges::count(history.finished, run.index) > 0 &&
+      std::ranges::all_of(run.jobs, [](const Job& job) { return job.is_settled && job.missed.empty(); });
+  const std::size_t rows = run.stores.rows.size() + history.runs.at(run.reference).stores.rows.size();
+  auto& equal_runs = history.baseline.stores->equal_runs;
+  if (is_final && equal_runs.contains(run.index) && equal_runs.at(run.index) == rows) return {};
   Differences all;
   for (const Job& job : run.jobs)
     std::ranges::move(store_differences(history, run, job), std::back_inserter(all));
   std::stable_partition(all.begin(), all.end(), [](const Difference& each) { return each.is_clear; });
+  if (is_final && all.empty()) equal_runs[run.index] = rows;
   return all;
 }
 
