@@ -9,6 +9,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/secrets.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/verdict.hpp"
@@ -67,6 +68,8 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
   for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
+  if (options.watch > trial::Timeouts::kWatch)
+    given.emplace_back("--watch", std::to_string(options.watch.count()) + "ms");
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
     if (!value.empty()) words += " " + name + " " + secrets.shell_word(value);

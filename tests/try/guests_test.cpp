@@ -10,6 +10,7 @@
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/verdict.hpp"
 
 using namespace ackboard::trial;
 using ackboard::TemporaryFolder;
@@ -205,7 +206,7 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][r
   options.settings["effects"] = "cat " + folder.file("books");
   SECTION("which the answer says where there was only one") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 27);
+    CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
     CHECK(answer.not_tested.at(0).find("(add --replicas 2)") != std::string::npos);
   }
   options.replicas = 2;
@@ -246,15 +247,15 @@ TEST_CASE("a provider that still works on a dead process's request answers its r
   options.environment = {{"BOOKS", books.file("")}};
   options.settings["effects"] = "ls " + books.file("");
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 25);
-  REQUIRE(answer.pairs.size() == 1);
-  CHECK(answer.pairs.front().name ==
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
+  REQUIRE(first_failure(answer) != nullptr);
+  CHECK(first_failure(answer)->name ==
         "kill after the charge of job 1, then busy before the 2nd charge of job 1");
-  CHECK(answer.pairs.front().found == "payment 1 never counted");
+  CHECK(first_failure(answer)->found == "payment 1 never counted");
 
   options.command.back() = "keyed";
   options.settings["effects"].clear();
-  options.fault = answer.pairs.front().name;
+  options.fault = first_failure(answer)->name;
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
 
@@ -264,7 +265,7 @@ TEST_CASE("a slow payment is lost with a death where another has committed its r
   TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "one_transaction_for_all"});
   options.environment = {{"BOOKS", books.file("")}};
   const TrialAnswer answer = run_trial(options);
-  CHECK(names_of(answer, Outcome::holds).size() == 25);
+  CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
   REQUIRE(answer.crowd.has_value());
   CHECK(answer.crowd->was_overtaken);
   CHECK(answer.crowd->found == "payments are never charged");

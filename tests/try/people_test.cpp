@@ -10,6 +10,7 @@
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"
 #include "try/process/processes.hpp"
+#include "try/verdict.hpp"
 
 using namespace ackboard::trial;
 using ackboard::TemporaryFolder;
@@ -100,11 +101,12 @@ TEST_CASE("who accepts a repeat while the first copy runs loses the payment when
   options.command = {"node", guest_program("endpoint.js"), "running_is_done"};
   const TrialAnswer answer = run_trial(options);
   CHECK(worst_of(answer) == Outcome::holds);
-  REQUIRE(answer.pairs.size() == 2);
-  CHECK(answer.pairs.front().name == "twin before the charge of job 1, then kill before the charge of job 1");
-  CHECK(answer.pairs.front().found == "payment 1 never charged");
+  REQUIRE(first_failure(answer) != nullptr);
+  CHECK(first_failure(answer)->name ==
+        "twin before the charge of job 1, then kill before the charge of job 1");
+  CHECK(first_failure(answer)->found == "payment 1 never charged");
 
-  options.fault = answer.pairs.front().name;
+  options.fault = first_failure(answer)->name;
   options.command.back() = "shared";  // lets the repeat wait
   CHECK(run_trial(options).pairs.at(0).outcome == Outcome::holds);
 }
@@ -263,7 +265,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
   const OwnBroker broker([] { return false; });
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
-  CHECK(answer.rows.at(0).found == "payment 1 still waits for its retry");
+  CHECK(answer.rows.at(0).found.starts_with("payment 1 still waits for its retry; Ackboard waited"));
   CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in $QUEUE.retry"));
 }
 

@@ -30,7 +30,7 @@ class Trials(unittest.TestCase):
 
     def check(self, expected, fault, *words, cwd=GUESTS):
         """Runs one fault on job 1, or a whole trial. `expected` is the exit status and a part of the output."""
-        selection = ["--fault", fault + " of job 1"] if fault else []
+        selection = ["--fault", fault + " of job 1", "--watch", "0s"] if fault else []
         trial = subprocess.run([ACKBOARD, "try", "--jobs", "1", "--report", "json=-", *selection, *words], cwd=cwd,
                                capture_output=True, text=True)
         with self.subTest(fault=fault, words=words):

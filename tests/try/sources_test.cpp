@@ -173,7 +173,7 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
       "'bull:payments:active', 0, -1)}\" 0); do redis-cli -p " +
       redis.port + " hget bull:payments:$id data; done";
   slow.environment = {{"LOCK", "600000"}};
-  CHECK(result_of(slow) == "payment 1 still waits for its retry");
+  CHECK(result_of(slow).starts_with("payment 1 still waits for its retry; Ackboard waited"));
   CHECK(result_of(redis.trial("naive", "kill after the charge")).starts_with("the queue is not empty"));
 }
 

@@ -238,13 +238,13 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.tries_many_at_once = false;  // it is slow
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 27);
+    CHECK(names_of(answer, Outcome::holds).size() == 30);
   }
   SECTION("may leave it to others to declare its queue") {
     options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 27);
+    CHECK(names_of(answer, Outcome::holds).size() == 30);
   }
   SECTION("may read a new queue from two processes") {
     options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
@@ -252,7 +252,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.environment = {{"QUEUE", options.settings["queue"]}};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 25);
+    CHECK(names_of(answer, Outcome::holds).size() == 28);
     // The broker gives both payments to the readers of the first command.
     CHECK(std::ranges::any_of(answer.not_tested,
                               [](const std::string& gap) { return gap.starts_with("some races"); }));
@@ -265,6 +265,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
   SECTION("takes all that it was sent with it when nobody acknowledges, as on a board") {
     options.command = {python_with_pika(), guest_program("worker.py"), "auto_ack"};
     options.jobs = 3;
+    options.settings["exhaustive"] = "true";
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
     const auto found_after = [&](const std::string& fault) {

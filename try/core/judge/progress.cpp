@@ -140,7 +140,7 @@ void judge_progress(const History& history, const Run& run, const SourceKind& so
 
 const Job* blocked_job(const Run& run) {
   const auto job = std::ranges::find_if(
-      run.jobs, [](const Job& each) { return each.role == JobRole::usual && !each.is_settled; });
+      run.jobs, [](const Job& each) { return each.can_succeed() && !each.is_withheld && !each.is_settled; });
   return run.is_blocked && job != run.jobs.end() ? &*job : nullptr;
 }
 
