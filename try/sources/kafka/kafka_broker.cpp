@@ -4,6 +4,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "try/core/net/address.hpp"
+#include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/source_files.hpp"
 
 namespace ackboard::trial::kafka {
@@ -25,6 +26,21 @@ Fields request_for(const PartitionName& name, Fields partition) {
 std::string request_bytes(const Api& api, int version, const Fields& request) {
   const Fields header{{"key", static_cast<int>(api.key)}, {"version", version}, {"client", "ackboard"}};
   return with_size(encode(kRequestHeader, 0, header) + encode(api.request, version, request));
+}
+
+// The mock's log is new in each trial, but a consumer's store may remember the offsets of earlier trials. So
+// the log starts at a number that grows faster than trials send records, and fits a 32-bit column.
+std::int64_t first_offset_of_mock() {
+  constexpr Millis kTimePerOffset{10};
+  constexpr std::int64_t kOffsets = 1'000'000'000;
+  return std::chrono::system_clock::now().time_since_epoch() / kTimePerOffset % kOffsets;
+}
+
+void move_offsets(Fields& partition, std::int64_t distance) {
+  for (const char* const name : {"offset", "start", "end", "stable"}) {
+    if (partition.contains(name) && number_at(partition, name) >= 0)  // -1 means none
+      partition[name] = number_at(partition, name) + distance;
+  }
 }
 
 }  // namespace
@@ -51,6 +67,7 @@ std::string Broker::title() const {
 }
 
 Task<> Broker::start_mock() {
+  first_offset_ = first_offset_of_mock();
   const ProcessGuard& guard = mock_guard_.emplace();
   const std::string address = guard.folder() + "/address", errors = guard.folder() + "/errors";
   const FilePointer out(std::fopen(address.c_str(), "w"), std::fclose),
@@ -144,11 +161,15 @@ Task<Fields> Broker::call(ApiKey key, Fields request) {
 }
 
 Task<Fields> Broker::call_partition(ApiKey key, PartitionName name, Fields partition) {
+  move_offsets(partition, -first_offset_);
   const Fields request = request_for(name, std::move(partition));
   Fields response = co_await call(key, request);
   Fields result = response["topics"][0]["partitions"][0];
   if (result.is_null()) result["error"] = kUnknownTopic;
   result["index"] = name.second;
+  move_offsets(result, first_offset_);
+  if (const std::string records = text_at(result, "records"); !records.empty())
+    result["records"] = first_batch_moved(records, first_offset_);
   co_return result;
 }
 

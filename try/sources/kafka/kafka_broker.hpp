@@ -34,6 +34,7 @@ class Broker : private TrialContext {
   std::map<ApiKey, int> versions_;
   std::optional<ProcessGuard> mock_guard_;
   pid_t mock_ = -1;
+  std::int64_t first_offset_ = 0;  // call_partition() adds it to the broker's own offsets
 };
 
 }  // namespace ackboard::trial::kafka

@@ -88,4 +88,12 @@ Batch first_batch(std::string_view bytes) {
   return batch;
 }
 
+// The checksum does not cover the batch's offset, and each record's offset is relative to it.
+std::string first_batch_moved(std::string_view bytes, std::int64_t distance) {
+  std::string_view rest = first_batch(bytes).bytes;
+  Fields start = decode(kBatchStart, 0, rest);
+  start["offset"] = number_at(start, "offset") + distance;
+  return encode(kBatchStart, 0, start).append(rest);
+}
+
 }  // namespace ackboard::trial::kafka

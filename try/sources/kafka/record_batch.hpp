@@ -20,5 +20,7 @@ struct Batch {
 
 std::string encode_batch(const std::vector<Record>& records, Millis unix_time);
 Batch first_batch(std::string_view bytes);
+// Returns the first batch, with `distance` added to the offsets of its records.
+std::string first_batch_moved(std::string_view bytes, std::int64_t distance);
 
 }  // namespace ackboard::trial::kafka
