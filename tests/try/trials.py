@@ -56,7 +56,7 @@ class Series(Servers):
         start = time.monotonic()
         with open(site.folder / "output.txt", "w") as output:
             process = subprocess.Popen(command, cwd=site.folder, env={**os.environ, "PATH": path},
-                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
         self.running.add(process)
         timer = threading.Timer(self.arguments.limit, process.terminate)
         timer.start()
