@@ -57,6 +57,7 @@ struct TryArguments {
   trial::TrialOptions options;
   std::string scenario;  // or the first word of the command
   std::optional<std::uint32_t> jobs, replicas, most_faults;
+  std::optional<std::chrono::milliseconds> watch;
   bool writes_diagram = false;  // of the one fault that is tried
   std::vector<ReportTarget> reports;
   std::string board_file;        // --write-board
@@ -261,6 +262,7 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   const std::string record = is_json ? arguments.reports.front().file : "";
   trial::TrialOptions options = arguments.options;
   options.jobs = arguments.jobs.value_or(options.jobs);
+  options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   MaskedConsole masked(console, options);
   return try_boards(arguments.all, options, record, masked.console());
@@ -341,6 +343,7 @@ ExitStatus try_guest(const TryArguments& arguments, Console& plain) {
   TrialBoard board;
   if (const auto status = read_try_file(options, board, plain)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
+  options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   options.replicas = arguments.replicas.value_or(options.replicas);
   trial::TrialOptions as_given = options;
@@ -385,8 +388,7 @@ std::string masked_argument(const std::string& text) {
   return trial::without_secrets(options, text);
 }
 
-void add_time(CLI::App& app, const std::string& name, std::chrono::milliseconds& time,
-              const std::string& meaning) {
+void add_time(CLI::App& app, const std::string& name, auto& time, const std::string& meaning) {
   const auto read = [name, &time](const std::string& text) {
     const Parsed<Duration> parsed = parse_duration(text);
     if (!parsed) throw CLI::ValidationError(name, parsed.sentence);
@@ -467,7 +469,7 @@ CommandAction declare_try(CLI::App& app) {
       "Also write the results to a file (repeatable); - is standard output",
       [arguments](const std::string& text) { arguments->reports.push_back(read_trial_report(text)); });
   options->watch = trial::Timeouts::kWatch;
-  add_time(app, "--watch", options->watch,
+  add_time(app, "--watch", arguments->watch,
            "Look for late work this long after the run without faults (default: 3 s)");
   add_time(app, "--wait", options->wait,
            "Test timeouts: delay a provider response, and wait for retries, for this long");

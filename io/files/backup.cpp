@@ -54,6 +54,9 @@ std::string Backups::protect(const std::filesystem::path& file, std::string_view
     copy = file.string() + ".replaced-" + std::to_string(number);
   if (!std::filesystem::copy_file(file, copy, failed))
     return file.string() + " may have your edits, and no copy of it can be kept: " + failed.message() + ".";
+  using std::filesystem::perms;
+  if (kind == FileKind::trial_settings)
+    std::filesystem::permissions(copy, perms::owner_read | perms::owner_write, failed);
   active_backups->announce_(file, copy);
   return {};
 }

@@ -30,6 +30,8 @@ Json try_schema() {
                        {"maximum", 2}};
   members["wait"] =
       words_schema("How long to delay a provider response and to wait for retries, such as \"10 s\".");
+  members["watch"] =
+      words_schema("How long to watch for late work after the fault-free run, such as \"10 s\".");
   members["budget"] = words_schema("The time after which the trial stops, such as \"10 min\".");
   members["jobs"] = {{"description", "The number of payments in each run."},
                      {"type", "integer"},

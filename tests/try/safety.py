@@ -50,10 +50,11 @@ class Secrets(InFolder):
     """Every planted secret contains "planted"."""
 
     OPTIONS = ("--webhook", "/w?token=planted-a&page=2", "--secret", "planted_b", "--env", "SHOP_A=planted<c>&\"'",
-               "--headers", '{"Authorization": "Bearer planted-d", "X-Shop": "planted/e=="}',
+               "--headers", '{"Authorization": "Bearer planted-d", "X-Event-Mac": "planted/e=="}',
                "--payload", '{"id": "{id}", "apiKey": "planted-f"}', "--older", '{"id": "{id}", "auth": "planted-g"}',
                "--objects", '{"customer": {"client_secret": "planted-h"}}',
-               "--setup", "PGPASSWORD=planted true mysql -pplanted-i; true curl -u me:planted-j")
+               "--setup", "PGPASSWORD=planted true mysql -pplanted-i; true curl -u me:planted-j;"
+               "API_KEY_2=planted-o DB_PASS_PROD=planted-p true postgres://me:planted/q@localhost/test")
     COMMAND = *CONSUMER, "echo", "--api-key", "planted k", "--password=planted&l", "amqp://me:planted%40m@localhost"
 
     def check_clean(self, output):
@@ -63,7 +64,7 @@ class Secrets(InFolder):
     def test_no_report_or_trace_has_a_secret(self):
         for view in [], ["--mermaid"]:
             self.check_clean(self.trial(1, *self.OPTIONS, *REPORTS, *FAULT, *view, *self.COMMAND,
-                                        SHOP_TOKEN="planted-n", COLUMNS="30"))
+                                        SHOP_TOKEN="planted-n", SHOP_DSN="https://planted-key-r@localhost", COLUMNS="30"))
         self.assertIn("$SHOP_TOKEN", json.dumps(json.loads(self.read("report.json"))["story"]))
         self.assertIn("'/w?token='\"$TOKEN\"'&page=2'", "".join(xml.fromstring(self.read("report.junit")).itertext()))
 
@@ -86,7 +87,8 @@ class Secrets(InFolder):
 
     def test_an_ordinary_word_as_a_secret_damages_no_report(self):
         self.trial(1, *HOOK, *REPORTS, *FAULT, "--env", "PASSWORD=test", "--env", "A=schema_version",
-                   *CONSUMER, "nothing")
+                   "--env", "B=/v1/charges", *CONSUMER, "nothing")
+        self.assertIn("/v1/charges", self.read("report.json"))
         self.assertEqual(xml.fromstring(self.read("report.junit")).tag, "testsuites")
         self.assertIn("schema_version", json.loads(self.read("report.json")))
 
@@ -117,7 +119,8 @@ class Settings(InFolder):
         self.assertEqual(self.read("s.json.replaced-1"), edited)
 
     def test_a_saved_trial_has_the_same_body_and_secret(self):
-        self.save(1, *HOOK, "--payload", self.BODY, "--secret", "s3")
+        self.save(1, *HOOK, "--payload", self.BODY, "--secret", "s3", "--watch", "10ms")
+        self.assertEqual(json.loads(self.read("s.json"))["try"]["watch"], "10 ms")
         self.assertEqual((self.folder / "s.json").stat().st_mode & 0o777, 0o600)
         self.assertEqual(json.loads(self.read("s.json"))["try"]["secret"], "s3")
         self.assertIn(self.SENT, self.trial(1, "s.json", *FAULT))

@@ -72,6 +72,15 @@ bool is_in_context(const Credential& secret, std::string_view text, std::size_t 
          (secret.before.starts_with('-') && text == secret.value);
 }
 
+Secrets::Text widest_for_variable(const std::string& name, const std::string& value) {
+  if (names_file(value)) return Secrets::Text::quoted;
+  if (is_secret_name(name)) return Secrets::Text::option;
+  if (!random_words_in(value).empty()) return Secrets::Text::rendered;
+  const bool is_name_or_path =
+      value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_./: ") == std::string::npos;
+  return is_name_or_path ? Secrets::Text::quoted : Secrets::Text::evidence;
+}
+
 }  // namespace
 
 Secrets::Secrets(const TrialOptions& options) {
@@ -106,11 +115,7 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
   const bool is_named_so =
       std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
                           [&](const char* word) { return boost::icontains(name, word); });
-  // A report may name the same file, or use the same phrase.
-  const bool is_phrase = !is_named_so && value.find(' ') != std::string::npos;
-  const Text widest = names_file(value) || is_phrase ? Text::quoted
-                      : is_secret_name(name)         ? Text::option
-                                                     : Text::rendered;
+  const Text widest = widest_for_variable(name, value);
   const std::vector<std::string> parts = literal_parts(value);
   if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))
     add({name, value}, parts.size() == 1 ? widest : Text::quoted);
@@ -126,6 +131,7 @@ void Secrets::add_inherited_variables() {
     const std::string text = *entry, name = text.substr(0, text.find('=')),
                       value = text.substr(text.find('=') + 1);
     if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
+    add_credentials(credentials_in(value));
   }
 }
 
@@ -143,7 +149,7 @@ void Secrets::add_credentials(const std::vector<Credential>& found) {
 }
 
 void Secrets::add(Credential secret, Text widest) {
-  if (secret.before.empty() && !is_distinctive(secret.value)) widest = Text::quoted;
+  if (secret.before.empty() && !is_distinctive(secret.value)) widest = std::min(widest, Text::evidence);
   for (Secret& known : secrets_) {
     if (known.value != secret.value || known.before != secret.before) continue;
     known.widest = std::max(known.widest, widest);
@@ -208,11 +214,12 @@ std::string without_secrets(const TrialOptions& options, const std::string& text
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   const Secrets secrets(options);
   const auto hide = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::quoted); };
+  const auto hide_evidence = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::evidence); };
   const auto hide_in = [&](TrialRow& row) {
-    hide(row.found);
-    hide(row.request);
-    std::ranges::for_each(row.evidence, hide);
-    for (auto& clue : row.clues) hide(clue.second);
+    hide_evidence(row.found);
+    hide_evidence(row.request);
+    std::ranges::for_each(row.evidence, hide_evidence);
+    for (auto& clue : row.clues) hide_evidence(clue.second);
     if (!answer.is_one_fault) return;  // no trace is shown
     for (StoryLine& line : row.story) {
       hide(line.text);
@@ -221,7 +228,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   };
   hide(answer.trouble);
   hide(answer.output);
-  std::ranges::for_each(answer.notes, hide);
+  std::ranges::for_each(answer.notes, hide_evidence);
   std::ranges::for_each(answer.rows, hide_in);
   std::ranges::for_each(answer.pairs, hide_in);
   if (answer.crowd) hide_in(*answer.crowd);

@@ -16,9 +16,10 @@ class Secrets {
 
   enum class Text : std::uint8_t {
     quoted,    // written by the user or the consumer
+    evidence,  // written by Ackboard. A table or path that --env names stays readable.
     rendered,  // a whole report. A secret that is an ordinary word stays, because the format may use that
                // word.
-    option,    // the value of an option that must stay usable. Ordinary values of --env stay too.
+    option,    // the value of an option, which must stay usable
   };
 
   // Replaces each secret with $NAME, and the password of a URL with ***.

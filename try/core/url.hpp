@@ -20,6 +20,9 @@ struct Url {
 
 std::string percent_decoded(std::string_view text);
 
+// "user:password" from the text that follows a URL's "://". Empty if the URL has no login.
+std::string_view leading_login(std::string_view text);
+
 // Replaces the password of every URL in the text with stars, because many people read logs and reports.
 std::string without_passwords(const std::string& text);
 

@@ -69,11 +69,14 @@ class SectionReader {
       read_count(member.value, path, 2, options_.most_faults);
     } else if (member.name == "wait" || member.name == "budget") {
       read_time(member.value, path, member.name == "wait" ? options_.wait : options_.budget);
+    } else if (member.name == "watch") {
+      options_.watch = {};  // replaces the default; the command applies its flag afterwards
+      read_time(member.value, path, options_.watch);
     } else if (member.name == "command" || member.name == "allow_hosts") {
       read_words(member.value, path, member.name == "command" ? options_.command : options_.allowed_hosts);
     } else {
-      known.insert(known.end(),
-                   {"jobs", "part", "environment", "faults", "wait", "budget", "command", "allow_hosts"});
+      known.insert(known.end(), {"jobs", "part", "environment", "faults", "wait", "watch", "budget",
+                                 "command", "allow_hosts"});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }

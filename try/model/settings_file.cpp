@@ -5,6 +5,7 @@
 #include "io/edit/text_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/model/section.hpp"
 #include "try/services/provider/live_keys.hpp"
 
@@ -18,6 +19,7 @@ Json settings_of(const TrialOptions& options) {
   if (!options.allowed_hosts.empty()) section["allow_hosts"] = options.allowed_hosts;
   if (options.most_faults > 1) section["faults"] = options.most_faults;
   if (options.wait.count() > 0) section["wait"] = std::to_string(options.wait.count()) + " ms";
+  if (options.watch != Timeouts::kWatch) section["watch"] = std::to_string(options.watch.count()) + " ms";
   if (options.budget.count() > 0) section["budget"] = std::to_string(options.budget.count()) + " ms";
   if (!options.command.empty()) section["command"] = options.command;
   return {{"try", section}};
@@ -35,6 +37,7 @@ std::optional<Node> settings_document(const TrialOptions& options) {
 // Keeps the comments, the layout and the spelling of every value that means the same as before.
 std::string updated_settings(const std::string& text, const Node& written, const Node& wanted) {
   TrialOptions stored;
+  stored.watch = Timeouts::kWatch;
   read_section(written, stored);
   const Node meaning = settings_document(stored).value();
   const Node& before = node_at(meaning, "try");

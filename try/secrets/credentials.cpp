@@ -19,6 +19,25 @@ bool has_any_part(std::string_view text, WordList parts) {
       parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
 }
 
+// "api_key_2" for "apiKey2" and for "API-KEY-2".
+std::string in_snake_case(std::string_view name) {
+  std::string words;
+  for (std::size_t at = 0; at < name.size(); ++at) {
+    const bool starts_word = at > 0 && std::islower(static_cast<unsigned char>(name[at - 1])) != 0 &&
+                             std::isupper(static_cast<unsigned char>(name[at])) != 0;
+    if (starts_word || is_digit(name[at])) words += '_';
+    words += name[at] == '-' ? '_' : name[at];
+  }
+  return lower_case(words);
+}
+
+bool describes_message(const std::string& header) {
+  const std::string name = "_" + in_snake_case(header), last = name.substr(name.rfind('_') + 1);
+  const WordList words{"accept",   "agent", "date", "domain",    "encoding", "event", "host",
+                       "language", "task",  "time", "timestamp", "topic",    "type",  "version"};
+  return std::ranges::count(words, last) > 0 && !is_secret_name(header);
+}
+
 bool is_name_character(char each) {
   return std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_' || each == '-';
 }
@@ -101,14 +120,15 @@ bool has_token_prefix(std::string_view word) {
 }
 
 void add_url_logins(std::string_view text, std::vector<Credential>& found) {
+  constexpr std::size_t kShortestKey = 12;
   for (std::size_t at = text.find("://"); at != std::string_view::npos; at = text.find("://", at + 1)) {
-    const std::size_t end = text.find_first_of("/ \t\r\n\"", at + 3);
-    std::string login = Url(text.substr(at, end - at)).credentials;
-    if (login.empty()) continue;
-    login.pop_back();
+    const std::string login(leading_login(text.substr(at + 3)));
     const std::size_t colon = login.find(':');
     if (colon != std::string::npos)
       found.push_back({"", login.substr(colon + 1), "://" + login.substr(0, colon + 1)});
+    // A long user name without a password is a key, as in Sentry's DSN.
+    if (login.size() >= kShortestKey && colon >= login.size() - 1)
+      found.push_back({"token", login.substr(0, colon)});
     for (const Credential& user : random_words_in(login.substr(0, colon))) found.push_back(user);
   }
 }
@@ -123,8 +143,8 @@ bool is_secret_name(std::string_view name) {
     return true;
   if (has_any_part(lower, {"idempot", "routing", "partition", "primary", "dedup", "lookup", "bypass"}))
     return false;
-  const WordList endings{"key", "pass", "pwd", "pw", "auth", "pin", "sig", "jwt"};
-  return std::ranges::any_of(endings, [&](std::string_view ending) { return lower.ends_with(ending); });
+  return has_any_part(in_snake_case(name) + "_",
+                      {"key_", "keys_", "pass_", "pwd_", "pw_", "auth_", "pin_", "sig_", "jwt_", "hmac_"});
 }
 
 std::vector<Credential> credentials_in(std::string_view text) {
@@ -164,10 +184,7 @@ std::vector<Credential> private_headers_in(std::string_view json) {
   const Node headers = parse_document(json).root.value_or(Node{});
   for (const Member& header : headers.members) {
     const std::string_view value = without_auth_scheme(header.value.text);
-    const bool describes =
-        has_any_part(lower_case(header.name), {"content", "accept", "agent", "host", "domain", "type",
-                                               "topic", "event", "version", "time", "date", "task"});
-    if (value.size() >= kShortestPrivateValue && (!describes || is_secret_name(header.name)))
+    if (value.size() >= kShortestPrivateValue && !describes_message(header.name))
       found.push_back({header.name, std::string(value)});
   }
   return found;

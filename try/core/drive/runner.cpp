@@ -82,7 +82,8 @@ class Runner {
       try {
         loop_.io().run_one();
         if (!is_over_limit_ && memory.is_exceeded(history_.runs.size() * options_.jobs_per_run()))
-          throw LimitExceeded("the memory needed for what your consumer sent", limits::kMemoryGrowth);
+          throw LimitExceeded("the memory needed for what your consumer sent and stored",
+                              limits::kMemoryGrowth);
       } catch (const LimitExceeded& excess) {
         abort_at_limit(excess);
       }
