@@ -45,6 +45,19 @@ Task<bool> loses_retry(ScriptedTrial& trial, Job& job, Form form) {
   co_return !is_published;
 }
 
+Task<bool> leaks_lock_at_decline(ScriptedTrial& trial, Job& job, Form /*form*/) {
+  if (trial.memory) co_return false;
+  const int status = co_await trial.post(job);
+  trial.memory = status == 402;
+  co_return true;
+}
+
+Task<bool> hangs_at_decline(ScriptedTrial& trial, Job& job, Form /*form*/) {
+  const int status = co_await trial.post(job);
+  if (status == 402) co_await trial.loop.sleep(Timeouts::kLease);
+  co_return status == 200;
+}
+
 Task<bool> has_long_lease(ScriptedTrial& trial, Job& job, Form form) {
   if (job.attempts > 1) co_return false;
   co_return co_await correct(trial, job, form);
@@ -89,9 +102,9 @@ TEST_CASE("driver: only the fault-free run is watched, and each run ends with a 
 TEST_CASE("driver: faults that were thinned out are counted, and can be selected") {
   ScriptedTrial thinned(correct), whole(correct);
   whole.options.settings["exhaustive"] = "true";
-  CHECK(has_start(thinned.run().not_tested, "16 faults on payments that repeat"));  // of 10 for each
-  CHECK_FALSE(has_start(whole.run().not_tested, "16 faults"));
-  CHECK(whole.history.finished.size() >= thinned.history.finished.size() + 16);
+  CHECK(has_start(thinned.run().not_tested, "18 faults on payments that repeat"));  // of 11 for each
+  CHECK_FALSE(has_start(whole.run().not_tested, "18 faults"));
+  CHECK(whole.history.finished.size() >= thinned.history.finished.size() + 18);
   CHECK(result_of(correct, "cut before the charge of job 2") == "passes 1");
 }
 
@@ -122,6 +135,12 @@ TEST_CASE("driver: a lease that outlasts the wait is inconclusive") {
   INFO(result);
   CHECK((result.starts_with("inconclusive") && result.find("Ackboard waited 35 s") != result.npos));
   CHECK(result_of(has_long_lease, "kill before the acknowledgment of job 1").starts_with("fails"));
+}
+
+TEST_CASE("driver: a decline excuses retries, but no hang") {
+  const std::string fault = "decline before the charge of job 1";
+  CHECK(result_of(leaks_lock_at_decline, fault).starts_with("fails " + fault + ": payment 2 never charged"));
+  CHECK(result_of(hangs_at_decline, fault).starts_with("inconclusive"));
 }
 
 TEST_CASE("driver: a payment must survive a 429") {

@@ -19,22 +19,54 @@ bool has_only_hopeless_job_left(const Run& run) {
       run.jobs, [](const Job& job) { return job.is_withheld || job.is_settled || !job.can_succeed(); });
 }
 
+std::uint32_t refusals_of(const Job& job) {
+  return count_of(job.seen, MomentKind::requested) - count_of(job.seen, MomentKind::charged);
+}
+
+// A consumer may stop at an unreadable message, and may retry a declined one. Other silence is a hang.
+bool follows_policy(const Run& run, const Job& job) {
+  if (!run.has_hit() || (job.is_settled && !job.is_retry)) return false;
+  return job.role == JobRole::unreadable || job.is_retry || job.first_rejected_at || run.exits > 1 ||
+         job.attempts > 2 || refusals_of(job) > job.attempts - job.seeks;
+}
+
+bool may_have_relay(const History& history) {
+  return history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+}
+
+// A silent consumer gets the fresh payment, because its acknowledgment may cover the messages that it
+// skipped.
+bool spares_fresh_payment(const History& history, const Run& run) {
+  if (run.target_role == JobRole::declined) return run.is_blocked || may_have_relay(history);
+  return run.is_blocked && (run.jobs.at(run.target - 1).attempts > 1 || run.exits > 0);
+}
+
+std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
+  std::vector<Values> rows;
+  for (const RowChange& row : run.stores.rows) {
+    if (row.owner == job.id) rows.push_back(row.after);
+  }
+  return rows;
+}
+
 // Whether more attempts at a job that cannot succeed would show nothing new.
 bool has_retried_enough(const Run& run, const Job& job, Millis time) {
   constexpr std::uint32_t kMostAttempts = 12;  // Spring Kafka gives up after 10
-  const std::uint32_t refusals =
-      count_of(job.seen, MomentKind::requested) - count_of(job.seen, MomentKind::charged);
-  if (run.exits > 1 || job.attempts > kMostAttempts || refusals > kMostAttempts) return true;
+  if (run.exits > 1 || job.attempts > kMostAttempts || refusals_of(job) > kMostAttempts) return true;
   if (job.is_settled || job.attempts <= 2) return false;
   return time > Timeouts::kHopeless || (job.role == JobRole::unreadable && has_only_hopeless_job_left(run));
 }
 
 // Giving up on a job that cannot succeed is Ackboard's decision, and no failure of the consumer.
 void mark_if_blocked(Run& run) {
-  run.is_blocked = run.is_stuck || run.awaits_retry;
+  const bool was_stopped = run.is_blocked;
+
+  run.is_blocked =
+      (run.is_stuck || run.awaits_retry) && (was_stopped || follows_policy(run, run.jobs.at(run.target - 1)));
+  if (!run.is_blocked) return;
   run.is_stuck = run.awaits_retry = false;
   for (Job& job : run.jobs) {
-    if (run.is_blocked && job.is_retry && !job.put_aside.empty()) job.is_settled = false;
+    if (job.is_retry && !job.put_aside.empty()) job.is_settled = false;
   }
 }
 
@@ -71,15 +103,14 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     if (is_prelude || (!run.is_serial() && !traits.charges_name_jobs)) continue;
     const bool is_complete = co_await late_work_.wait(run, run.hits > hits);
     if (!is_complete) co_return RunEnd::incomplete;
-    // A silent consumer gets the fresh payment, because its acknowledgment may cover the skipped messages.
-    if (run.is_blocked && (run.jobs.at(run.target - 1).attempts > 1 || run.exits > 0)) break;
+    if (spares_fresh_payment(history, run)) break;
   }
   co_return run.is_blocked ? RunEnd::stopped : RunEnd::finished;
 }
 
 void Driver::begin_wave(Run& run, std::size_t index) {
   const Wave& wave = run.waves[index];
-  run.is_ungated = wave.is_batch || run.is_blocked;
+  run.is_ungated = std::exchange(run.is_blocked, false) || wave.is_batch;
   if (index == run.unusual_wave && !run.faults.empty() && is_extra(run.faults.front().action)) {
     run.hits = 1;
     run.moments_at_hit = run.moments.size();
@@ -97,7 +128,7 @@ Task<> Driver::send(Run& run, const Wave& wave) {
   co_await source_.send(run, wave);
   *is_sending = false;
   while (run.is_duplicating && loop.is_ok()) co_await loop.changed(Timeouts::kFastPoll);
-  if (run.has_hopeless_job() && run.has_hit()) mark_if_blocked(run);
+  if (run.has_hopeless_job()) mark_if_blocked(run);
   // The payment has all its usual events already, so only a pause shows the end of the work.
   const ConsumerPointer consumer = supervisor.current();
   const Millis window = std::clamp(2 * traits.work_after_ack, Timeouts::kAfterJob, Timeouts::kHold);
@@ -119,8 +150,9 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
     if (std::exchange(events, run.progress()) != run.progress()) event_at = loop.now();
     const bool is_overdue =
         loop.since(event_at) > patience || loop.since(met_at) > patience + Timeouts::kOutage;
-    if (has_retried_enough(run, job, loop.since(met_at)) || (is_overdue && run.unsettled() != nullptr)) {
-      run.is_stuck = true;
+    if (follows_policy(run, job) &&
+        (has_retried_enough(run, job, loop.since(met_at)) || (is_overdue && run.unsettled() != nullptr))) {
+      run.is_stuck = run.is_blocked = true;
       loop.notify();
     }
     co_await loop.sleep(Timeouts::kFastPoll);
@@ -133,10 +165,26 @@ Task<> Driver::watch(Run& run) {
   for (const Job& job : run.jobs) end = std::max(end, job.settled_at + std::max(options.watch, options.wait));
   run.is_watched = true;
   const std::size_t events = run.moments.size();
-  while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) co_await loop.changed();
+  if (loop.now() < end) co_await supervisor.stores.update();
+  while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
+    co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
+    if (!traits.sqlite_files.empty()) co_await look_for_late_rows(run);
+  }
   const ConsumerPointer consumer = supervisor.current();
   if (consumer && run.moments.size() > events)
     co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
+}
+
+// A SQLite commit names no payment, but the rows that it changes do.
+Task<> Driver::look_for_late_rows(Run& run) {
+  std::map<JobId, std::vector<Values>> before;
+  for (const Job& job : run.jobs) before[job.id] = rows_owned_by(job, run);
+  co_await supervisor.stores.update();
+  for (Job& job : run.jobs) {
+    if (rows_owned_by(job, run) == before.at(job.id)) continue;
+    traits.rows_come_late = true;
+    job.last_seen_at = loop.now();
+  }
 }
 
 Task<> Driver::record_wait(Run& run) {
@@ -152,7 +200,7 @@ Task<> Driver::finish_declined() {
 
   injector.end_errors();
   const Job& job = run.jobs.front();
-  if (!job.is_settled || (!traits.has_relay && !traits.looks_up_work && !works_after_ack(history))) co_return;
+  if (!job.is_settled || !may_have_relay(history)) co_return;
   const ConsumerPointer consumer = co_await supervisor.running(run);
   const Millis window = std::max(Timeouts::kRetryTimer, 2 * traits.work_after_ack);
   if (consumer) co_await waiter.until_idle(consumer, window, Timeouts::kUnknownRelay + window);

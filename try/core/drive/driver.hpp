@@ -27,6 +27,7 @@ class Driver : private SourceContext {
   Task<> send(Run& run, const Wave& wave);
   Task<> stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending);
   Task<> watch(Run& run);
+  Task<> look_for_late_rows(Run& run);
   Task<> record_wait(Run& run);
 
   Source& source_;

@@ -38,7 +38,8 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   if (run.pace == Pace::saturated) co_return co_await at_in_saturated_run(point, *job, connection);
   if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
   // A SQLite commit names no payment, so one that comes long after the last step may be a heartbeat.
-  if (run.is_watched && point == MomentKind::written && !works_after_ack(history)) co_return true;
+  if (run.is_watched && point == MomentKind::written && job->sights.back().kind == MomentKind::settled)
+    co_return true;
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
     ++job->seen_of_copy[point];

@@ -78,7 +78,7 @@ Task<> Stages::run_plan(const Plan& plan) {
       const Run& reused = history.runs[run];
       if (reused.is_stuck && !reused.account) trusts_reuse_ = false;
       co_await repeat(run);
-      doubt_silence(reused, history.runs[run]);
+      doubt_replaced_run(reused, history.runs[run]);
     }
     if (!loop.is_ok()) co_return;
     const auto later = std::count_if(order.begin(), next, [&](std::size_t each) { return each > *next; });
@@ -139,12 +139,26 @@ Task<> Stages::review(std::size_t& run) {
   }
 }
 
-// A rejection in a reused process can come from a lease, for which such a run does not wait. Silence cannot.
-void Stages::doubt_silence(const Run& reused, const Run& fresh) {
-  const Job* const job = reused.unsettled();
-  if (!reused.is_stuck || fresh.is_stuck || job == nullptr || job->is_answered) return;
-  traits
-      .doubts["your consumer stopped responding after several runs in one process (" + reused.trouble + ")"] =
+// A reused process may reject a payment because of a lease, for which such a run does not wait, or because it
+// has not read the rows of --setup. Anything else that a new process does not repeat comes from its age.
+void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
+  const auto charges_twice = [&](const Run& run) {
+    const std::optional<TrialRow> row = row_of(options, history, run);
+    return row && row->harms.contains(Harm::duplicate_charge);
+  };
+  if (charges_twice(reused) && !charges_twice(fresh))
+    traits.doubts["your consumer charged twice after several runs in one process, but not in a new one"] =
+        "Look for state that outlives a payment, such as a counter or a cache.";
+  const bool may_reject =
+      reused.account || traits.longest_lease > Timeouts::kShortestLease ||
+      (!options.setting("setup").empty() && std::ranges::none_of(reused.jobs, &Job::is_settled));
+  const auto is_unexplained = [&](const Job& job) {
+    const bool was_hit = reused.hits > 0 && job.number == reused.faults[reused.hits - 1].moment.job;
+    return job.attempts > 0 && !job.is_settled &&
+           (!job.is_answered || !(may_reject || was_hit || job.is_wanted_later));
+  };
+  if (!reused.is_stuck || fresh.is_stuck || std::ranges::none_of(reused.jobs, is_unexplained)) return;
+  traits.doubts["your consumer stopped working after several runs in one process (" + reused.trouble + ")"] =
       "Look for a connection or a lock that an error does not release. If your consumer reads the rows of "
       "--setup only when it starts, add --fresh.";
 }

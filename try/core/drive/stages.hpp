@@ -29,7 +29,7 @@ class Stages : private SourceContext {
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> end_stage();
-  void doubt_silence(const Run& reused, const Run& fresh);
+  void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, const Run& fresh);
   [[nodiscard]] bool has_uneven_results() const;
   [[nodiscard]] bool goes_on() const { return loop.is_ok() && !(options.fails_fast && !causes_.empty()); }

@@ -1,5 +1,7 @@
 #include "try/core/judge/progress.hpp"
 
+#include <regex>
+
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/evidence.hpp"
@@ -55,7 +57,7 @@ void judge_stuck_run(const History& history, const Run& run, const SourceKind& s
   if (is_break(row.outcome)) {
     row.found += " (your consumer did not recover: " + run.trouble + ")";
     row.harms.insert(Harm::no_recovery);
-  } else if (unsettled != nullptr && run.has_sent(*unsettled)) {
+  } else if (unsettled != nullptr && run.owes(*unsettled)) {
     row.outcome = Outcome::lost;
     row.broken_jobs.push_back(unsettled->number);
     row.harms.insert(Harm::never_accepted);
@@ -93,9 +95,9 @@ void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
 std::string gap_in_reference(const TrialOptions& options, const History& history, const Run& run,
                              const TrialRow& row) {
   if (!run.account)
-    return row.outcome == Outcome::holds || row.outcome == Outcome::lost || run.is_stuck
-               ? ""
-               : "races with an older event (it has effects of its own when it comes first)";
+    return row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call
+               ? "races with an older event (it has provider requests of its own when it comes first)"
+               : "";
   // A checkout also names a user of yours, and two users may be unable to share a customer.
   const bool may_be_invalid =
       run.is_stuck && !run.reused_key && run.jobs.at(1).is_answered &&
@@ -106,13 +108,18 @@ std::string gap_in_reference(const TrialOptions& options, const History& history
 }
 
 // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
-// have expired.
+// have expired, or contain the date.
 std::string gap_on_next_day(const History& history, const Run& run, const TrialRow& row) {
   const bool may_come =
       run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
-  if (run.reused_key || row.outcome == Outcome::twice ||
-      (row.harms.contains(Harm::missing_charge) && !may_come))
+  if (run.reused_key || row.outcome == Outcome::twice || row.harms.contains(Harm::wrong_charge) ||
+      row.harms.contains(Harm::reversed_charge))
     return "";
+  const bool has_wrong_state = row.harms.contains(Harm::wrong_state) &&
+                               !std::regex_search(row.found, std::regex(R"(\d{4}|\(nothing instead)"));
+  if (!may_come && (row.harms.contains(Harm::missing_charge) || has_wrong_state)) return "";
+  if (!may_come)
+    return "the end state on the next day (it differs in a date, or in a row that may have expired)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
 }
 
@@ -141,7 +148,7 @@ void judge_progress(const History& history, const Run& run, const SourceKind& so
 const Job* blocked_job(const Run& run) {
   const auto job = std::ranges::find_if(
       run.jobs, [](const Job& each) { return each.can_succeed() && !each.is_withheld && !each.is_settled; });
-  return run.is_blocked && job != run.jobs.end() ? &*job : nullptr;
+  return run.is_blocked && run.target_role == JobRole::unreadable && job != run.jobs.end() ? &*job : nullptr;
 }
 
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {

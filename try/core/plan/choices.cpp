@@ -21,6 +21,22 @@ bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
   return false;
 }
 
+bool skips_fault(const TrialOptions& options, const SourceKind& source, const TrialFault& fault) {
+  const FaultKind& kind = kind_of(fault.action);
+  const auto skips = [&](FaultAction action) {
+    const Moment moment =
+        is_extra(action) && action != fault.action ? Moment{kind_of(action).named_at} : fault.moment;
+    return is_in_skip_list(options, fault_name({{action, moment}}, source));
+  };
+  if (skips(fault.action) || (kind.skipped_with && skips(*kind.skipped_with))) return true;
+  // A rival is both a duplicate and a race.
+  if (kind.makes(Move::send_rival))
+    return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);
+  // The natural order is needed for as long as another order is compared with it.
+  return kind.workload == WorkloadKind::in_order && skips(FaultAction::late_event) &&
+         (source.has_queue || skips(FaultAction::replay));
+}
+
 }  // namespace
 
 Choices::Choices(const TrialOptions& trial_options, const History& so_far)
@@ -126,12 +142,12 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const FaultKind& kind = kind_of(faults.front().action);
   FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run()), std::move(faults)};
   schedule.has_two_processes =
-      kind.processes == Processes::two || (kind.processes == Processes::two_if_possible && runs_twice_);
+      kind.processes == Processes::two || (kind.processes == Processes::two_if_possible && runs_twice_ &&
+                                           (source.has_queue || !is_in_skip_list(options, "replica")));
   const auto spares_last = [&](const TrialFault& each) { return each.moment.job < schedule.job_count; };
   const bool ends_fresh =
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
-  if (!ends_fresh && options.adds_second_job && schedule.target_role != JobRole::declined)
-    add_fresh_payment(schedule);
+  if (!ends_fresh && options.adds_second_job) add_fresh_payment(schedule);
   return schedule;
 }
 
@@ -143,11 +159,8 @@ bool Choices::is_skipped(const FaultSchedule& schedule) const {
   if (options.setting("skip").empty()) return false;
   if (is_in_skip_list(options, name_of(schedule))) return true;
   return schedule.pace != Pace::saturated &&
-         std::ranges::any_of(schedule.faults, [&](const TrialFault& fault) {
-           const TrialFault alias{kind_of(fault.action).skipped_with.value_or(fault.action), fault.moment};
-           return is_in_skip_list(options, fault_name({fault}, source)) ||
-                  is_in_skip_list(options, fault_name({alias}, source));
-         });
+         std::ranges::any_of(schedule.faults,
+                             [&](const TrialFault& fault) { return skips_fault(options, source, fault); });
 }
 
 const Run* Choices::run_of(const TrialFault& fault) const {

@@ -26,7 +26,8 @@ constexpr std::array kMissingWorkloads{
         "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)",
         "messages that arrive out of order (add --older)"},
     MissingWorkload{WorkloadKind::batch, "", "several messages in one batch"},
-    MissingWorkload{WorkloadKind::unreadable, "", "an unreadable message between good ones"}};
+    MissingWorkload{WorkloadKind::unreadable, "an unreadable event",
+                    "an unreadable message between good ones"}};
 
 struct Omissions {
   std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0;
@@ -48,7 +49,8 @@ Omissions omissions_of(const Choices& choices) {
       if (schedule.pace != Pace::serial || done.contains(schedule.faults)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
-      if (stage == Stage::singles && !is_default) ++omitted.on_later_payments;
+      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited) && !is_default)
+        ++omitted.on_later_payments;
       if (is_default && actions.insert(kind.action).second) omitted.kinds.emplace_back(kind.words.name);
     }
   }
@@ -85,6 +87,14 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.emplace_back("two different messages for one payment at the same time");
   if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
     gaps.emplace_back("a redelivery on the next day");
+  const auto runs = finished_runs(choices.history);
+  if (!choices.history.baseline.operations.empty() &&
+      std::ranges::none_of(runs, [](const Run& run) { return run.target_role == JobRole::declined; }))
+    gaps.emplace_back(
+        "a declined card (that needs a request to a path such as /charges, /payments or /capture)");
+  if (std::ranges::any_of(runs, [](const Run& run) { return run.account && run.has_race(); }))
+    gaps.emplace_back(
+        "races in steps that only a returning customer takes, unless --setup creates the customer");
   if (!has_concurrent_run(choices.history)) gaps.emplace_back("many payments at once");
   return gaps;
 }
