@@ -257,6 +257,10 @@ bool Waiter::may_wait_for_lease(const Job& job) const {
 // Whether to keep a first copy paused until its lease expires. The earlier kill at the same point has shown
 // whether there is a lease. With --fault there was no such run, so a rejected duplicate is enough.
 bool Waiter::holds_for_lease(Elapsed paused_at, bool is_rejected) const {
+  // A short lease can expire unnoticed during a restart.
+  if (is_rejected && (traits.longest_lease > Millis(0) || traits.uses_redis) &&
+      loop.since(paused_at) < Timeouts::kShortestLease)
+    return true;
   return (traits.longest_lease > Timeouts::kShortestLease || (is_rejected && !options.fault.empty())) &&
          loop.since(paused_at) < Timeouts::kHold;
 }

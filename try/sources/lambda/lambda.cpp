@@ -95,16 +95,14 @@ class LambdaSource : public Source, private SourceContext {
     if (second) is_ready = co_await api_.until_ready(second);
     run.has_lost_replica = !is_ready;
     if (!is_ready) co_return;
-    const LambdaBatch batch(1, &*std::ranges::find(messages_, &job, &LambdaMessage::job));
-    const std::uint32_t attempts = job.attempts;
-    loop.spawn(api_.invoke(second, batch));
-    while (job.attempts == attempts && !second->is_dead && loop.is_ok())
-      co_await loop.changed(Timeouts::kRetirePoll);
-    const Condition has_ended = [&] { return !api_.is_busy(second); };
-    const Elapsed end = loop.now() + Timeouts::kIdleLimit;
-    for (std::size_t before = 0; !has_ended() && before != run.progress() && loop.now() < end;) {
-      before = run.progress();
-      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, has_ended);
+    // No invocation outlives a lease that lasts as long as the function's timeout.
+    const Millis longest_pause = Millis(std::chrono::seconds(api_.function.timeout_seconds)) / 2;
+    for (const Elapsed since = loop.now(); loop.is_ok();) {
+      co_await invoke_copy(run, job, second);
+      if (job.is_settled || second->is_dead || api_.is_busy(second) || !waiter.holds_for_lease(since, true) ||
+          loop.since(since) + Timeouts::kSlowAttempt > longest_pause)
+        break;
+      co_await loop.sleep(Timeouts::kSlowAttempt);
     }
   }
 
@@ -124,6 +122,21 @@ class LambdaSource : public Source, private SourceContext {
   }
 
  private:
+  // Returns when the invocation has ended or is blocked.
+  Task<> invoke_copy(Run& run, Job& job, ConsumerPointer second) {
+    const LambdaBatch batch(1, &*std::ranges::find(messages_, &job, &LambdaMessage::job));
+    const std::uint32_t attempts = job.attempts;
+    loop.spawn(api_.invoke(second, batch));
+    while (job.attempts == attempts && !second->is_dead && loop.is_ok())
+      co_await loop.changed(Timeouts::kRetirePoll);
+    const Condition has_ended = [&] { return !api_.is_busy(second); };
+    const Elapsed end = loop.now() + Timeouts::kIdleLimit;
+    for (std::size_t before = 0; !has_ended() && before != run.progress() && loop.now() < end;) {
+      before = run.progress();
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, has_ended);
+    }
+  }
+
   Task<> refuse_aws(ConnectionPointer connection) {
     loop.refuse(
         "your handler calls an AWS service. Start a local emulator of it, such as moto, and add --emulator "
