@@ -55,6 +55,15 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part KafkaClients Sql)
     ackboard_script_test("the command try: ${part}" long try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
+  # A broken handler for each source, and two correct ones.
+  ackboard_script_test("try judges a sample of generated consumers" try try/generated_trials.py
+                       $<TARGET_FILE:ackboard> 20 27 7 8 17 22)
+  ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
+                       --parallel 8)
+  ackboard_script_test("try judges a sample of known consumers" try try/known_trials.py $<TARGET_FILE:ackboard>
+                       wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
+  ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
   ackboard_script_test("the manual's shell commands run" repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)

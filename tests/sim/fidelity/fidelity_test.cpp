@@ -154,7 +154,9 @@ std::string summary(const std::set<std::string>& ids) {
          std::to_string(recorded) +
          " recordings** of brokers, PostgreSQL and Redis, and fail on a mismatch.\nOf those compared, " +
          std::to_string(real) + " come from real servers and " + std::to_string(ids.size() - real) +
-         " from an emulator or a mock broker. The tests generate this page.\n" + table;
+         " from an emulator or a mock broker. The tests generate this page, except for the section on "
+         "[`try`](#bugs-that-try-finds).\n" +
+         table;
 }
 
 // The first three values of a recording.
@@ -210,6 +212,14 @@ std::string derived_section(const std::vector<Finding>& findings) {
          "above exclude them.\n";
 }
 
+// The results of `try` take too long to measure here, so the page keeps its own text from this heading on.
+std::string trial_section() {
+  const std::string stored = testing::file_text(testing::source_path("docs/fidelity.md"));
+  const std::size_t start = stored.find("\n## Bugs that `try` finds\n");
+  REQUIRE(start != std::string::npos);
+  return stored.substr(start);
+}
+
 std::string page() {
   const std::vector<Finding> findings = fidelity::findings();
   return summary(measured_ids(findings)) + kLimits +
@@ -219,7 +229,7 @@ std::string page() {
          rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
          rules_table(findings, "Redis as a cache", {&kRedisCache}) +
          rules_table(findings, "Totals in PostgreSQL", {&kTotals}) + kNotesOnTotals + left_out_section() +
-         real_workers::markdown() + derived_section(findings);
+         real_workers::markdown() + derived_section(findings) + trial_section();
 }
 
 }  // namespace
