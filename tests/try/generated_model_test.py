@@ -51,6 +51,10 @@ class Model(unittest.TestCase):
         self.assertEqual(verdict([CHARGE, paid()], errors={"declined": "ignore"}), "a declined charge: wrong orders")
         self.assertIn("'limited'", verdict([CHARGE], errors={"limited": "drop"}))
 
+    def test_work_continues_after_an_acknowledged_decline(self):
+        self.assertEqual(verdict([step("mutex", leaks_after=["declined"]), CHARGE], errors={"declined": "drop"}),
+                         "a payment beside a declined one: no progress")
+
     def test_an_unreadable_message_may_block_but_not_lose_its_neighbours(self):
         self.assertEqual(verdict([CHARGE], "kafka", batch={"unreadable": "fail"}), "correct")
         self.assertIn("an unreadable message", verdict([CHARGE], "kafka", batch={"unreadable": "drop_rest"}))

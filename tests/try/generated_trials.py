@@ -1,7 +1,8 @@
 #!/usr/bin/python3 -B
 """Compares the verdicts of `ackboard try` on generated consumers with those of an exhaustive model.
 
-The exit status is 0 if the trials find at least 95% of the broken handlers and fail no correct one.
+The exit status is 0 if the trials find at least 95% of the broken handlers, fail no correct one, and pass at least
+90% of the correct ones. The others may be inconclusive.
 """
 import argparse
 import collections
@@ -10,7 +11,7 @@ import sys
 import trials
 from generated import deployment, model, population
 
-TARGET_PERCENT = 95
+FOUND_PERCENT, PASSED_PERCENT = 95, 90
 
 
 def describe(handler, violation):
@@ -42,7 +43,8 @@ def summarize(results):
     broken, correct = verdicts(results, True), verdicts(results, False)
     print(f"Found {broken['fail']} of {broken.total()} broken handlers. "
           f"Failed {correct['fail']} and passed {correct['pass']} of {correct.total()} correct ones.")
-    return 100 * broken["fail"] >= TARGET_PERCENT * broken.total() and set(correct) <= {"pass", "inconclusive"}
+    return (100 * broken["fail"] >= FOUND_PERCENT * broken.total() and set(correct) <= {"pass", "inconclusive"}
+            and 100 * correct["pass"] >= PASSED_PERCENT * correct.total())
 
 
 def main():

@@ -5,18 +5,25 @@ TRANSIENT_ERRORS = ("limited", "conflict", "unavailable", "network")
 # For each table: its possible names, its key, the possible names of its value, and the value's type.
 # Some business tables sound like bookkeeping, and the reverse.
 TABLES = {
-    "processed": (("processed", "handled_payments", "idempotency_keys", "receipts"), "ref", ("done",), "int"),
-    "inbox": (("inbox", "webhook_events", "seen_messages"), "event_id", ("done",), "int"),
-    "orders": (("orders", "bookings", "print_jobs"), "order_id", ("status", "state"), "text"),
-    "ledger": (("ledger", "journal", "credit_events", "payment_history"), "order_id", ("amount", "cents"), "int"),
-    "invoices": (("invoices", "bills"), "order_id", ("total",), "int"),
-    "wallets": (("wallets", "accounts", "loyalty"), "customer_id", ("balance", "points"), "bigint"),
-    "stock": (("stock", "catalog"), "sku", ("units", "available"), "int"),
-    "subscriptions": (("subscriptions", "licenses"), "customer_id", ("paid_until", "expires_at"), "date"),
-    "coupons": (("used_coupons",), "order_id", ("used",), "int"),
-    "prices": (("prices", "quotes"), "order_id", ("amount",), "int"),
-    "audit": (("audit_log", "webhook_calls", "activity", "delivery_history"), "order_id", ("note", "action"), "text"),
-    "attempts": (("attempts", "deliveries", "retry_counts"), "order_id", ("attempts", "deliveries", "tries"), "int"),
+    "processed": ("processed handled_payments idempotency_keys receipts applied completed_refs once", "ref",
+                  "done flag", "int"),
+    "inbox": ("inbox webhook_events seen_messages stripe_events incoming notifications", "event_id", "done", "int"),
+    "orders": ("orders bookings print_jobs rentals checkouts appointments service_requests", "order_id",
+               "status state stage payment_status", "text"),
+    "ledger": ("ledger journal credit_events payment_history postings royalties topups commission_entries", "order_id",
+               "amount cents minor_units value", "int"),
+    "invoices": ("invoices bills statements vouchers", "order_id", "total due", "int"),
+    "wallets": ("wallets accounts loyalty players prepaid_cards purses", "customer_id",
+                "balance points gems minutes", "bigint"),
+    "stock": ("stock catalog shelves warehouse_bins", "sku", "units available on_hand pieces", "int"),
+    "subscriptions": ("subscriptions licenses passes domains", "customer_id",
+                      "paid_until expires_at valid_through renews_on", "date"),
+    "coupons": ("used_coupons redemptions", "order_id", "used", "int"),
+    "prices": ("prices quotes offers carts", "order_id", "amount payable", "int"),
+    "audit": ("audit_log webhook_calls activity delivery_history order_audit ingest_log timeline handler_runs",
+              "order_id", "note action step", "text"),
+    "attempts": ("attempts deliveries retry_counts message_stats processing_state receive_counts", "order_id",
+                 "attempts deliveries tries times_seen n", "int"),
 }
 
 
@@ -121,6 +128,6 @@ def correct_handler(random, source):
                   "after_failure": random.choice(["continue", "fail_rest", "fail_all"]),
                   "one_per": random.choice([None, None, "payment"])},
         "keeps_connections": random.random() < 0.8,
-        "tables": {role: {"name": random.choice(names), "key": key, "value": random.choice(values), "type": kind}
-                   for role, (names, key, values, kind) in TABLES.items()},
+        "tables": {role: {"name": random.choice(names.split()), "key": key, "value": random.choice(values.split()),
+                          "type": kind} for role, (names, key, values, kind) in TABLES.items()},
     }

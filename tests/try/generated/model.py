@@ -3,7 +3,8 @@
 The rules:
 - Each payment has the provider operations and business changes that it has alone and without faults.
 - After the faults, every message can still be finished.
-- A declined charge is not followed by the changes that follow a successful one. It may be retried forever.
+- A declined charge is not followed by the changes that follow a successful one. It may be retried forever, but
+  once it is acknowledged, other payments must finish.
 - An unreadable message may block its neighbours, but they may not be lost.
 """
 import collections
@@ -23,6 +24,8 @@ def workloads(handler):
     yield Workload("two payments of one account", (PAYMENT, SAME_ACCOUNT), 1)
     if any(step["do"] == "charge" for step in handler["steps"]):
         yield Workload("a declined charge", (PAYMENT,), 0, declines=True)
+        if handler["errors"]["declined"] in ("drop", "record"):
+            yield Workload("a payment beside a declined one", (PAYMENT, OTHER_ACCOUNT), 0, declines=True)
     if handler["older_steps"]:
         yield Workload("an older event first", (OLDER_EVENT, PAYMENT), 1)
     if handler["older_steps"] and handler["source"] == "kafka":  # Other sources deliver in any order anyway.
@@ -72,7 +75,9 @@ class Search:
     def __init__(self, handler, workload):
         self.handler, self.workload, self.moves = handler, workload, Moves(handler, workload)
         self.expected = sum_of_payments(handler, workload.events)
-        self.forbidden = facts_after_charge(handler) if workload.declines else set()
+        is_lone_decline = workload.declines and len(workload.events) == 1
+        self.forbidden = facts_after_charge(handler) if is_lone_decline else set()
+        self.may_block = is_lone_decline or None in workload.events
         self.faults_before, self.layer = {}, []
 
     def wrong_tables(self, state):
@@ -104,7 +109,7 @@ class Search:
                 return self.describe(state, "wrong " + " and ".join(tables))
             self.layer[state] = self.moves.ordinary(state)
             waiting += [(result, faults) for result in self.layer[state]]
-        stuck = None if self.workload.declines or None in self.workload.events else self.stuck_state()
+        stuck = None if self.may_block else self.stuck_state()
         return stuck and self.describe(stuck, "no progress")
 
     def stuck_state(self):

@@ -6,6 +6,7 @@ from .world import Blocked, World
 
 Event = namedtuple("Event", "payment event account amount is_older", defaults=(999, False))
 # An event that is None is unreadable. One process takes a batch; otherwise two processes take one message each.
+# With `declines`, each charge for the first event is declined.
 Workload = namedtuple("Workload", "name events faults is_batch declines", defaults=(False, False))
 # `queue` has the positions of the unacknowledged events. Each of the two `workers` is a Progress, or None.
 State = namedtuple("State", "cells queue workers")
@@ -44,7 +45,7 @@ class Moves:
         self.sees_date = any(step.get("suffix") == "date" for step in handler["steps"])
 
     def first_state(self):
-        cells = {("declines",): True} if self.workload.declines else {}
+        cells = {("declines", self.workload.events[0].payment): True} if self.workload.declines else {}
         return State(frozenset(cells.items()), frozenset(range(len(self.workload.events))), (None, None))
 
     def world(self, state, me):

@@ -101,6 +101,14 @@ def acknowledge_early(random, handler):
                             step("acknowledge", then_wait_ms=random.choice([0, 0, 50, 700])))
 
 
+@mutation
+def write_on_a_timer(random, handler):
+    require(handler["source"] == "webhook")
+    write = handler["steps"].pop(position(random, handler, *WRITES))
+    handler["steps"] += [step("acknowledge", then_wait_ms=1500), write]
+    return write["do"]
+
+
 # Keys and amounts.
 
 @mutation
@@ -157,6 +165,12 @@ def older_event_claims_payment(_, handler):
     handler["older_steps"].append(step("mark", key="payment"))
 
 
+@mutation
+def older_event_also_counts(random, handler):
+    require(handler["older_steps"])
+    handler["older_steps"].append(random.choice(steps_named(handler, "ledger", "credit", "stock", "extend")))
+
+
 # Locks.
 
 @mutation
@@ -205,7 +219,14 @@ def accept_if_locked(_, handler):
 @mutation
 def leak_mutex_after_error(_, handler):
     require(handler["source"] != "lambda")  # Lambda replaces a process that hangs.
-    handler["steps"].insert(0, step("mutex", leaks=True))
+    handler["steps"].insert(0, step("mutex", leaks_after=list(handler["errors"])))
+
+
+@mutation
+def leak_mutex_after_decline(random, handler):
+    require(handler["source"] != "lambda" and steps_named(handler, "charge"))
+    choose(random, handler["errors"], "declined", "drop", "record")
+    handler["steps"].insert(0, step("mutex", leaks_after=["declined"]))
 
 
 # Reactions to errors.

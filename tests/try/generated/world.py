@@ -138,7 +138,7 @@ class World:
     def provider(self, path, key, *parameters):
         if ("outage", self.me) in self.cells:
             raise Failure("unavailable")
-        if path == "charges" and ("declines",) in self.cells:
+        if path == "charges" and ("declines", parameters[0]) in self.cells:
             raise Failure("declined")
         if ("key", key) in self.cells:
             if self.cells["key", key] != parameters:

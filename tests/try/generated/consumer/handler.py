@@ -32,18 +32,19 @@ class Delivery:
 
     def run(self):
         """Returns the reaction to the error that ended the steps, or "done"."""
-        reaction = "done"
+        error, reaction = None, "done"
         try:
             yield from self.run_steps()
         except Failure as failure:
-            reaction = self.handler["errors"][failure.args[0]]
+            error = failure.args[0]
+            reaction = self.handler["errors"][error]
             if self.is_in_transaction:
                 yield from without_failure(("store", self.handler["open_transaction"]))
         if reaction == "record":
             is_recorded = yield from without_failure(("store", "put", "orders", self.message.payment, "declined"))
             reaction = "drop" if is_recorded else "redeliver"
-        for request, leaks in reversed(self.unlocks):
-            if reaction == "done" or not leaks:
+        for request, leaks_after in reversed(self.unlocks):
+            if error not in leaks_after:
                 yield from without_failure(request)
         if reaction == "redeliver_once":
             return "drop" if self.message.is_redelivered else "redeliver"
@@ -83,13 +84,13 @@ class Delivery:
     def do_mutex(self, step):
         key = self.key(step) if "key" in step else "all"
         yield "process", "lock", key
-        self.unlocks.append((("process", "unlock", key), step.get("leaks")))
+        self.unlocks.append((("process", "unlock", key), step.get("leaks_after", ())))
 
     def do_lease(self, step):
         key = self.key(step)
         if not (yield "leases", "take", key, step["expiry"] == "atomic"):
             raise Failure("locked")
-        self.unlocks.append((("leases", "release", key), step.get("leaks")))
+        self.unlocks.append((("leases", "release", key), ()))
         if step["expiry"] == "separate":
             yield "leases", "expire", key
 
