@@ -131,7 +131,12 @@ void Secrets::add_inherited_variables() {
     const std::string text = *entry, name = text.substr(0, text.find('=')),
                       value = text.substr(text.find('=') + 1);
     if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
-    add_credentials(credentials_in(value));
+    // These take the variable's name, so that the names in a reproducing command do not depend on them.
+    std::vector<Credential> found = credentials_in(value);
+    for (Credential& each : found) {
+      if (!each.name.empty()) each.name.insert(0, name + "_");
+    }
+    add_credentials(found);
   }
 }
 
