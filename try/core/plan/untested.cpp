@@ -49,7 +49,8 @@ Omissions omissions_of(const Choices& choices) {
       if (schedule.pace != Pace::serial || done.contains(schedule.faults)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
-      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited) && !is_default)
+      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited) && stage != Stage::pairs &&
+          !is_default)
         ++omitted.on_later_payments;
       if (is_default && actions.insert(kind.action).second) omitted.kinds.emplace_back(kind.words.name);
     }
