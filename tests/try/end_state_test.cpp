@@ -159,16 +159,19 @@ TEST_CASE("the name and the amounts of a table decide whether a repeated row fai
                  "insert into " + table + " values ('{id}', 10)"})
         .after_repeat();
   };
-  for (const std::string table :
-       {"credit_events", "BalanceHistory", "event_tickets", "catalog", "pedidos", "payment_history"})
+  for (const std::string table : {"credit_events", "BalanceHistory", "event_tickets", "catalog", "pedidos",
+                                  "worker_earnings", "payment_history"})
     CHECK(repeat(table, "credits") == "payment 1 written to " + table + " twice");
   for (const std::string table : {"audit_log", "shop_auditlog", "WebhookEvent", "payment_attempts",
                                   "wallet_webhookeventtrigger", "outbox", "shop_historicalorder"})
     CHECK(repeat(table, "amount").empty());
-  CHECK(repeat("payment_log", "amount") == "unclear: payment_log");
+  for (const std::string table : {"payment_log", "payroll_runs", "carbon_offsets", "payout_batches"})
+    CHECK(repeat(table, "amount") == "unclear: " + table);
   CHECK(repeat("payment_log", "level").empty());
   CHECK(repeat("deliveries", "level") == "unclear: deliveries");
-  CHECK(repeat("versuche", "attempt") == "unclear: versuche");
+  CHECK(repeat("spuren", "stufe") == "unclear: spuren");
+  CHECK(Shop({"create table belege(id, betrag)", "insert into belege values ('{id}', 999)"}).after_repeat() ==
+        "payment 1 written to belege twice");  // the event's amount
 }
 
 TEST_CASE("a repeated event is a question, unless every redelivery adds one", "[state]") {
@@ -280,6 +283,34 @@ TEST_CASE("a second event may add its own record, but no shipment", "[state]") {
   CHECK(shop.after(first + "insert into vistos values ('evt_2_{id}')").empty());
   CHECK(shop.after(first + "insert into shipments values ('evt_2_{id}', '{id}')") ==
         "payment 1 written to shipments twice");
+}
+
+TEST_CASE("an allowance is business data, and a total of deliveries may not be", "[state]") {
+  const auto repeat = [](const std::string& column) {
+    return Shop({"create table users(id, " + column + ")",
+                 "update users set " + column + " = " + column + " + 1 where id = '{id}'",
+                 "insert into users values ('{id}', 0)"})
+        .after_repeat();
+  };
+  for (const std::string column : {"request_credits", "requests_remaining", "token_count"})
+    CHECK(repeat(column).ends_with("(by 2 instead of 1)"));
+  CHECK(repeat("total_deliveries") == "unclear: users.total_deliveries");
+}
+
+TEST_CASE("business data that changes unevenly without faults prevents a pass", "[state]") {
+  const Shop random({"create table pot(balance); insert into pot values (0)",
+                     "update pot set balance = balance + {process}"});
+  CHECK(verdict_line(random.answer()).starts_with("INCONCLUSIVE: even without a fault, pot.balance"));
+  const Shop late({"create table orders(id)", "insert into orders select '{id}' where {process} = 701"});
+  CHECK(verdict_line(late.answer()).starts_with("INCONCLUSIVE: even without a fault, orders"));
+}
+
+TEST_CASE("a natural order that books twice does not excuse a late event", "[state]") {
+  const std::string book = "insert into ledger values ('{id}', 499, 'hunter2');";
+  Shop shop({"create table ledger(id, amount, api_key)", book});
+  shop.after_two_events(book + book);
+  CHECK(shop.after_two_events(book + book) == "payment 1 written to ledger twice");
+  CHECK(shop.answer().rows.at(0).evidence.at(1) == "Added to ledger: amount=499, id={id}");
 }
 
 TEST_CASE("a row of an outbox must not be lost", "[state]") {

@@ -121,6 +121,11 @@ TEST_CASE("a request's terms are its amounts, currencies and recipients", "[stat
         Values{{"amount", "5"}, {"currency", "usd"}, {"transfer_data.destination", "a"}});
   CHECK(terms_of({"POST", "/sellers/s_42/payouts", R"({"items": [{"amount": {"value": "9.90"}}]})", ""}) ==
         Values{{"items.0.amount.value", "9.9"}, {"path", "/sellers/s_42/payouts"}});
+  Values intent, created = terms_of({"POST", "/v1/payment_intents", "customer=a&one_time_fee=3", ""});
+  Values confirmed = terms_of({"POST", "/v1/payment_intents/pi_12/confirm", "", ""});
+  carry_terms(created, intent);
+  carry_terms(confirmed, intent);
+  CHECK((confirmed["customer"] == "a" && confirmed["one_time_fee"] == "3"));
   CHECK((is_login("/app/installations/1/access_tokens") && !is_login("/v1/authorizations")));
   CHECK(without_values("update t /* trace */\n set a = 'it''s', b2 = 5 where c = $1") ==
         "update t set a = ?, b2 = ? where c = ?");

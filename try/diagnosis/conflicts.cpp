@@ -20,12 +20,14 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
     return Diagnosis{"Two payments overwrite each other's changes.",
                      kAtomicUpdate.at(static_cast<std::size_t>(seen.answer.store))};
   }
+  if (seen.row.broken_jobs.empty()) return std::nullopt;  // each payment has its own effects
   return Diagnosis{"Two payments share a variable, a lock or a record.",
                    "Keep a payment's data in local variables, and change a shared record atomically. If a "
                    "lock is taken, wait for it or have the payment redelivered."};
 }
 
 MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
+  if (seen.has(FaultAction::early_event) && !seen.shows(Clue::kept_record)) return std::nullopt;
   if (seen.has(FaultAction::early_event))
     return Diagnosis{"The newer event is ignored after an older one for the same payment.",
                      "Deduplicate by the payment's ID together with the event type."};
@@ -45,12 +47,14 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
   if (seen.has_older_event()) return diagnosis_of_order(seen);
   if (seen.has_two_payments()) return diagnosis_of_race(seen);
   if (seen.is_duplicate() || seen.harm == Harm::wrong_charge) return std::nullopt;
-  if (seen.has(FaultAction::related_batch) && seen.is_in_store())
+  if (seen.has(FaultAction::related_batch) && seen.is_in_store() &&
+      (seen.shows(Clue::shared_value) || seen.row.broken_jobs.empty()))
     return Diagnosis{"Of one customer's two payments in a batch, only one counts.",
                      "Add up a customer's changes within a batch, or apply each message separately."};
   if (seen.harm == Harm::wrong_state && seen.has_two_copies())
     return Diagnosis{"A slow copy of the payment overwrites the result of a faster one.",
                      "Write each state only if the row still has the state before it."};
+  if (!seen.shows(Clue::skipped) && !seen.shows(Clue::shared_key)) return std::nullopt;
   if (seen.has(FaultAction::unreadable))
     return Diagnosis{"The messages beside an unreadable one are acknowledged without being processed.",
                      "Catch the error for each message separately, and dead-letter only the unreadable one."};

@@ -180,6 +180,8 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
     return Diagnosis{"The message of a dead child process is acknowledged.",
                      "Requeue the message when the child process that handles it dies. In Celery, set "
                      "task_reject_on_worker_lost."};
+  // The work is missing, and the crash caused no redelivery.
+  if (seen.harm == Harm::wrong_state && seen.shows(Clue::changed_place)) return std::nullopt;
   return acknowledged_too_early(seen.answer);
 }
 

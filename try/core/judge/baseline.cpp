@@ -144,6 +144,12 @@ std::string baseline_error(const History& history) {
       return "even without a fault, a message for " + job.name() +
              " is lost: your consumer published it in an AMQP transaction that it never committed";
   }
+  for (const Job& job : history.runs.at(history.fault_free_runs - 1).jobs) {
+    for (const std::string& operation : baseline.operations) {
+      if (const std::string error = operation_error(history, operation, job); !error.empty())
+        return "in a second process, even without a fault, " + error;
+    }
+  }
   if (std::string error = compare_option_error(history); !error.empty()) return error;
   const bool compares = baseline.counts_rows || !baseline.operations.empty() ||
                         !baseline.destinations.empty() || !baseline.effects.empty();

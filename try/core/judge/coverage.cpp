@@ -177,10 +177,11 @@ std::vector<std::string> ignored_phrases(const History& history, const ExpectedS
   return phrases;
 }
 
-// Without any SQL, as in SQLite, every table may have been written.
+// Without any SQL, as in SQLite, every table may have been written. A trigger may write a ledger.
 bool may_be_written(const History& history, const StorePlace& place) {
   const std::vector<Request>& requests = history.fault_free().jobs.back().requests;
-  return place.name.empty() || std::ranges::count(requests, Request::Kind::write, &Request::kind) == 0 ||
+  return place.name.empty() || names_asset(place.name) ||
+         std::ranges::count(requests, Request::Kind::write, &Request::kind) == 0 ||
          std::ranges::any_of(requests, [&](const Request& each) { return writes_to(each, place); });
 }
 
@@ -196,12 +197,10 @@ std::map<std::string, std::string> coverage_doubts(const History& history, const
       doubts["Ackboard could not read " + place_text(place) + ": " + reason] =
           "Use a small test store that the user in its URL can read" + or_ignore(place);
   }
-  for (const auto& [place, reason] : state.ignored_own) {
-    if (state.uneven_rows.contains(place) && !state.shared.contains(place))
-      doubts["even without a fault, payments leave different numbers of rows in " + place_text(place)] =
-          "If a background task writes them, shorten its delay. Otherwise treat every payment alike" +
-          or_ignore(place);
-  }
+  for (const std::string& name : state.uneven)
+    doubts["even without a fault, " + name + " does not change in the same way for each payment"] =
+        "If a background task writes it, shorten its delay. Otherwise give every payment the same data" +
+        or_ignore({"", name});
   const auto& seen = history.fault_free().jobs.back().seen;
   if (state.compares_anything() && !seen.contains(MomentKind::committed) &&
       !seen.contains(MomentKind::written) && !seen.contains(MomentKind::called))

@@ -105,7 +105,8 @@ class DeclineJudge {
                expected.columns.at(name).role == ColumnRole::amount && usual.net() != 0 &&
                sum.net() / usual.net() > 0.999 && (is_update || !tells_of_failure(expected, actual));
       case Invariant::days:
-        return is_update && is_same_shift(sum.days, usual.days, 1);
+        return is_update && is_same_shift(sum.days, usual.days, 1) &&
+               (means_paid(name) || !tells_of_failure(expected, actual));
       case Invariant::presence:
         break;
     }

@@ -110,7 +110,7 @@ class EvidenceFinder {
           !row.before.empty() && (!row.before.contains(name) || row.before.at(name) != value);
       const bool is_key = info_at(history_, row.place).unique.contains(name);
       if (!row.before.empty() && !row.after.empty() && !is_changed && !is_key) continue;
-      if (has_word(name, " password secret token hash signature ")) continue;
+      if (may_be_secret(row.place, name)) continue;
       const std::string old =
           !is_changed ? ""
                       : (row.before.contains(name) ? shortened(row.before.at(name), 50) : "null") + " -> ";
@@ -306,6 +306,11 @@ class EvidenceFinder {
   }
 
   void inspect_deliveries() {
+    const auto is_absent = [](Harm harm) {
+      return harm == Harm::missing_charge || harm == Harm::missing_effect || harm == Harm::missing_message ||
+             harm == Harm::missing_mail;
+    };
+    if (job_.is_settled && std::ranges::any_of(row_.harms, is_absent)) row_.clues[Clue::skipped];
     if (job_.attempts > 1 && !job_.put_aside.empty() && job_.put_aside.back() == kRejected)
       row_.clues[Clue::rejected_redelivery];
     // SQLite shows no statements, so only the time of the first commit tells when the record was written.

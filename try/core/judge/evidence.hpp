@@ -25,6 +25,7 @@ enum class Clue : std::uint8_t {
   refused_lock,         // the last delivery ended at its attempt to take a lock
   rejected_redelivery,  // the consumer rejected it without requeue
   shared_value,         // the differing place belongs to several payments
+  skipped,              // the payment was acknowledged, and lacks an effect altogether
   shared_key,           // two payments had one idempotency key
   one_commit,           // without faults, a payment has only one
   other_store,          // the payment's record is not in the store of the differing place

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "try/core/judge/effects.hpp"
+#include "try/core/judge/operations.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -54,8 +57,11 @@ bool is_marker(const ExpectedPlace& expected, const PlaceInfo& info) {
            (expected.id_columns.empty() && expected.step.column(column).has_text);
   };
   const auto is_data = [&](const auto& column) {
+    const bool is_quantity = column.second.invariant == Invariant::change &&
+                             std::abs(expected.step.column(column.first).net()) > 1;
     const bool is_filler =
-        (info.is_key_value && (column.first == "key" || column.first == "value")) || means_done(column.first);
+        (info.is_key_value && (column.first == "key" || (column.first == "value" && !is_quantity))) ||
+        means_done(column.first);
     const bool is_reference = expected.id_columns.empty() && !info.unique.contains(column.first) &&
                               !expected.step.column(column.first).has_time;
     return column.second.role == ColumnRole::amount || column.second.role == ColumnRole::status ||
@@ -103,10 +109,26 @@ class StateLearner {
     const bool is_empty = step.added == 0 && step.removed == 0 && expected.columns.empty();
     if (expected.role == PlaceRole::outbox && (!is_even || is_empty)) return IgnoredAs::bookkeeping;
     state_.has_uneven_changes = state_.has_uneven_changes || !is_even;
-    if (!is_even && expected.role == PlaceRole::business) state_.uneven_rows.insert(expected.place);
+    if (expected.role == PlaceRole::business) note_uneven_business(expected, samples, is_even);
     if (!is_even || is_empty) return IgnoredAs::uneven;
     expected.is_marker = !expected.is_forced && is_marker(expected, info);
     return std::nullopt;
+  }
+
+  // A number of rows or an amount that varies could hide a duplicate, unless another amount would show it.
+  void note_uneven_business(const ExpectedPlace& expected, const Samples& samples, bool has_even_rows) {
+    const std::string& name = expected.place.name;
+    if (!has_even_rows) state_.uneven.insert(name);
+    const auto is_amount = [](const auto& each) { return each.second.role == ColumnRole::amount; };
+    if (!has_even_rows || expected.step.added > 0 || std::ranges::any_of(expected.columns, is_amount)) return;
+    for (const auto& [column, sum] : samples.front().columns) {
+      const ColumnRole role = role_of_column(expected.place, column);
+      const bool matters = (role == ColumnRole::amount && sum.is_number()) ||
+                           (role == ColumnRole::status && samples.front().has_prepared_row);
+      if (!matters || expected.columns.contains(column) || state_.rule.says(name, column) == false) continue;
+      state_.uneven.insert((name + '.').append(column));
+      state_.has_uneven_changes = true;
+    }
   }
 
   void learn_column(ExpectedPlace& expected, const Samples& samples, const std::string& column) {
@@ -137,6 +159,45 @@ class StateLearner {
   ExpectedState& state_;
 };
 
+// A number that equals one in the message or in a charge is an amount, whatever its column is called.
+void find_unnamed_amounts(const TrialOptions& options, const Job& job, ExpectedState& state) {
+  constexpr double kSmallestAmount = 10;
+  constexpr const char* kAmountOfBuiltInEvents = "999";
+  const std::string payload = payload_of(options, job.id);
+  std::string numbers =
+      " " + (payload.empty() ? options.setting("objects") + " " + kAmountOfBuiltInEvents : payload) + " ";
+  for (const auto& each : job.charges) numbers.append(terms_text(each.second.front())) += ' ';
+  std::ranges::replace_if(
+      numbers, [](char each) { return std::string_view("\":,=&}\n").find(each) != std::string_view::npos; },
+      ' ');
+  for (auto* const places : {&state.own, &state.shared}) {
+    for (auto& [place, expected] : *places) {
+      for (auto& [name, column] : expected.columns) {
+        const double size = std::abs(expected.step.column(name).net());
+        if (column.role != ColumnRole::unnamed || column.invariant != Invariant::change ||
+            size < kSmallestAmount || numbers.find(" " + number_text(size) + " ") == std::string::npos)
+          continue;
+        column.role = ColumnRole::amount;
+        expected.is_marker = false;
+        if (expected.role == PlaceRole::unnamed) expected.role = PlaceRole::business;
+      }
+    }
+  }
+}
+
+// Only the first run is watched for long, so the later ones can end before a slow write.
+void note_vanished_places(const History& history, ExpectedState& state) {
+  const Run& first = history.fault_free();
+  for (const auto& [place, sum] : sum_of_changes(first, {first.jobs.back().id})) {
+    const PlaceRole role = role_in(history, state.rule, place, sum);
+    if (state.own.contains(place) || state.shared.contains(place) || role == PlaceRole::bookkeeping ||
+        role == PlaceRole::outbox)
+      continue;
+    if (state.ignored_own.emplace(place, IgnoredAs::uneven).second || sum.added > 0)
+      state.uneven.insert(place.name);
+  }
+}
+
 }  // namespace
 
 const PlaceInfo& info_at(const History& history, const StorePlace& place) {
@@ -162,12 +223,15 @@ PlaceRole role_in(const History& history, const CompareRule& rule, const StorePl
   });
   const bool becomes_paid = std::ranges::any_of(sum.columns, [&](const auto& column) {
     return column.first.find('.') == std::string::npos &&
-           role_of_column(place, column.first) == ColumnRole::status &&
-           std::ranges::any_of(column.second.values,
-                               [](const auto& value) { return means_paid(value.first); });
+           role_of_column(place, column.first) != ColumnRole::bookkeeping &&
+           std::ranges::any_of(column.second.values, [](const auto& value) {
+             return words_in(value.first).size() == 1 && means_paid(value.first);
+           });
   });
-  const bool is_subject = sum.has_prepared_row ||
-                          (becomes_paid && has_word(place.name, " job task session request claim lease "));
+  const std::vector<std::string> words = words_in(place.name);
+  const bool is_subject =
+      sum.has_prepared_row ||
+      (becomes_paid && !words.empty() && has_word(words.back(), " job task session request claim lease "));
   return role_of_place(place, info_at(history, place), {has_amounts, is_subject});
 }
 
@@ -198,6 +262,8 @@ ExpectedState expected_state_of(const TrialOptions& options, const History& hist
   learner.learn(own, state.own, state.ignored_own);
   // One run cannot tell what each payment adds to a shared row from what the consumer writes when it starts.
   if (shared.size() > 1) learner.learn(shared, state.shared, state.ignored_shared);
+  find_unnamed_amounts(options, history.fault_free().jobs.back(), state);
+  note_vanished_places(history, state);
   return state;
 }
 

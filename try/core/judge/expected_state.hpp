@@ -38,9 +38,9 @@ struct ExpectedState {
   std::map<StorePlace, ExpectedPlace> own, shared;  // for the rows that name the payment, and for all others
   std::map<StorePlace, IgnoredAs> ignored_own, ignored_shared;
   std::map<std::string, IgnoredAs> ignored_columns;  // "orders.attempts"
-  std::set<StorePlace> uneven_rows;  // business places in which payments left different numbers of rows
-  bool has_other_effects = false;    // at the provider, or named by the user
-  bool has_uneven_changes = false;   // the first run may have created rows that later ones reuse
+  std::set<std::string> uneven;     // business tables and columns that the fault-free runs changed unevenly
+  bool has_other_effects = false;   // at the provider, or named by the user
+  bool has_uneven_changes = false;  // the first run may have created rows that later ones reuse
 
   // A cache, because each stage judges all runs again: those without a difference, with their numbers of
   // rows.

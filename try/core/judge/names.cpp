@@ -12,7 +12,8 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::string_view kAssetWords =
-    " balance credit debit ledger journal wallet point coin tokens fund stock inventory quota seat revenue "
+    " balance credit debit ledger journal earning commission wallet point coin tokens fund stock inventory "
+    "quota seat revenue "
     "reward "
     "bonus "
     "payout shipment ticket license licence entitlement grant fulfillment fulfilment enrollment ";
@@ -27,7 +28,7 @@ constexpr std::string_view kBusinessWords =
     "donation item product paid ";
 constexpr std::string_view kLockWords =
     " lock locked redlock lease leased mutex claim claimed inflight processing ";
-// These make a table bookkeeping wherever they stand in its name.
+// These make a table without amounts bookkeeping, wherever they stand in its name.
 constexpr std::string_view kBookkeepingWords =
     " audit audited attempt retry error exception failed failure dead deadletter dlq poison quarantine "
     "unreadable "
@@ -83,6 +84,16 @@ bool is_business_word(const std::string& word) {
   return is_listed(word, kAssetWords) || is_listed(word, kAccountWords) || is_listed(word, kBusinessWords);
 }
 
+// In these tables, even an amount is only a copy.
+bool is_copy_of_data(const std::string& name, const std::vector<std::string>& words) {
+  return has_word(name,
+                  " audit attempt retry error exception failed failure dead deadletter dlq duplicate "
+                  "historical ") ||
+         (!words.empty() && is_listed(words.back(), " inbox webhook ")) ||
+         (has_word(name, " inbox webhook ") && has_word(name, " event log call delivery request message ") &&
+          !is_business_word(words.back()));
+}
+
 // "credit_events", "balance_history".
 bool is_log_of_asset(const std::vector<std::string>& words) {
   return std::ranges::adjacent_find(words, [](const std::string& one, const std::string& next) {
@@ -119,7 +130,8 @@ PlaceRole role_of_place(const StorePlace& place, const PlaceInfo& info, PlaceSig
   const std::string& name = place.name;
   const std::vector<std::string> words = words_in(name);
   const PlaceRole of_log = has_amounts ? PlaceRole::doubtful : PlaceRole::bookkeeping;
-  if (has_word(name, kBookkeepingWords)) return PlaceRole::bookkeeping;
+  if (is_copy_of_data(name, words)) return PlaceRole::bookkeeping;
+  if (has_word(name, kBookkeepingWords)) return info.lifetime_s > 0 ? PlaceRole::bookkeeping : of_log;
   if (info.lifetime_s > 0)  // a lock, a cache or a deduplication record, unless it holds an asset for long
     return info.lifetime_s > kShortestAssetSeconds && names_asset(name) && !has_word(name, kRecordWords)
                ? of_log
@@ -134,7 +146,7 @@ PlaceRole role_of_place(const StorePlace& place, const PlaceInfo& info, PlaceSig
   if (is_log_of_asset(words)) return has_amounts ? PlaceRole::business : PlaceRole::doubtful;
   if (has_amounts && has_word(name, " history ") && has_word(name, " payment transaction billing purchase "))
     return PlaceRole::business;
-  if (has_word(name, kMachineryWords)) return PlaceRole::bookkeeping;
+  if (has_word(name, kMachineryWords)) return names_asset(name) ? PlaceRole::doubtful : of_log;
   if (has_word(name, kQueueWords) && !has_word(name, " log history result ")) return PlaceRole::outbox;
   if (has_word(name, kLogWords) || has_word(name, kQueueWords)) return of_log;
   if (!has_amounts && !words.empty() &&
@@ -148,20 +160,25 @@ ColumnRole role_of_column(const StorePlace& place, const std::string& column) {
   const std::size_t dot = column.rfind('.');
   const std::string leaf = column.substr(dot + 1), parent = column.substr(0, dot + 1);
   const std::vector<std::string> words = words_in(leaf);
-  if (has_word(column, kCopyColumns) || has_word(parent, kBookkeepingColumns)) return ColumnRole::bookkeeping;
+  if (has_word(parent, kCopyColumns) || has_word(parent, kBookkeepingColumns)) return ColumnRole::bookkeeping;
   const std::string last = words.empty() ? "" : words.back();
   const bool is_identifier = is_listed(last, " id uuid key pk ref reference ");
   const bool is_time = is_listed(last, " at on date time until end expiry ");
-  if (!is_identifier && !is_time && (has_word(leaf, kMoneyWords) || names_asset(leaf)))
+  const bool is_allowance =
+      (has_word(leaf, " request token ") && has_word(leaf, " remaining left available limit ")) ||
+      (has_word(leaf, " token ") && has_word(leaf, " count total "));
+  if (!is_identifier && !is_time && (has_word(leaf, kMoneyWords) || names_asset(leaf) || is_allowance))
     return ColumnRole::amount;
-  if (has_word(leaf, kBookkeepingColumns) || names_lock(leaf) ||
+  if (has_word(leaf, kBookkeepingColumns) || has_word(leaf, kCopyColumns) || names_lock(leaf) ||
       (has_word(leaf, " delivery receive received ") && has_word(leaf, " count tag ")))
     return ColumnRole::bookkeeping;
   if (is_identifier) return ColumnRole::identifier;
   if (is_time) return ColumnRole::unnamed;
   const bool is_generic = words.size() == 1 && is_listed(last, " value val count n length ");
   const std::string owner = place.name + " " + parent;
-  if (has_word(leaf, kQuantityWords) || (is_generic && (names_asset(owner) || has_word(owner, kMoneyWords))))
+  if ((has_word(leaf, kQuantityWords) &&
+       !has_word(leaf, " delivery call hit run message invocation execution visit ")) ||
+      (is_generic && (names_asset(owner) || has_word(owner, kMoneyWords))))
     return ColumnRole::amount;
   constexpr std::string_view kStatusWords =
       " status state currency plan tier role recipient destination refunded ";
@@ -184,6 +201,16 @@ bool names_domain_events(std::string_view name) {
   return has_word(name, " event message request claim session ") &&
          !has_word(name, " log history activity delivery stripe ") && !has_word(name, kBookkeepingWords) &&
          !has_word(name, kMachineryWords) && !has_word(name, kRecordWords);
+}
+
+bool may_be_secret(const StorePlace& place, const std::string& column) {
+  const bool is_key =
+      has_word(column, " key ") &&
+      has_word(place.name + " " + column, " api license licence private access signing encryption ");
+  return role_of_column(place, column) != ColumnRole::amount &&
+         (is_key || has_word(column,
+                             " password passwd pwd secret token hash signature authorization auth cookie "
+                             "credential apikey header pin "));
 }
 
 bool means_paid(std::string_view value) {

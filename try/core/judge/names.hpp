@@ -35,6 +35,7 @@ bool names_lock(std::string_view name);
 bool names_moment(std::string_view column);       // such as created_at, in whatever format
 bool names_queue(std::string_view name);          // work for later
 bool names_domain_events(std::string_view name);  // "order_events", but not "webhook_events"
+bool may_be_secret(const StorePlace& place, const std::string& column);  // its values are never shown
 bool means_paid(std::string_view value);
 bool means_done(std::string_view value);  // the consumer has finished with the message, whatever the result
 bool means_pending(std::string_view value);

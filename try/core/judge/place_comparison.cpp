@@ -47,6 +47,7 @@ class PlaceComparison {
   }
 
   void add(Kind kind, bool is_clear, const std::string& column, std::string values) {
+    if (may_be_secret(expected_.place, column)) values = "another value";
     const bool is_forced = expected_.is_forced || state_.rule.says(expected_.place.name, column) == true;
     const bool may_be_bookkeeping =
         (expected_.role == PlaceRole::doubtful || expected_.is_marker) && !state_.has_one_effect();
@@ -109,12 +110,7 @@ class PlaceComparison {
     return is_above(sum.filled, usual.filled);
   }
 
-  [[nodiscard]] bool describes_attempts() const {
-    return std::ranges::any_of(step_.columns, [](const auto& each) {
-      return has_word(each.first, " attempt redelivered worker pid duration outcome ");
-    });
-  }
-
+  // A table with an unknown name and no amount may be a log of deliveries.
   void judge_extra_rows() {
     const bool is_copy = std::ranges::all_of(
         expected_.columns, [this](const auto& each) { return is_repeated(each.first, each.second); });
@@ -125,7 +121,7 @@ class PlaceComparison {
                            (!is_business && expected_.id_columns.size() == 1);
     if (is_of_events && is_record && !state_.has_one_effect()) return;
     add_for_rows(is_copy ? Kind::repeated : Kind::extra,
-                 is_copy && (is_business || (!is_of_events && !describes_attempts())));
+                 is_copy && (is_business || (!is_of_events && state_.has_one_effect())));
     for (const auto& [name, column] : expected_.columns) {
       if (column.invariant == Invariant::value && column.role == ColumnRole::status && lacks_value(name))
         compare_value(name, column);

@@ -62,8 +62,16 @@ class StoreComparison {
   // In their natural order, the older event may add changes of its own. In another order, the consumer may
   // apply it with the same result, or ignore it.
   void allow_older_event(Differences& differences, const ExpectedPlace& expected, const PlaceSum& actual,
-                         const PlaceSum& natural) const {
+                         const PlaceSum& natural, PaymentRange payments = {}) const {
+    const auto repeats = [&](const Difference& each) {
+      return each.kind == Kind::repeated && each.is_clear &&
+             (expected.role == PlaceRole::business || state_.has_one_effect());
+    };
     if (!is_reference()) {
+      // The natural order is no excuse if it repeats the change itself.
+      if (std::ranges::any_of(differences, repeats) &&
+          std::ranges::any_of(compare_place(state_, expected, natural, payments), repeats))
+        return;
       const Differences others = compare_with(natural, 1, expected, actual);
       if (others.empty()) differences.clear();
       std::erase_if(differences, [&](const Difference& each) {
@@ -75,7 +83,7 @@ class StoreComparison {
       return;
     }
     std::erase_if(differences, [&](Difference& each) {
-      if (each.kind == Kind::repeated) return !each.is_clear || expected.role != PlaceRole::business;
+      if (each.kind == Kind::repeated) return !repeats(each);
       if (each.column.empty()) return each.kind != Kind::missing;
       each.is_clear = each.is_clear &&
                       (expected.is_forced || state_.rule.says(each.place.name, each.column) == true ||
@@ -180,7 +188,7 @@ class StoreComparison {
       PlaceSum usual = sum_at(reference, place);
       usual.add(expected.step, payments.least - payments_of(reference_).least);
       Differences differences = compare_place(state_, expected, sum, payments);
-      if (has_older_event()) allow_older_event(differences, expected, sum, usual);
+      if (has_older_event()) allow_older_event(differences, expected, sum, usual, payments);
       if (run_.account && is_exact && has_serial_twin(history_, run_)) {
         differences = compare_with(usual, payments.least, expected, sum);
       } else if (run_.account) {  // the rows may belong to the account, through a serial ID

@@ -10,7 +10,7 @@ namespace ackboard::trial {
 namespace {
 
 constexpr const char* kPostgresStore = "PostgreSQL";
-constexpr const char* kNoServer = "the server did not respond";
+constexpr const char* kNoServer = "the server did not respond, or sent a row of more than 16 MB";
 
 // A write gives a row a new xmin or ctid, so this changes with the rows and costs far less than reading them.
 std::string version_query(const std::string& source) {

@@ -212,7 +212,7 @@ class MockProvider : public Service, private ServiceContext {
     if (request.path.find(answer.id) == std::string::npos) created_.insert(answer.id);
     const std::string operation = operation_of(request.path);
     Values terms = terms_for(*job, request);
-    add_implied_terms(terms, answer);
+    carry_terms(terms, terms_of_objects_[answer.id]);
     std::vector<Values>& executions = job->charges[operation];
     executions.push_back(std::move(terms));
     if (executions.size() > std::max(1U, count_of(history.fault_free().jobs.front().charges, operation)))
@@ -278,6 +278,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::size_t, ProviderBook> books_;  // by run, so that no run sees the keys of another
   std::map<std::size_t, std::map<std::string, Job*>> owners_;  // by run and object ID
   std::set<std::string> created_;                              // the IDs that the provider has made up
+  std::map<std::string, Values> terms_of_objects_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
   std::string last_error_;  // in the fault-free run

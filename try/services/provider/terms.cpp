@@ -11,8 +11,7 @@ constexpr std::string_view kTermWords =
     " amount cent total price fee quantity credit point currency coupon discount plan sku destination "
     "recipient "
     "receiver payee beneficiary seller vendor merchant customer account wallet iban to behalf ";
-constexpr std::string_view kRemarkWords =
-    " metadata description note memo attempt retry at time date timestamp nonce ";
+constexpr std::string_view kRemarkWords = " description note memo at time date timestamp nonce ";
 
 // "9.90" and 9.9 are the same amount.
 std::string term_text(const Fields& value) {
@@ -23,7 +22,10 @@ std::string term_text(const Fields& value) {
 }
 
 void add_terms(Values& terms, const std::string& name, const Fields& value) {
-  if (terms.size() >= kMostTerms || name.size() > kLongestTerm || has_word(name, kRemarkWords)) return;
+  if (terms.size() >= kMostTerms || name.size() > kLongestTerm || has_word(name, " metadata attempt retry "))
+    return;
+  const std::vector<std::string> words = words_in(name);
+  if (!words.empty() && has_word(words.back(), kRemarkWords)) return;
   if (value.is_structured()) {
     for (const auto& member : value.items())
       add_terms(terms, name + (name.empty() ? "" : ".") + member.key(), member.value());
@@ -42,12 +44,9 @@ Values terms_of(const ProviderRequest& request) {
   return terms;
 }
 
-void add_implied_terms(Values& terms, const ProviderAnswer& answer) {
-  if (!terms.contains(kPathTerm) || !has_word(terms.at(kPathTerm), " confirm capture pay ")) return;
-  const Fields object = Fields::parse(answer.body, nullptr, false);
-  for (const char* const name : {"amount", "currency"}) {
-    if (!field_at(object, name).is_null()) terms.emplace(name, term_text(field_at(object, name)));
-  }
+void carry_terms(Values& terms, Values& of_object) {
+  for (const auto& [name, value] : terms) of_object[name] = value;
+  if (terms.contains(kPathTerm) && has_word(terms.at(kPathTerm), " confirm capture pay ")) terms = of_object;
 }
 
 bool is_login(const std::string& path) {

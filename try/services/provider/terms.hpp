@@ -7,8 +7,8 @@
 namespace ackboard::trial {
 
 Values terms_of(const ProviderRequest& request);
-// A confirmation or a capture names no amount, so it takes that of the object in its response.
-void add_implied_terms(Values& terms, const ProviderAnswer& answer);
+// Records the terms for their object. A confirmation or a capture gets all that earlier requests gave it.
+void carry_terms(Values& terms, Values& of_object);
 // Whether the path is that of a login, such as /oauth2/token or /installations/1/access_tokens.
 bool is_login(const std::string& path);
 

@@ -80,6 +80,8 @@ Task<> RedisReader::read_keys(std::vector<std::string> keys, std::map<std::strin
   std::vector<std::size_t> readable;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     Command command = redis_read_command(reply_line(types[i]), keys[i]);
+    if (command.empty() && error_.empty() && reply_line(types[i]) != "none")
+      of_modules_.insert(redis_key_form(keys[i]));
     if (command.empty()) continue;
     readable.push_back(i);
     commands.push_back({"PTTL", keys[i]});
@@ -132,6 +134,7 @@ Task<> RedisReader::read(Snapshot& snapshot) {
     snapshot.unread[{name_, ""}] = error_;
     co_return;
   }
+  for (const std::string& form : of_modules_) snapshot.unread[{name_, form}] = "its type belongs to a module";
   for (auto& [form, table] : tables) snapshot.tables[{name_, form}] = sorted_table(std::move(table));
 }
 

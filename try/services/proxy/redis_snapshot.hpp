@@ -29,6 +29,7 @@ class RedisReader {
   StoreConnection connection_;
   Command login_;
   std::set<std::string> databases_;
+  std::set<std::string> of_modules_;  // the forms of keys with a type such as RedisJSON
   std::string error_;
   std::size_t bytes_ = 0;  // of this snapshot
 };
