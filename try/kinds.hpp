@@ -48,6 +48,11 @@ inline constexpr std::array kCommonOptions{
                "form `id value`, or one number such as a balance.",
                OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{
+        "compare", "NAMES",
+        "Correct which tables, columns and keys are compared: \"credit_log, not orders.visits\"",
+        "Tables, columns, Redis keys and provider operations to compare, separated by commas. A name after "
+        "`not` is ignored instead."},
+    OptionSpec{
         "setup", "COMMAND", "SQL or shell command that creates the rows for payment {id} before it is sent",
         "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
     OptionSpec{"listen", "NAME=PORT",
@@ -57,6 +62,15 @@ inline constexpr std::array kCommonOptions{
                OptionSpec::Scope::local, OptionSpec::Form::pairs},
     OptionSpec{"skip", "FAULTS", "Leave out faults whose names start with one of these, separated by commas",
                "The beginnings of fault names to leave out, separated by commas."},
+    OptionSpec{"account", "FIELD", "Payload field that two payments of one customer share, such as tenant_id",
+               "The name of a payload field that two payments of one customer share."},
+    OptionSpec{"strict", "", "Fail if an unreadable message holds up good ones",
+               "Whether it is a failure that an unreadable message holds up good ones.",
+               OptionSpec::Scope::portable, OptionSpec::Form::flag},
+    OptionSpec{"exhaustive", "",
+               "Inject every single fault into each payment, even if it repeats an earlier one",
+               "Whether to inject every single fault into each payment, even if it repeats an earlier one.",
+               OptionSpec::Scope::portable, OptionSpec::Form::flag},
     OptionSpec{"fresh", "", "Start a new process for every fault",
                "Whether to start a new process for every fault.", OptionSpec::Scope::portable,
                OptionSpec::Form::flag}};

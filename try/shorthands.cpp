@@ -1,26 +1,19 @@
 #include "try/shorthands.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 #include <sstream>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/shell_words.hpp"
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sources/rabbitmq/celery_task.hpp"
+#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-bool is_plain_sql(const std::string& script) {
-  std::string first;
-  std::istringstream(script) >> first;
-  return std::ranges::any_of(std::array{"select", "with", "insert", "update", "delete", "create", "call",
-                                        "do", "begin", "begin;", "--"},
-                             [&](const char* keyword) { return boost::iequals(first, keyword); });
-}
 
 // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
 std::string url_for_psql(const std::string& given) {
@@ -53,7 +46,6 @@ std::string plain_sql_error(const TrialOptions& options) {
   return "";
 }
 
-// Version 1 of Celery's message protocol needs no headers, and current workers still accept it.
 std::string expand_celery_task(TrialOptions& options) {
   const std::string task = std::exchange(options.settings["task"], "");
   if (task.empty()) return "";
@@ -67,9 +59,7 @@ std::string expand_celery_task(TrialOptions& options) {
     if (!arguments.is_structured() || fill_template(body, 1) == body)
       return "with --task, --" + option +
              R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
-    body.insert(0, R"({"task": )" + json_text(task) + R"(, "id": "{uuid}", )" +
-                       (arguments.is_array() ? R"("kwargs": {}, "args": )" : R"("args": [], "kwargs": )")) +=
-        '}';
+    body = celery_task(task, body, arguments.is_array());
   }
   return "";
 }

@@ -18,6 +18,7 @@
 
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
+#include "try/core/workload.hpp"
 #include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
@@ -41,6 +42,7 @@ struct TrialOptions {
   // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
   // error is watched. 0: neither is tried.
   std::chrono::milliseconds wait{0};
+  std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.
@@ -74,7 +76,7 @@ const SourceKind& source_of(const TrialOptions& options);
 // The body of the event or message for a job.
 std::string payload_of(const TrialOptions& options, JobId id);
 struct Job;
-std::string payload_of(const TrialOptions& options, const Job& job);
+std::string payload_of(const TrialOptions& options, const Job& job, Form form);
 
 enum class Outcome : std::uint8_t {
   holds,
@@ -96,6 +98,8 @@ enum class Harm : std::uint8_t {
   wrong_state,     // as printed by --state
   duplicate_mail,
   missing_mail,
+  wrong_charge,   // another amount, currency or recipient
+  unpaid_effect,  // a business change after a declined charge
 };
 
 // Why it is inconclusive.
@@ -105,6 +109,7 @@ enum class Doubt : std::uint8_t {
   still_waits,  // for its retry
   other_call,   // the provider did something that it does not do without faults
   ignored,      // a customer's second payment changed nothing, which can be right
+  unclear,      // a store differs from the fault-free runs, which may be bookkeeping
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -125,6 +130,8 @@ struct StoryLine {
   bool arrives = true;  // of a crossing
 };
 
+enum class Clue : std::uint8_t;  // see try/core/judge/evidence.hpp
+
 // One schedule and what came of it.
 struct TrialRow {
   std::vector<TrialFault> faults;
@@ -141,6 +148,9 @@ struct TrialRow {
   std::string request{};             // the proxied request that the last fault hit: "SET to redis"
   Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
+  std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
+  std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
+  std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
 };
@@ -176,8 +186,10 @@ struct TrialAnswer : Ending {
   // Many jobs at once, at the guest's own pace: what that broke, if it did. Whether such a race is met is
   // left to chance, so that it found nothing proves nothing.
   std::optional<TrialRow> crowd;
-  std::vector<std::string> notes;                    // sentences about what was observed
-  std::vector<std::string> not_tested;               // phrases for the list "Not tested"
+  std::vector<std::string> notes;              // sentences about what was observed
+  std::vector<std::string> not_tested;         // phrases for the list "Not tested"
+  std::vector<std::string> compared, ignored;  // phrases about the end state
+  bool compares_stores = false;
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are

@@ -8,7 +8,8 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
+#include "try/core/judge/operations.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -25,13 +26,14 @@ bool has_other_operations(const TrialAnswer& answer) {
   for (const Sight& sight : answer.sights) {
     if (sight.kind == MomentKind::requested) operations.insert(sight.operation);
   }
-  return operations.size() > 1 || std::ranges::any_of(operations, is_account_operation);
+  return operations.size() > 1 || std::ranges::any_of(operations, is_account_operation) ||
+         !std::ranges::all_of(operations, is_payment_operation);
 }
 
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
   const bool is_charge = !has_other_operations(answer);
-  const std::array<std::pair<Harm, std::string_view>, 10> phrases{{
+  const std::array<std::pair<Harm, std::string_view>, 12> phrases{{
       {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
       {Harm::duplicate_effect, "a duplicate effect"},
       {Harm::missing_charge, is_charge ? "a missing charge" : "a missing operation at the provider"},
@@ -42,6 +44,8 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
       {Harm::wrong_state, "a wrong final state"},
       {Harm::duplicate_mail, "a duplicate mail"},
       {Harm::missing_mail, "a lost mail"},
+      {Harm::wrong_charge, is_charge ? "a wrong charge" : "a wrong operation at the provider"},
+      {Harm::unpaid_effect, "an effect of a declined payment"},
   }};
   std::vector<std::string> words;
   for (const auto& entry : phrases) {
@@ -90,6 +94,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", your consumer sent the provider a request that Ackboard cannot judge";
       case Doubt::ignored:
         return "your consumer ignored the second payment of a customer";
+      case Doubt::unclear:
+        return "after " + share + ", a store differs in a way that may be harmless";
       case Doubt::not_hit:
         return share + " could not be injected";
     }
@@ -124,8 +130,8 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt :
-       {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored, Doubt::not_hit}) {
+  for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored,
+                            Doubt::unclear, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }
@@ -141,6 +147,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (answer.counts_charges)
     counted_effects.emplace_back(has_other_operations(answer) ? "operation at the provider" : "charge");
   if (answer.counts_rows) counted_effects.emplace_back("counted effect");
+  if (answer.compares_stores && !answer.counts_rows) counted_effects.emplace_back("change in a store");
   std::string harms =
       counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);
   if (std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails)

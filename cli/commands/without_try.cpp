@@ -5,6 +5,7 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
+#include "cli/settings_check.hpp"
 
 namespace ackboard {
 namespace {
@@ -20,12 +21,16 @@ CommandAction declare_missing_try(CLI::App& app) {
     return report_bad_input(
         "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional "
         "dependencies), or build from source with "
-        "Boost.Asio, OpenSSL and g++, which `./dev setup try` installs",
+        "Boost.Asio, OpenSSL, SQLite and g++, which `./dev setup try` installs",
         "", Format::text, console);
   };
 }
 
 }  // namespace
+
+std::vector<Problem> problems_of_settings(std::string_view /*text*/) {
+  return {{{}, "try", "This build does not include `ackboard try`, so it cannot validate its settings.", ""}};
+}
 
 extern const Command try_command;
 const Command try_command{"try", "Inject faults into your real consumer", declare_missing_try};

@@ -9,7 +9,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/secrets.hpp"
-#include "try/core/url.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/verdict.hpp"
@@ -25,6 +25,7 @@ std::string_view outcome_name(trial::Outcome outcome) {
 Json row_json(const trial::TrialRow& row) {
   Json json = {{"fault", row.name}, {"outcome", outcome_name(row.outcome)}, {"found", row.found}};
   json["on_the_board"] = row.simulated ? Json(outcome_name(*row.simulated)) : Json();
+  if (!row.evidence.empty()) json["evidence"] = row.evidence;
   return json;
 }
 
@@ -46,22 +47,10 @@ std::string reference_to(const std::string& variable) {
   return trial::is_pair_name(variable) ? "\"$" + variable + '"' : "'***'";
 }
 
-// One word of a shell command, with a reference to its variable in the place of each secret.
-std::string word_without_secrets(const std::string& text, const trial::TrialOptions& options) {
-  for (const auto& [name, value] : trial::secrets_of(options)) {
-    const std::size_t at = text.find(value);
-    if (at == text.npos) continue;
-    const auto piece = [&](const std::string& part) {
-      return part.empty() ? "" : word_without_secrets(part, options);
-    };
-    return piece(text.substr(0, at)) + reference_to(name) + piece(text.substr(at + value.size()));
-  }
-  return shell_word(trial::without_passwords(text));
-}
-
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   const trial::TrialOptions& options = report.options;
+  const trial::Secrets secrets(options);
   std::string words = "ackboard try";
   std::vector<std::pair<std::string, std::string>> given;
   for (const trial::OptionSpec& option : trial::text_options()) {
@@ -77,13 +66,16 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
     words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
   }
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
+  for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
+  if (options.watch > trial::Timeouts::kWatch)
+    given.emplace_back("--watch", std::to_string(options.watch.count()) + "ms");
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + word_without_secrets(value, options);
+    if (!value.empty()) words += " " + name + " " + secrets.shell_word(value);
   }
   words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + word_without_secrets(word, options);
+  for (const std::string& word : options.command) words += " " + secrets.shell_word(word);
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
@@ -102,6 +94,9 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
     check.cause += " " + cause.text;
     for (const std::string& fix : cause.fixes) check.fix += (check.fix.empty() ? "" : " ") + fix;
   }
+  for (const std::string& line : row.evidence) check.cause += " " + line + ".";
+  check.cause = printable(check.cause);
+  check.fix = printable(check.fix);
   if (check.name == row.name) check.replay = replay_of(report, row);
   return check;
 }
@@ -127,6 +122,8 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
 std::string limits_of(const trial::TrialAnswer& answer) {
   std::string text;
   for (const std::string& note : answer.notes) text += printable(note) + "\n";
+  for (const std::string& each : answer.compared) text += "Compared: " + printable(each) + ".\n";
+  for (const std::string& each : answer.ignored) text += "Ignored: " + printable(each) + ".\n";
   for (const std::string& gap : untested(answer)) text += "Not tested: " + printable(gap) + ".\n";
   return text;
 }
@@ -201,8 +198,13 @@ std::string json_of_trial(const TrialReport& report) {
   for (const trial::Cause& cause : trial::causes_of(answer)) {
     Json faults = Json::array();
     for (const trial::TrialRow* const row : cause.runs) faults.push_back(trial::run_name(answer, *row));
-    json["causes"].push_back({{"cause", cause.text}, {"fixes", cause.fixes}, {"faults", faults}});
+    json["causes"].push_back({{"cause", cause.text},
+                              {"fixes", cause.fixes},
+                              {"faults", faults},
+                              {"evidence", cause.runs.front()->evidence}});
   }
+  json["compared"] = answer.compared;
+  json["ignored"] = answer.ignored;
   json["not_seen"] = answer.notes;
   for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
   json["handler"] = report.board.design ? report.board.design->steps : Json();
@@ -222,15 +224,17 @@ std::string markdown_of_trial(const TrialReport& report) {
     return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
   };
   for (const trial::Cause& cause : trial::causes_of(answer))
-    text +=
-        run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" + markdown_list("Fix", cause.fixes);
+    text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
+            markdown_list("Evidence", cause.runs.front()->evidence) + markdown_list("Fix", cause.fixes);
   if (trial::first_failure(answer) == nullptr) {
-    if (const trial::TrialRow* const row = trial::decisive_run(answer)) text += run_line(*row);
+    if (const trial::TrialRow* const row = trial::decisive_run(answer))
+      text += run_line(*row) + markdown_list("Evidence", row->evidence);
     text += markdown_list("Fix", trial::advice_for(answer));
   }
   if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
   if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
-  return text + markdown_list("Notes", answer.notes) + markdown_list("Not tested", untested(answer));
+  return text + markdown_list("Notes", answer.notes) + markdown_list("Compared", answer.compared) +
+         markdown_list("Ignored", answer.ignored) + markdown_list("Not tested", untested(answer));
 }
 
 // The first five columns are those of `ackboard run`.

@@ -1,8 +1,8 @@
 // How the output of commands and the streams of Redis are read, without any process.
-#include "try/core/effects.hpp"
+#include "try/core/judge/effects.hpp"
 
 #include "tests/support/catch.hpp"
-#include "try/core/checker.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/services/proxy/resp.hpp"
 
 namespace ackboard::trial::effects_test {
@@ -38,7 +38,7 @@ struct TwoRuns {
           REQUIRE(record_line(command, fill_template(line, job.id), job));
       }
     }
-    history.baseline = baseline_of(options, history.fault_free());
+    history.baseline = baseline_of(options, history);
     const std::string error = baseline_error(history);
     return error.empty() ? check_history(options, history).rows.at(0).found : error;
   }

@@ -4,7 +4,7 @@
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
-#include "try/core/account.hpp"
+#include "try/core/judge/account.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/provider_book.hpp"
@@ -204,7 +204,7 @@ TEST_CASE("no value of --env reaches a report, and each report lists what was no
     const std::string report = testing::shell_says(command + " reference broken hunter2 2>/dev/null").out;
     INFO(report);
     CHECK_FALSE(has(report, "hunter2"));
-    CHECK(has(report, "$API_TOKEN"));
+    CHECK(has(report, format == "markdown" ? "#36;API_TOKEN" : "$API_TOKEN"));
     CHECK(has(report, "Not tested"));
   }
 }

@@ -1,9 +1,33 @@
 #include "try/core/url.hpp"
 
+#include <algorithm>
 #include <cstdlib>
-#include <regex>
 
 namespace ackboard::trial {
+
+std::string percent_decoded(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '%' && i + 2 < text.size()) {
+      plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
+      i += 2;
+    } else {
+      plain += text[i];
+    }
+  }
+  return plain;
+}
+
+std::string Url::user() const {
+  return percent_decoded(credentials.substr(0, std::min(credentials.find(':'), credentials.rfind('@'))));
+}
+
+std::string Url::password() const {
+  const std::size_t colon = credentials.find(':');
+  return colon == std::string::npos
+             ? ""
+             : percent_decoded(credentials.substr(colon + 1, credentials.size() - colon - 2));
+}
 
 Url::Url(std::string_view text) : rest(text) {
   const std::size_t separator = text.find("://");
@@ -22,8 +46,33 @@ Url::Url(std::string_view text) : rest(text) {
   host.resize(colon);
 }
 
+std::string_view leading_login(std::string_view text) {
+  text = text.substr(0, text.find_first_of(" \t\r\n\""));
+  text = text.substr(0, text.find("://"));
+  const std::string_view authority = text.substr(0, text.find('/'));
+  if (const std::size_t host = authority.rfind('@'); host != std::string_view::npos)
+    return text.substr(0, host);
+  // A password may have an unescaped slash. Then what follows the colon is no port.
+  const std::size_t colon = authority.find(':'), host = text.rfind('@');
+  if (colon == std::string_view::npos || host == std::string_view::npos || text.starts_with('[')) return {};
+  const std::string_view port = authority.substr(colon + 1);
+  const bool is_port = port.starts_with('{') ||
+                       (!port.empty() && port.find_first_not_of("0123456789") == std::string_view::npos);
+  return is_port ? "" : text.substr(0, host);
+}
+
 std::string without_passwords(const std::string& text) {
-  return std::regex_replace(text, std::regex(R"((://[^:/@\s]*:)[^\s/]+@)"), "$1***@");
+  std::string masked;
+  std::size_t copied = 0;
+  for (std::size_t at = text.find("://"); at != std::string::npos; at = text.find("://", at + 1)) {
+    const std::size_t start = at + 3;
+    const std::string_view login = leading_login(std::string_view(text).substr(start));
+    const std::size_t colon = login.find(':');
+    if (colon == std::string_view::npos || colon + 1 == login.size()) continue;
+    masked.append(text, copied, start + colon + 1 - copied) += "***";
+    copied = start + login.size();
+  }
+  return masked.append(text, copied);
 }
 
 }  // namespace ackboard::trial

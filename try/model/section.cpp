@@ -27,7 +27,7 @@ class SectionReader {
   }
 
  private:
-  void add(Place place, std::string path, std::string message, std::string nearest = "") {
+  void add(ackboard::Place place, std::string path, std::string message, std::string nearest = "") {
     problems_.push_back({place, std::move(path), std::move(message), std::move(nearest)});
   }
 
@@ -53,6 +53,7 @@ class SectionReader {
         if (value.empty()) value = document_text(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {
         value = member.value.text;
+        if (value.empty() && text.name == "payload") add(member.value.place, path, kEmptyPayload);
       }
       return;
     }
@@ -68,11 +69,14 @@ class SectionReader {
       read_count(member.value, path, 2, options_.most_faults);
     } else if (member.name == "wait" || member.name == "budget") {
       read_time(member.value, path, member.name == "wait" ? options_.wait : options_.budget);
+    } else if (member.name == "watch") {
+      options_.watch = {};  // replaces the default; the command applies its flag afterwards
+      read_time(member.value, path, options_.watch);
     } else if (member.name == "command" || member.name == "allow_hosts") {
       read_words(member.value, path, member.name == "command" ? options_.command : options_.allowed_hosts);
     } else {
-      known.insert(known.end(),
-                   {"jobs", "part", "environment", "faults", "wait", "budget", "command", "allow_hosts"});
+      known.insert(known.end(), {"jobs", "part", "environment", "faults", "wait", "watch", "budget",
+                                 "command", "allow_hosts"});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }
@@ -144,6 +148,17 @@ class SectionReader {
   std::vector<Problem> problems_;
 };
 
+// An object is easier to edit, but is used only if reading it gives the option back. A body must keep every
+// byte, and other JSON its numbers.
+Json stored_json_option(std::string_view name, const std::string& value) {
+  const ParsedDocument given = parse_document(value);
+  if (!given.root || !given.problems.empty()) return value;
+  const Json object = json_of(*given.root);
+  const std::string read_again = document_text(parse_document(object.dump()).root.value_or(Node{}));
+  const bool is_body = name == "payload" || name == "older";
+  return read_again == (is_body ? value : document_text(*given.root)) ? object : Json(value);
+}
+
 }  // namespace
 
 bool is_pair_name(std::string_view name) {
@@ -161,8 +176,7 @@ Json section_of(const TrialOptions& options, const std::string& part, OptionSpec
   for (const OptionSpec& member : text_options()) {
     const std::string value = options.setting(member.name);
     if (value.empty() || member.scope > widest) continue;
-    Json payload = member.value_name == "JSON" ? Json::parse(value, nullptr, false) : Json();
-    section[member.name] = payload.is_object() ? std::move(payload) : Json(value);
+    section[member.name] = member.value_name == "JSON" ? stored_json_option(member.name, value) : Json(value);
     if (member.form == OptionSpec::Form::flag) section[member.name] = true;
     if (member.form != OptionSpec::Form::pairs) continue;
     Json& pairs = section[member.name] = Json::object();

@@ -4,7 +4,7 @@
 #include <list>
 
 #include "try/core/history.hpp"
-#include "try/core/loop.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 
@@ -44,7 +44,10 @@ struct Connection {
 
   ConsumerPointer consumer;
   tcp::socket socket;
-  std::optional<FaultAction> error;  // set by the injector: the service must fail the current request
+  // A consumer that waits for a working server is not idle. One that waits for a lock there is.
+  bool is_logging_in = false;
+  pid_t server_process = 0;             // if it is on this machine, and serves only this connection
+  const ServiceError* error = nullptr;  // set by the injector: the service must fail the current request
 };
 
 // Call this once the socket is connected, so that it closes when its consumer dies.

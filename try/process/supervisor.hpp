@@ -1,9 +1,11 @@
 // Starts, kills and restarts the consumer, and reads its output. Also runs the shell commands of options.
 #pragma once
 
-#include "try/core/effects.hpp"
-#include "try/core/recorder.hpp"
+#include "try/core/drive/recorder.hpp"
+#include "try/core/drive/store_watch.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/process/consumer.hpp"
+#include "try/process/output_capture.hpp"
 #include "try/process/processes.hpp"
 
 namespace ackboard::trial {
@@ -53,6 +55,7 @@ class Supervisor : private TrialContext {
   Task<bool> end_totals(bool may_fail = false);
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
+  StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have
   bool is_probing = false;          // the consumer is paused while its effects are counted, so it is not idle
@@ -64,10 +67,9 @@ class Supervisor : private TrialContext {
   const ProcessGuard& guard_;
   Attach attach_;
   asio::signal_set exits_{loop.io(), SIGCHLD};
-  FilePointer output_;
-  off_t traced_output_ = 0;
-  std::optional<off_t> first_exit_at_;  // in the output of the fault-free run; a restart prints what follows
-  Launch program_{options.command, {}, fileno(output_.get())};
+  std::unique_ptr<OutputCapture> output_ = std::make_unique<OutputCapture>(loop);
+  std::optional<std::string> output_at_first_exit_;  // in the fault-free run; a restart would repeat it
+  Launch program_{options.command, {}, output_->descriptor()};
   std::vector<ConsumerPointer> all_;
   ConsumerPointer current_;
   std::vector<EffectCommand> effect_commands_ = effect_commands(options);

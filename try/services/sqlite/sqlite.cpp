@@ -5,15 +5,24 @@
 #include <fstream>
 
 #include "try/process/system_calls.hpp"
+#include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
+#include "try/services/sqlite/sqlite_snapshot.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::array kSqlitePoints{
-    InjectionPoint{MomentKind::writing, PointFaults::duplicate, "before the SQLite write",
-                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
-                   "write {}", false, "", "", false},
+    InjectionPoint{MomentKind::writing,
+                   PointFaults::duplicate,
+                   "before the SQLite write",
+                   "before it wrote to SQLite for {}",
+                   "Your consumer starts to write to SQLite for {}",
+                   "write {}",
+                   false,
+                   {},
+                   "",
+                   false},
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
                    "right after SQLite committed {}", "SQLite commits {}", "committed {}", true}};
 
@@ -48,6 +57,11 @@ class SqliteWatcher : public Service, private ServiceContext {
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
     consumer->before_exec = watch->prepare(consumer->run->is_baseline());
     if (consumer->before_exec) loop.spawn(serve(watch, consumer));
+  }
+
+  Task<> read_store(Snapshot& snapshot) override {
+    reader_.read(snapshot);
+    co_return;
   }
 
  private:
@@ -89,6 +103,8 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   void record_file(std::string path) {
     if (path.ends_with("-shm")) path.resize(path.size() - 4);
+    reader_.add_file(path);
+    traits.gaps.emplace("errors of SQLite, such as a locked database");
     traits.sqlite_files.insert(std::move(path));
   }
 
@@ -101,6 +117,8 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
     const auto owner = std::make_shared<Connection>(loop, consumer);
+    if (point == MomentKind::written)
+      log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
     const bool may_pass = co_await injector.at(point, job, owner);
     if (call.thread == yielding_) {
       yielding_ = 0;
@@ -164,6 +182,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     traits.other_servers.insert(host + ":" + std::to_string(server.port()));
   }
 
+  SqliteReader reader_{folder};
   pid_t yielding_ = 0;  // the thread that waits during a race
 };
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "try/core/url.hpp"
-#include "try/sources/kafka/kafka_wire.hpp"
+#include "try/sources/kafka/kafka_socket.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial::kafka {
@@ -34,6 +34,7 @@ class Broker : private TrialContext {
   std::map<ApiKey, int> versions_;
   std::optional<ProcessGuard> mock_guard_;
   pid_t mock_ = -1;
+  std::int64_t first_offset_ = 0;  // call_partition() adds it to the broker's own offsets
 };
 
 }  // namespace ackboard::trial::kafka

@@ -1,0 +1,76 @@
+// Owns the history while a trial runs, and finds the job that a request, a query or a message names.
+#pragma once
+
+#include "try/core/history.hpp"
+#include "try/core/net/loop.hpp"
+
+namespace ackboard::trial {
+
+class Recorder {
+ public:
+  explicit Recorder(const Loop& loop) : loop_(loop) {}
+
+  Run& start_run(const FaultSchedule& schedule) {
+    Run& run = history.runs.emplace_back();
+    static_cast<FaultSchedule&>(run) = schedule;
+    run.index = history.runs.size() - 1;
+    run.start = loop_.now();
+    run.jobs.resize(run.job_count);
+    for (std::uint32_t number = 0; Job & job : run.jobs) {
+      job.run = run.index;
+      job.number = ++number;
+      job.role = run.role_of(number);
+      job.is_withheld = true;
+      job.id = ids_.take();
+      jobs_[job.id] = &job;
+    }
+    if (run.shares_account) {
+      run.account.emplace(Job{}).id = ids_.take();
+      run.account->run = run.index;
+      accounts_[run.account->id] = &*run.account;
+      for (Job& job : run.jobs) job.account = job.role == JobRole::fresh ? 0 : run.account->id;
+    }
+    return run;
+  }
+
+  Run& run_of(const Job& job) { return history.runs[job.run]; }
+
+  // A text that names only a shared account belongs to the job in progress.
+  Job* job_named_in(std::string_view text) {
+    Job* const named = job_or_account_in(text);
+    return named != nullptr && accounts_.contains(named->id) ? run_of(*named).current() : named;
+  }
+  Job* job_or_account_in(std::string_view text) {
+    Job* const job = named_in(text, jobs_);
+    return job != nullptr ? job : named_in(text, accounts_);
+  }
+
+  void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
+             Crossing crossing = {}) const {
+    const auto at = std::chrono::duration_cast<std::chrono::microseconds>(loop_.now() - run.start);
+    run.story.push_back({at, std::move(text), kind, std::move(crossing)});
+  }
+
+  History history;
+
+ private:
+  static Job* named_in(std::string_view text, const std::map<JobId, Job*>& all) {
+    const auto id = find_id(text, [&](JobId each) { return all.contains(each); });
+    return id ? all.at(*id) : nullptr;
+  }
+
+  const Loop& loop_;
+  JobIds ids_;
+  std::map<JobId, Job*> jobs_, accounts_;
+};
+
+// What every live part of a trial shares.
+struct TrialContext {
+  const TrialOptions& options;
+  Loop& loop;
+  Recorder& recorder;
+  History& history = recorder.history;
+  Traits& traits = history.traits;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,179 @@
+#include "try/core/judge/checker.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/judge/coverage.hpp"
+#include "try/core/judge/effects.hpp"
+#include "try/core/judge/evidence.hpp"
+#include "try/core/judge/findings.hpp"
+#include "try/core/judge/progress.hpp"
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The proxied request at which the last fault hit.
+std::string request_at_fault(const Run& run) {
+  if (!run.is_serial() || run.faults.empty()) return "";
+  const Moment& moment = run.faults.back().moment;
+  if (moment.kind != MomentKind::calling && moment.kind != MomentKind::called) return "";
+  std::uint32_t count = 0;
+  for (const Sight& sight : run.jobs[moment.job - 1].sights) {
+    if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;
+  }
+  return "";
+}
+
+TrialRow judge(const TrialOptions& options, const History& history, const Run& run) {
+  const SourceKind& source = source_of(options);
+  TrialRow row;
+  row.faults = run.faults;
+  row.exhausts_pool = run.pace == Pace::saturated;
+  row.name = row.exhausts_pool ? std::string(kPoolFault) : fault_name(run.faults, source);
+  row.request = request_at_fault(run);
+  row.story = run.story;
+  row.was_refused = run.reused_key;
+  row.was_overtaken = run.pace == Pace::overtaken;
+  const Differences differences = judge_end_state(history, run, row);
+  judge_progress(history, run, source, row);
+  row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return job.attempts > history.fault_free().jobs.back().attempts &&
+           (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
+  });
+  judge_open_questions(options, history, run, differences, row);
+  if (row.outcome != Outcome::holds || !differences.empty())
+    add_evidence(options, history, run, differences, row);
+  return row;
+}
+
+TrialAnswer::Store store_of(const TrialOptions& options, const History& history) {
+  using Store = TrialAnswer::Store;
+  const std::string proxies = options.setting("proxy");
+  if (history.traits.sees_commits || !history.traits.sqlite_files.empty() || boost::icontains(proxies, "sql"))
+    return Store::sql;
+  if (boost::icontains(proxies, "mongo")) return Store::mongodb;
+  if (std::ranges::any_of(history.baseline.sights,
+                          [](const Sight& each) { return boost::icontains(each.operation, "dynamo"); }))
+    return Store::dynamodb;
+  return history.traits.uses_redis && options.pairs("proxy").size() == 1 ? Store::redis : Store::sql;
+}
+
+bool changes_key(const Run& run) {
+  if (run.faults.front().action != FaultAction::kill || run.faults.front().moment.kind != MomentKind::charged)
+    return false;
+  const Moment& killed = run.faults.front().moment;
+  std::vector<Sight> requests = run.jobs[killed.job - 1].sights;
+  std::erase_if(requests, [](const Sight& sight) { return sight.kind != MomentKind::requested; });
+  // The redelivery starts again with the first request.
+  return killed.count < requests.size() && requests[killed.count].operation == requests.front().operation &&
+         requests[killed.count].key != requests.front().key;
+}
+
+// Whether the consumer retried a request after a connection reset, without a redelivery.
+bool retries_request(const History& history, const Run& run) {
+  const auto [action, moment] = run.faults.front();
+  if (action != FaultAction::cut || moment.kind != MomentKind::requested || !run.has_hit()) return false;
+  const Job &job = run.jobs[moment.job - 1], &usual = history.fault_free().jobs[moment.job - 1];
+  return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);
+}
+
+}  // namespace
+
+std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history) {
+  std::vector<std::reference_wrapper<const Run>> runs;
+  runs.reserve(history.finished.size());
+  for (const std::size_t run : history.finished) runs.emplace_back(history.runs[run]);
+  return runs;
+}
+
+bool has_concurrent_run(const History& history) {
+  return std::ranges::any_of(finished_runs(history), [](const Run& run) { return !run.is_serial(); });
+}
+
+bool works_after_ack(const History& history) {
+  const auto is_late = [](const Job& job) {
+    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
+  };
+  return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
+}
+
+bool has_late_rows(const History& history, const Run& run) {
+  return history.baseline.counts_rows &&
+         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows);
+}
+
+bool has_failure(const History& history) {
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    return run.has_hit() && !run.account && run.gap.empty() && has_wrong_effects(history, run);
+  });
+}
+
+std::string gap_of(const TrialOptions& options, const History& history, const Run& run) {
+  return gap_in(options, history, run, judge(options, history, run));
+}
+
+std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {
+  return reported_row(options, history, run, judge(options, history, run));
+}
+
+bool has_counted_failure(const TrialOptions& options, const History& history) {
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    const std::optional<TrialRow> row = row_of(options, history, run);
+    return row && is_break(row->outcome);
+  });
+}
+
+TrialAnswer check_history(const TrialOptions& options, const History& history) {
+  TrialAnswer answer;
+  answer.source = &source_of(options);
+  answer.is_one_fault = !options.fault.empty();
+  answer.jobs = options.jobs_per_run();
+  answer.has_keys = options.provider.knows_keys;
+  answer.sights = history.baseline.sights;
+  answer.counts_charges = !history.baseline.operations.empty();
+  answer.counts_rows = !effect_commands(options).empty();
+  answer.compares_states =
+      std::ranges::count(history.baseline.effects, Effect::Kind::state, &Effect::kind) > 0;
+  answer.sees_commits = history.traits.sees_commits;
+  answer.shares_transactions = history.traits.shares_transactions;
+  answer.unchanged_states.assign(history.traits.unchanged_states.begin(),
+                                 history.traits.unchanged_states.end());
+  answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
+  answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
+  answer.auto_ack = history.traits.auto_ack;
+  answer.splits_transactions = history.traits.splits_transactions;
+  answer.is_watch_refused = history.traits.is_watch_refused;
+  answer.doubts = history.traits.doubts;
+  answer.store = store_of(options, history);
+  answer.uses_celery = std::ranges::any_of(
+      options.command, [](const std::string& word) { return boost::icontains(word, "celery"); });
+  if (!history.is_counted) return answer;
+  for (const Run& run : finished_runs(history)) {
+    std::optional<TrialRow> judged = row_of(options, history, run);
+    if (!judged) continue;
+    TrialRow& row = *judged;
+    if (run.is_serial() || answer.is_one_fault) {
+      answer.changes_keys = answer.changes_keys || changes_key(run);
+      answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
+      (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
+      continue;
+    }
+    if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
+      continue;  // no news
+    if (!answer.crowd || (is_break(row.outcome) && !is_break(answer.crowd->outcome)))
+      answer.crowd = std::move(row);
+  }
+  // A board cannot explain a failure in something that it does not count.
+  answer.compares_states =
+      answer.compares_states || std::ranges::any_of(answer.rows, [&](const TrialRow& row) {
+        return row.harms.contains(Harm::wrong_charge) ||
+               (is_break(row.outcome) && !answer.counts_rows && row.clues.contains(Clue::changed_place) &&
+                !row.harms.contains(Harm::missing_charge) && !row.harms.contains(Harm::duplicate_charge));
+      });
+  add_notes(options, history, answer);
+  add_coverage(options, history, answer);
+  return answer;
+}
+
+}  // namespace ackboard::trial

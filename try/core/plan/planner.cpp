@@ -1,0 +1,82 @@
+// A whole trial and --fault choose from the same candidates.
+#include "try/core/plan/planner.hpp"
+
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/choices.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// "The response" is another name for "the answer".
+std::string canonical_fault(std::string name) {
+  constexpr std::string_view kAlias = "the response";
+  for (std::size_t at = name.find(kAlias); at != name.npos; at = name.find(kAlias))
+    name.replace(at, kAlias.size(), "the answer");
+  return name;
+}
+
+// The faults of other bursts hit by chance, so a name could not repeat them.
+bool has_name(const FaultSchedule& schedule) {
+  return schedule.pace == Pace::serial || schedule.pace == Pace::saturated;
+}
+
+// A fault needs the run of its reference, and a pair the run of its first fault.
+bool leads_to(const Choices& choices, const FaultSchedule& schedule, const std::string& wanted) {
+  const std::string name = choices.name_of(schedule);
+  if (has_name(schedule) && (name == wanted || wanted.starts_with(name + ", then "))) return true;
+  return schedule.is_reference() && std::ranges::any_of(fault_kinds(), [&](const FaultKind& kind) {
+           return kind.reference == schedule.faults.front().action && wanted.starts_with(kind.words.name);
+         });
+}
+
+void check_fault_name(const Choices& choices, const std::string& wanted, Plan& plan) {
+  const auto is_wanted = [&](const Run& run) { return choices.name_of(run) == wanted; };
+  if (std::ranges::any_of(finished_runs(choices.history), is_wanted)) return;
+  std::vector<std::string> names;
+  std::vector<std::string> actions, points;
+  const auto note = [](std::vector<std::string>& list, std::string_view word) {
+    if (std::ranges::count(list, word) == 0) list.emplace_back(word);
+  };
+  for (const Stage stage : kStages) {
+    for (const auto& [schedule, is_default] : candidates_of(choices, stage)) {
+      if (!has_name(schedule)) continue;
+      const std::string& name = names.emplace_back(choices.name_of(schedule));
+      if (name == wanted) return;
+      note(actions, action_words(schedule.faults.back().action).name);
+      note(points, point_of(schedule.faults.back().moment.kind, choices.source).name);
+    }
+  }
+  const std::string unknown =
+      choices.history.finished.empty() ? wanted.substr(0, wanted.find(", then ")) : wanted;
+  plan.nearest = nearest_name(unknown, std::vector<std::string_view>(names.begin(), names.end()));
+  plan.error = "there is no fault \"" + choices.options.fault + "\".";
+  if (!names.empty())
+    plan.error += " Each job has these actions, which `ackboard try --help` explains: " + listed(actions) +
+                  ". Its points are " + listed(points) + ". An example is \"" + names.front() + '"';
+}
+
+// A single fault is the easiest to understand, so the trial looks further only while none has failed.
+bool looks_further(Stage stage, const TrialOptions& options, const History& history) {
+  if (options.most_faults == 1) return !has_counted_failure(options, history);
+  // The many runs of --faults 2 may still produce a missing row, so rows do not count there.
+  return stage == Stage::pairs || !has_failure(history);
+}
+
+}  // namespace
+
+Plan plan_stage(Stage stage, const TrialOptions& options, const History& history) {
+  const Choices choices(options, history);
+  const std::string wanted = canonical_fault(options.fault);
+  Plan plan;
+  if (wanted.empty() && !looks_further(stage, options, history)) return plan;
+  for (auto& [schedule, is_default] : candidates_of(choices, stage)) {
+    if (wanted.empty() ? is_default : leads_to(choices, schedule, wanted))
+      plan.schedules.push_back(std::move(schedule));
+  }
+  if (!wanted.empty() && stage == kStages.back()) check_fault_name(choices, wanted, plan);
+  return plan;
+}
+
+}  // namespace ackboard::trial
