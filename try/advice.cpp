@@ -18,6 +18,8 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
              "duplicate with 2xx.";
     case Doubt::still_waits:
+      if (!row.faults.empty() && row.faults.front().action == FaultAction::decline)
+        return "Look for a lock or a wait that a declined charge leaves behind.";
       if (source.selector.name != "enqueue")
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "

@@ -127,7 +127,9 @@ void add_url_logins(std::string_view text, std::vector<Credential>& found) {
     if (colon != std::string::npos)
       found.push_back({"", login.substr(colon + 1), "://" + login.substr(0, colon + 1)});
     // A long user name without a password is a key, as in Sentry's DSN.
-    if (login.size() >= kShortestKey && colon >= login.size() - 1)
+    const bool is_role =
+        text.substr(0, at).ends_with("postgres") || text.substr(0, at).ends_with("postgresql");
+    if (!is_role && login.size() >= kShortestKey && colon >= login.size() - 1)
       found.push_back({"token", login.substr(0, colon)});
     for (const Credential& user : random_words_in(login.substr(0, colon))) found.push_back(user);
   }

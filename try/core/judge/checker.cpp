@@ -151,6 +151,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   if (!history.is_counted) return answer;
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);
+    if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
     if (!judged) continue;
     TrialRow& row = *judged;
     if (run.is_serial() || answer.is_one_fault) {

@@ -126,9 +126,14 @@ class DeclineJudge {
           (expected.step.column(name).has_time && expected.columns.at(name).invariant != Invariant::days) ||
           means_done(name + " " + values.begin()->first);
       follows_charge = follows_charge || !is_neutral;
-      if (!shows_success(expected, name, actual)) continue;
-      found.push_back({Difference::Kind::unpaid, true, place, name, "", 1, {owner}});
-      return;
+      if (shows_success(expected, name, actual)) {
+        found.push_back({Difference::Kind::unpaid, true, place, name, "", 1, {owner}});
+        return;
+      }
+      // Beside a recorded failure, a date that moves as usual may be the next attempt or an unpaid extension.
+      if (expected.columns.at(name).invariant == Invariant::days && expected.step.added == 0 &&
+          is_same_shift(actual.column(name).days, expected.step.column(name).days, 1))
+        found.push_back({Difference::Kind::unpaid, false, place, name, "", 1, {owner}});
     }
     const bool is_asset = names_asset(place.name) || means_paid(place.name) || expected.is_forced;
     if (follows_charge && is_as_paid(expected, actual) &&

@@ -115,9 +115,14 @@ std::string gap_on_next_day(const History& history, const Run& run, const TrialR
   if (run.reused_key || row.outcome == Outcome::twice || row.harms.contains(Harm::wrong_charge) ||
       row.harms.contains(Harm::reversed_charge))
     return "";
-  const bool has_wrong_state = row.harms.contains(Harm::wrong_state) &&
-                               !std::regex_search(row.found, std::regex(R"(\d{4}|\(nothing instead)"));
-  if (!may_come && (row.harms.contains(Harm::missing_charge) || has_wrong_state)) return "";
+  const bool has_wrong_state =
+      row.harms.contains(Harm::wrong_state) &&
+      !std::regex_search(row.found, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4}|\d{8}|\(nothing instead)"));
+  const bool lacks_request = row.harms.contains(Harm::missing_charge) ||
+                             row.harms.contains(Harm::missing_message) ||
+                             row.harms.contains(Harm::missing_mail);
+  if (!may_come && (lacks_request || has_wrong_state)) return "";
+  if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call) return "";
   if (!may_come)
     return "the end state on the next day (it differs in a date, or in a row that may have expired)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
@@ -143,6 +148,24 @@ std::string gap_of_missed_point(const Run& run) {
 void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
   if (run.is_stuck) judge_stuck_run(history, run, source, row);
   judge_retries(run, history.traits, row);
+}
+
+void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
+  if (!run.is_stuck && !run.awaits_retry) return;
+  const auto is_silent = [](const Job& job) {
+    return job.attempts > 0 && !job.is_settled && !job.is_answered && !job.first_rejected_at &&
+           job.seeks == 0;
+  };
+  if (run.is_next_day) {
+    answer.doubts["on the next day, your consumer did not finish a payment"] =
+        wait_text(run) +
+        ". Check how your consumer handles a message that is a day old. If only the shifted clock stops it, "
+        "add --skip \"next day\".";
+  } else if (run.account && run.is_stuck && run.exits == 0 && std::ranges::any_of(run.jobs, is_silent)) {
+    answer.doubts["with two payments of one customer, your consumer did not respond"] =
+        wait_text(run) +
+        ". Look for a lock that is not released. If such payments are invalid, add --skip related.";
+  }
 }
 
 const Job* blocked_job(const Run& run) {
@@ -179,8 +202,8 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
     return run.is_reference() && !options.fault.starts_with(start) ? std::nullopt : std::optional(row);
   }
   // In a burst, a charge that names no payment may have been counted for another one.
-  const bool is_miscounted =
-      row.outcome != Outcome::twice && !run.is_stuck && !history.traits.charges_name_jobs;
+  const bool is_miscounted = row.outcome != Outcome::twice && !run.is_stuck && !run.awaits_retry &&
+                             !history.traits.charges_name_jobs;
   if (!run.is_serial() && (row.outcome == Outcome::holds || is_miscounted)) return std::nullopt;
   return row;
 }

@@ -18,4 +18,7 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
                                      TrialRow row);
 
+// A run in which the consumer stopped prevents a pass, even if reported_row() has no row for it.
+void doubt_unjudged_run(const Run& run, TrialAnswer& answer);
+
 }  // namespace ackboard::trial

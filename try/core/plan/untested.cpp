@@ -89,7 +89,7 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
   if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
     gaps.emplace_back("a redelivery on the next day");
   const auto runs = finished_runs(choices.history);
-  if (!choices.history.baseline.operations.empty() &&
+  if (!choices.history.baseline.operations.empty() && choices.options.setting("skip").empty() &&
       std::ranges::none_of(runs, [](const Run& run) { return run.target_role == JobRole::declined; }))
     gaps.emplace_back(
         "a declined card (that needs a request to a path such as /charges, /payments or /capture)");
