@@ -85,9 +85,11 @@ JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEff
       (is_success(rules, intended) || is_subset(job.standing, rules.required)))
     end.missing |= (job.standing.any() ? rules.unconditional : first_writes(rules)) & ~job.standing;
   end.is_applied = rules.required.any() && is_subset(rules.required, job.standing) && end.missing.none();
-  end.is_withdrawn = !end.is_applied && !end.is_wrong && (end.missing.none() || !is_success(rules, listed));
+  const bool may_stop =
+      !end.is_applied && !end.is_wrong && (end.missing.none() || !is_success(rules, listed));
+  end.is_withdrawn = may_stop && end.missing.none();
   end.is_undone = has_undo && (end.is_withdrawn || (job.standing & rules.required).none());
-  end.is_partial = !end.is_applied && !end.is_withdrawn && job.standing.any();
+  end.is_partial = !end.is_applied && !may_stop && job.standing.any();
   return end;
 }
 

@@ -110,6 +110,7 @@ Json request_of(const Variant& variant, const SearchOptions& options, SearchFor 
   for (const FaultKind* kind : options.kinds) kinds.push_back(kind->name);
   return {{"scenario", document_text(variant_file(variant, "search", "", options.seed))},
           {"doubts", variant.doubts},  // these come from comparing the variant with the rest of its file
+          {"file_has_recovery", variant.file_has_recovery},
           {"purpose", static_cast<std::uint32_t>(purpose)},
           {"seed", options.seed},
           {"most_faults", options.most_faults},
@@ -160,6 +161,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   const Json request = Json::parse(text);
   Variant variant = std::move(read_scenario(request["scenario"].get<std::string>(), {}).scenario->variants.front());
   variant.doubts = request["doubts"].get<std::vector<std::string>>();
+  variant.file_has_recovery = request["file_has_recovery"].get<bool>();
   SearchOptions options;
   options.seed = request["seed"].get<std::uint64_t>();
   options.most_faults = request["most_faults"].get<std::uint32_t>();

@@ -41,6 +41,7 @@ class StayCollector {
     if (entry.what == What::keys_erased)
       close([&](const Stay& stay) { return stay.stand == Stand::noted && stay.part == entry.part; });
     totals_.read(entry);
+    if (std::exchange(follows_waiver_, entry.what == What::waived)) return;
     if (!film_.shows(entry.job)) return;
     take_of_claim(entry);
     take_of_queue(entry);
@@ -184,6 +185,7 @@ class StayCollector {
       case What::effect_done:
       case What::applied:
       case What::applied_again:
+      case What::applied_late:
       case What::undone:
       case What::undone_again:
         return take_effect(entry);
@@ -268,6 +270,7 @@ class StayCollector {
   std::span<const MessageRow> messages_;
   BoardFilm& film_;
   TotalReplay totals_{board_};
+  bool follows_waiver_ = false;  // the next entry only counts a skipped step as applied
   FilmMoment now_{};
   std::vector<std::size_t> claims_;                        // the stays that show a claim
   std::vector<std::size_t> unfinished_;                    // the stays of claims that are not completed

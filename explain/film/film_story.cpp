@@ -168,7 +168,8 @@ class FilmTeller {
                 std::string(send_failure_words(entry))};
       case What::applied:
       case What::applied_again:
-        return of_effect(id);
+        return entry.cause != kNoEntry && chronicle_[entry.cause].what == What::waived ? Caption{}
+                                                                                       : of_effect(id);
       case What::undone:
       case What::undone_again:
         return of_undo(entry);

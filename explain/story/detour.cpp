@@ -241,7 +241,7 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
   const StoryPlace job = job_words(track.job);
   if (track.completed != kNoEntry) {
     detour.draft.say("{1} has all its effects", {job});
-  } else if (end.outcome && end.is_withdrawn) {
+  } else if (end.outcome && !end.is_applied && !end.is_partial) {
     detour.draft.say("{1} has the outcome `{2}`", {job, board.outcomes[*end.outcome].name});
   } else if (end.not_undone.any()) {
     detour.draft.say("{1} still has {2}, which a scheduled handler had to undo",

@@ -118,7 +118,7 @@ void Scene::take(const Entry& entry) {
   if (entry.what == What::undone || entry.what == What::undone_again) return take_undo(entry);
   take_of_queue(entry);
   take_of_attempt(entry);
-  take_effect(entry);
+  if (!std::exchange(follows_waiver_, entry.what == What::waived)) take_effect(entry);
   take_version(entry);
   if (entry.what > What::end_of_built_in) take_claim(entry);
 }
@@ -328,7 +328,8 @@ void Scene::take_of_attempt(const Entry& entry) {
 void Scene::take_effect(const Entry& entry) {
   if (entry.what == What::rolled_back)
     return erase({entry.message, entry.delivery});  // its worker may be gone
-  const bool is_done = entry.what == What::applied || entry.what == What::applied_again;
+  const bool is_done =
+      entry.what == What::applied || entry.what == What::applied_again || entry.what == What::applied_late;
   const bool is_repeat = entry.what == What::unchanged || entry.what == What::rewritten;
   if (!is_done && !is_repeat && entry.what != What::effect_done) return;
   const AttemptKey key{entry.message, entry.delivery};

@@ -141,6 +141,7 @@ class Scene {
   const Board* board_;
   std::shared_ptr<const std::vector<std::vector<BoardStep>>> rows_;  // by part; views copy scenes often
   TotalReplay totals_;
+  bool follows_waiver_ = false;  // the next entry only counts a skipped step as applied
   std::uint32_t entries_ = 0;
   JobId replaced_ = kNoJob;  // the version that the latest write would replace
 };

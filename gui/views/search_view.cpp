@@ -151,6 +151,9 @@ void draw_found(Player& player, const FinishedSearch& found) {
             say("This board has many jobs, so the search began with fewer. To replay this result, set the "
                 "number of jobs to {1} and try again.",
                 {found.scope.jobs}));
+  } else if (found.scope.first != kNoPart) {
+    wrapped(player.ui.theme.warning, player.ui.fonts.body,
+            say("This result is for jobs of one entity, with other arrival times than this board has."));
   } else if (!found.scope.is_file()) {
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             say("This board's own jobs pass, but they never fill a batch or reuse a counter. This result is "

@@ -198,7 +198,9 @@ class ScenarioReader {
           of_file != nullptr && !of_file->items.empty() && patch.changes.find("faults") != nullptr;
       variant->leaves_faults_untested = are_faults_untested;
       if (!has_open_values(*variant)) notes_.add(*variant);  // a note could be about a stand-in
-      (variant->board.outcomes.size() > 1 ? has_choice_of_outcomes : lacks_choice_of_outcomes) = true;
+      const bool has_choice = std::any_of(variant->board.parts.begin(), variant->board.parts.end(),
+                                          [](const Part& part) { return part.end_rules.allowed.size() > 1; });
+      (has_choice ? has_choice_of_outcomes : lacks_choice_of_outcomes) = true;
       has_recovery = has_recovery || expects_recovery(*variant);
       suspend_if_open(*variant);
       if (is_chosen(patch.name)) variants.push_back(std::move(*variant));

@@ -88,7 +88,7 @@ class Names {
     add_words(words_, "English Bahasa Indonesia");
     add_words(words_, "run check");                              // of the command
     add_words(words_, "at once every for ever unlimited none");  // values, as one types them
-    add_words(words_, "SET NX HTTP");
+    add_words(words_, "SET NX HTTP GET");
     for (const HandlerPreset& preset : handler_presets()) add_words(words_, preset.name);
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
@@ -114,6 +114,8 @@ class Names {
       add_words(words_, part.name);
       for (const Effect& effect : part.effects) add_words(words_, effect.name);
     }
+    for (const AllowedOutcome& each : player.session.board(0).playback.board().outcomes)
+      add_words(words_, each.name);
     add_words(words_, player.session.name());
     if (const Level* level = player.levels.level(); level != nullptr && level->lesson.at_work) {
       add_words(words_, level->lesson.at_work->snippet_for);

@@ -73,6 +73,18 @@ const std::string kAckThenBilled = R"("ack", {"step": "effect", "name": "billed"
 
 }  // namespace
 
+TEST_CASE("an empty outcome does not excuse a stale entity whose newest event has vanished") {
+  check_search(R"({"version": 1, "name": "vanished",
+    "board": {"shop": {"kind": "producer", "jobs": 2, "entities": 1}, "queue": {"kind": "broker"},
+              "worker": {"kind": "worker",
+                         "handler": ["ack", {"step": "effect", "name": "status", "does": "set", "only_if": "newer"}]},
+              "db": {"kind": "database"}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "db", "protocol": "sql"}],
+    "outcomes": {"done": ["status"], "none": []}, "goals": {"stale": "none"}})",
+               1, "Stale");
+}
+
 TEST_CASE("each accepted job must end with exactly the listed effects of one outcome", "[outcomes]") {
   check_run(design("outcomes"), {{"sold", 1},
                                  {"cancelled", 1},

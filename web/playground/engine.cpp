@@ -110,6 +110,7 @@ Json fix_result(const ScenarioFile& file, const SearchPolicy& policy) {
     for (const Remedy& change : repair.changes) add_once(reasons, change.reason);
     add_once(reasons, repair.reliance);
     add_once(reasons, repair.wait);
+    add_once(reasons, repair.failing_pair);
     for (const MeasureList& left : {repair.screening.violated, repair.screening.violated_in_run}) {
       if (!left.empty()) add_once(reasons, "The design still violates " + goal_labels(left) + ".");
     }
