@@ -44,15 +44,15 @@ def business_facts(state):
 def fault_free_states(handler, event):
     moves = Moves(handler, Workload("", (event,), 0))
     states = [moves.deliver(moves.first_state(), (0,))]
-    while states[-1].workers[0]:
-        states.append(moves.serve(states[-1], 0))
+    while states[-1].workers[0] and (served := moves.serve(states[-1], 0)):
+        states.append(served)
     return states
 
 
 def fault_free_result(handler, event=PAYMENT):
-    """Returns the business facts after one delivery, or None if that delivery fails."""
+    """Returns the business facts after one delivery, or None if that delivery fails or blocks itself."""
     last = fault_free_states(handler, event)[-1]
-    return None if last.queue else business_facts(last)
+    return None if last.queue or last.workers[0] else business_facts(last)
 
 
 def sum_of_payments(handler, events):
