@@ -52,8 +52,12 @@ std::string Backups::protect(const std::filesystem::path& file, std::string_view
   for (int number = 1; copy.empty() || std::filesystem::exists(std::filesystem::symlink_status(copy, failed));
        ++number)
     copy = file.string() + ".replaced-" + std::to_string(number);
-  if (!std::filesystem::copy_file(file, copy, failed))
-    return file.string() + " may have your edits, and no copy of it can be kept: " + failed.message() + ".";
+  if (!std::filesystem::copy_file(file, copy, failed)) {
+    std::error_code ignored;
+    if (failed != std::errc::file_exists) std::filesystem::remove(copy, ignored);
+    return file.string() + " cannot be written: " + failed.message() +
+           ". It may have your edits, so it needs a copy first.";
+  }
   using std::filesystem::perms;
   if (kind == FileKind::trial_settings)
     std::filesystem::permissions(copy, perms::owner_read | perms::owner_write, failed);
