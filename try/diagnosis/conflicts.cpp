@@ -56,8 +56,9 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
                      "Write each state only if the row still has the state before it."};
   if (!seen.shows(Clue::skipped) && !seen.shows(Clue::shared_key)) return std::nullopt;
   if (seen.has(FaultAction::unreadable))
-    return Diagnosis{"The messages beside an unreadable one are acknowledged without being processed.",
-                     "Catch the error for each message separately, and dead-letter only the unreadable one."};
+    return Diagnosis{
+        "The messages beside an unreadable one are acknowledged without being processed.",
+        "Process each other message of the batch, or have it redelivered. Give up only the unreadable one."};
   if (seen.has(FaultAction::batch))
     return Diagnosis{"One duplicate stops the new messages in its batch.",
                      "Deduplicate each message of a batch separately, and acknowledge only those that were "

@@ -66,6 +66,7 @@ class EvidenceFinder {
         (row_.harms.contains(Harm::wrong_charge) && job_.attempts == 1))
       return;
     find_leftovers();
+    if (!differences.empty() && adds_other_amount(differences.front())) row_.clues.erase(Clue::kept_record);
     inspect_deliveries();
     inspect_last_delivery();
   }
@@ -212,6 +213,18 @@ class EvidenceFinder {
           (request.is_in_transaction && contains_any(request.text, {"forupdate"})))
         row_.clues[Clue::atomic_update] = request.text.starts_with("EVAL") ? "script" : "";
     }
+  }
+
+  // The payment's row was added with a wrong amount, so no record has kept the work from being done.
+  [[nodiscard]] bool adds_other_amount(const Difference& difference) const {
+    if (row_.harms != std::set{Harm::wrong_state} ||
+        role_of_column(difference.place, difference.column) != ColumnRole::amount)
+      return false;
+    return std::ranges::any_of(run_.stores.rows, [&](const RowChange& row) {
+      const auto value = row.after.find(difference.column);
+      return row.place == difference.place && row.owner == job_.id && row.before.empty() &&
+             value != row.after.end() && value->second != "0";
+    });
   }
 
   [[nodiscard]] bool has_unique_id(const RowChange& row) const {
