@@ -3,7 +3,8 @@
 
 usage: searches.py OLD NEW [--templates]
 
-Each build searches its own version of each template. The exit status is 1 if NEW takes more than 1.5 times as long for any.
+Each build searches its own version of each template.
+The exit status is 1 if NEW takes more than 1.5 times as long for any.
 Without --templates, NEW then searches some large files.
 Each time is the least of three runs, which alternate between the builds.
 """

@@ -55,6 +55,7 @@ constexpr const char* kHandlers = R"([
   ["effect", "check", "call", "record", "publish", "ack"],
   ["begin", "read", "effect", {"step": "effect", "name": "fee"}, "call", "commit", "publish", "ack"],
   ["begin", "store_offset", "effect", "call", "commit", "publish", "ack"],
+  ["fetch", {"step": "effect", "does": "set"}, "call", "publish", "ack"],
   ["claim", "effect", "call", "complete", "publish", "ack"]])";
 
 Json handler_with(const Json& step) {

@@ -78,8 +78,9 @@ TEST_CASE("a repeated call that sets is no duplicate, but it can restore an old 
 }
 
 TEST_CASE("a step that `newer` skips counts as applied, in a transaction or after it") {
-  for (const std::string& steps : {kUpsert + kMail, R"("begin", )" + kUpsert + kMail + R"(, "commit")",
-                                   R"("begin", )" + kUpsert + R"(, "commit")" + kMail}) {
+  const std::vector<std::string> handlers{kUpsert + kMail, R"("begin", )" + kUpsert + kMail + R"(, "commit")",
+                                          R"("begin", )" + kUpsert + R"(, "commit")" + kMail};
+  for (const std::string& steps : handlers) {
     INFO(steps);
     CHECK(run_board(event_endpoint(steps)).order(What::called) == "p1 p2");
     const Run late = run_board(event_endpoint(steps), pause_before("effect"));
@@ -137,10 +138,11 @@ TEST_CASE("an outcome may leave out an effect that `newer` skipped") {
 
 TEST_CASE("neither a lookup nor an undo finds an effect that `newer` skipped") {
   const std::string ships = R"(, {"step": "call", "to": "source", "name": "parcel", "if": "mail"})";
-  for (const std::string& steps :
-       {kUpsert + kMail + ships, R"("begin", )" + kUpsert +
-                                     R"(, {"step": "effect", "name": "mail", "if": "newer"})" + ships +
-                                     R"(, "commit")"}) {
+  const std::vector<std::string> handlers{
+      kUpsert + kMail + ships, R"("begin", )" + kUpsert +
+                                   R"(, {"step": "effect", "name": "mail", "if": "newer"})" + ships +
+                                   R"(, "commit")"};
+  for (const std::string& steps : handlers) {
     const Run run = run_board(event_endpoint(steps), pause_before("effect"));
     CHECK(run.order(What::work_begun, "source") == "p2");
     CHECK(run.count("applied") == 2);

@@ -64,7 +64,8 @@ class Secrets(InFolder):
     def test_no_report_or_trace_has_a_secret(self):
         for view in [], ["--mermaid"]:
             self.check_clean(self.trial(1, *self.OPTIONS, *REPORTS, *FAULT, *view, *self.COMMAND,
-                                        SHOP_TOKEN="planted-n", SHOP_DSN="https://planted-key-r@localhost", COLUMNS="30"))
+                                        SHOP_TOKEN="planted-n", SHOP_DSN="https://planted-key-r@localhost",
+                                        COLUMNS="30"))
         self.assertIn("$SHOP_TOKEN", json.dumps(json.loads(self.read("report.json"))["story"]))
         self.assertIn("'/w?token='\"$TOKEN\"'&page=2'", "".join(xml.fromstring(self.read("report.junit")).itertext()))
 

@@ -25,7 +25,7 @@ inline constexpr const char* kUnknownProtocol =
 struct StorePlace {
   std::string store, name;  // "PostgreSQL" and "orders"; "redis" and "lock:*"
 
-  friend auto operator<=>(const StorePlace&, const StorePlace&) = default;
+  friend auto operator<=>(const StorePlace&, const StorePlace&) = default;  // NOLINT(*-use-nullptr)
 };
 
 struct PlaceInfo {

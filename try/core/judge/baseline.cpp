@@ -53,7 +53,7 @@ std::map<StorePlace, PlaceRole> changed_places(const TrialOptions& options, cons
   std::map<StorePlace, PlaceRole> places;
   for (const auto& each : sum_of_changes(history.fault_free(), owners)) {
     const bool has_forced_column = std::ranges::any_of(each.second.columns, [&](const auto& column) {
-      return rule.says(each.first.name, column.first) == true;
+      return rule.says(each.first.name, column.first).value_or(false);
     });
     const PlaceRole role =
         has_forced_column ? PlaceRole::business : role_in(history, rule, each.first, each.second);

@@ -27,7 +27,7 @@ Executions compared_executions(const History& history, const std::vector<const J
                                const std::string& operation) {
   const std::vector<Job>& usual = history.fault_free().jobs;
   const auto is_ignored = [&](const auto& term) {
-    if (history.baseline.stores && history.baseline.stores->rule.says(operation, term.first) == false)
+    if (history.baseline.stores && !history.baseline.stores->rule.says(operation, term.first).value_or(true))
       return true;
     return std::ranges::any_of(usual, [&](const Job& each) {
       return values_of_term(each, operation, term.first) !=

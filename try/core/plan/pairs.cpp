@@ -55,13 +55,13 @@ class Pairs {
     std::vector<std::reference_wrapper<const Run>> runs = finished_runs(choices_.history);
     // An error is the most direct way to a point that several faults reveal.
     if (choices_.options.most_faults == 1)
-      std::ranges::stable_partition(runs, [](const Run& run) { return run.makes(Move::fail); });
+      std::stable_partition(runs.begin(), runs.end(), [](const Run& run) { return run.makes(Move::fail); });
     for (const Run& run : runs) {
       if (can_extend(run)) extend(run);
     }
     revealed_.grant(allowed_runs(), found_);
     workloads_.grant(allowed_runs(), found_);
-    std::ranges::stable_partition(found_, [](const Candidate& each) {
+    std::stable_partition(found_.begin(), found_.end(), [](const Candidate& each) {
       return each.schedule.faults.front().moment.job == each.schedule.faults.back().moment.job;
     });
     return std::move(found_);

@@ -18,7 +18,8 @@ class Singles {
       if (!kind.has_moves() && kind.stage == stage_ && choices_.can_send(kind.workload))
         add(workload_fault(kind));
     }
-    std::ranges::stable_partition(found_, [](const Candidate& each) { return each.schedule.is_reference(); });
+    std::stable_partition(found_.begin(), found_.end(),
+                          [](const Candidate& each) { return each.schedule.is_reference(); });
     std::vector<Point> usual = points_of(choices_.history.fault_free());
     std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
     for (const Point& point : usual) add_moves_at(point, Form::usual);
