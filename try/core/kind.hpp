@@ -57,7 +57,8 @@ struct InjectionPoint {
   bool has_connection = true;        // otherwise there is nothing to cut
 
   [[nodiscard]] const ServiceError* error_of(ErrorKind wanted) const {
-    const auto found = std::ranges::find(errors, wanted, &ServiceError::kind);
+    const auto found = std::find_if(errors.begin(), errors.end(),
+                                    [wanted](const ServiceError& each) { return each.kind == wanted; });
     return found == errors.end() ? nullptr : &*found;
   }
 };

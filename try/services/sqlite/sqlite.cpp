@@ -131,7 +131,8 @@ class SqliteWatcher : public Service, private ServiceContext {
   // as busy instead, as if the other payment had taken it first.
   [[nodiscard]] bool starts_race_of_threads(const SystemCall& call, const Job& job) const {
     const Run& run = history.runs[job.run];
-    return run.has_race() && !run.has_two_processes && call.thread != call.process() &&
+    return (run.has_race() || run.makes(Move::send_rival)) && !run.has_two_processes &&
+           call.thread != call.process() &&
            run.hits_at({MomentKind::writing, job.number, count_of(job.seen, MomentKind::writing) + 1});
   }
 
