@@ -25,7 +25,7 @@ EM_JS(void, page_save_file, (const char* name, const char* text), {
 
 namespace ackboard {
 
-std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind) {
+std::string write_whole_file(const std::filesystem::path& file, std::string_view text, FileKind kind, Authorship) {
   if (kind != FileKind::own) {
     page_save_file(file.filename().c_str(), std::string(text).c_str());
     return {};
