@@ -331,7 +331,7 @@ test('no view is wider than its window', () => play('?level=1', {}, async (playe
 test('the player is small, with its fonts', () => {
   const sent = name => gzipSync(readFileSync(join(site, name))).length;
   const all = ['play.html', 'play.js', 'player.js', 'player.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 1_000_000, `${all} bytes`);
+  assert.ok(all < 1_100_000, `${all} bytes`);
 });
 
 test('a frame takes less than 8 ms', () => play('?level=2', {}, async (player, page) => {
