@@ -14,36 +14,14 @@
 #include "verdict/repair/carry_over.hpp"
 #include "verdict/repair/raised_limits.hpp"
 #include "verdict/repair/traffic_check.hpp"
-#include "verdict/search/forced_faults.hpp"
+#include "verdict/search/recovery.hpp"
 #include "verdict/search_doubts.hpp"
 
 namespace ackboard {
 namespace {
 
-constexpr std::uint64_t kEventsOfOneSearch = 8'000'000;
 constexpr std::uint64_t kEventsOfOneRun = 2'000'000;
-constexpr std::uint64_t kEventsOfReading = 10'000;
 constexpr std::uint64_t kEventsPerProgress = 65'536;  // of run_and_judge()
-
-// Whether the real product would reject a stated value, as AWS does a timeout above the visibility timeout.
-bool is_rejected_by_product(const Variant& variant, const std::string& part_name, std::string_view param) {
-  const std::optional<PartId> id = variant.board.find_part(part_name);
-  const Node* stated = variant.document.find("board")->find(part_name);
-  if (!id || stated == nullptr || stated->find(param) == nullptr) return false;
-  const auto lacks = variant.board.parts[index(*id)].kind->lacks;
-  return lacks != nullptr && !lacks(variant.board, index(*id), param).empty();
-}
-
-bool is_newly_rejected(const Variant& before, const Variant& after) {
-  for (const Member& part : after.document.find("board")->members) {
-    for (const Member& param : part.value.members) {
-      if (is_rejected_by_product(after, part.name, param.name) &&
-          !is_rejected_by_product(before, part.name, param.name))
-        return true;
-    }
-  }
-  return false;
-}
 
 // Harm explains a violation better than a time that the harm has made undefined.
 bool is_more_telling(const MeasureKind* one, const MeasureKind* other) {
@@ -55,95 +33,19 @@ bool is_on_outcomes(const MeasureKind& measure) { return counts_harm(measure) ||
 
 }  // namespace
 
-std::vector<Goal> goals_of_pass(const Variant& variant) {
-  std::vector<Goal> goals = variant.goals;
-  for (Goal& goal : goals_on_uncovered_duplicates(variant)) {
-    if (goals.size() < kMostSearchedGoals) goals.push_back(std::move(goal));
-  }
-  return goals;
-}
-
-bool includes(const MeasureList& measures, const MeasureKind* measure) {
-  return std::find(measures.begin(), measures.end(), measure) != measures.end();
-}
-
-void add_missing(MeasureList& measures, const MeasureList& more) {
-  for (const MeasureKind* measure : more) {
-    if (!includes(measures, measure)) measures.push_back(measure);
-  }
-}
-
-Screener::Screener(const Variant& original, ScreenOptions options)
-    : original_(original), options_(std::move(options)) {
-  SearchOptions& search = options_.search;
-  search.parts = 1;
-  search.part = 0;
-  search.given = nullptr;
-  search.learned = nullptr;
-  search.most_schedules = UINT64_MAX;
-  search.tries_all_jobs = search.needs_every_goal = false;
-  if (search.most_faults == 0) return;
-  size_ = size_of_search(variant_to_search(original, options_.keeps_faults), search);
-  if (size_.is_large || size_.single_faults * size_.events > kEventsOfOneSearch / 4) small_ = size_.first;
-}
-
-std::uint64_t Screener::run_length_of(const Variant& variant) const {
-  const std::uint32_t jobs = original_.board.jobs;
-  return variant.board.jobs >= jobs ? run_length_ : run_length_ * variant.board.jobs / jobs + 1;
-}
-
-const Variant* Screener::in_scope(const TriedDesign& design, Scope scope) {
-  if (scope.is_file()) return &design.searched;
-  for (const auto& [known, variant] : design.scopes) {
-    if (known == scope) return variant.get();
-  }
-  work_ += kEventsOfReading;
-  std::optional<Variant> variant = variant_in(design.searched, scope);
-  // The first jobs may fail without any fault, as when a batch never fills. That says nothing about the file.
-  if (variant && scope.traffic == Scope::Traffic::first_jobs && !scope.arrival &&
-      judge_schedule(variant->board, variant->goals, limited_options(*variant), {}) != 0)
-    variant.reset();
-  design.scopes.emplace_back(scope, variant ? std::make_shared<const Variant>(std::move(*variant)) : nullptr);
-  return design.scopes.back().second.get();
-}
-
-std::optional<TriedDesign> Screener::read(const Node& document, const std::vector<Remedy>& changes) {
-  work_ += kEventsOfReading;
-  Variant variant = original_;
-  variant.document = document;
-  if (!changes.empty()) {
-    ReadResult result = read_scenario(document_text(variant_file(variant, "repair", "", 1)), {});
-    if (!result.scenario) return std::nullopt;
-    for (const Remedy& change : changes) {
-      for (const ParamSetting& setting : change.settings) {
-        const std::string path = "board." + change.part + "." + setting.name;
-        const auto is_noted = [&path](const Problem& note) { return note.path == path; };
-        if (std::any_of(result.scenario->notes.begin(), result.scenario->notes.end(), is_noted))
-          return std::nullopt;
-      }
-    }
-    variant.board = std::move(result.scenario->variants.front().board);
-    if (is_newly_rejected(original_, variant)) return std::nullopt;
-    const std::vector<std::string_view> before = effect_names(original_.board),
-                                        after = effect_names(variant.board);
-    if (!std::is_permutation(before.begin(), before.end(), after.begin(), after.end())) return std::nullopt;
-  }
-  Variant searched = variant_to_search(variant, options_.keeps_faults);
-  return TriedDesign{std::move(variant), std::move(searched)};
-}
-
 Screening Screener::run_with_own_faults(const TriedDesign& design) {
   std::uint64_t polled = 0;
   const Variant& variant = design.variant;
-  const std::uint64_t most_events = kEventsOfOneRun + 2 * size_.events;
+  const std::uint64_t most_events = kEventsOfOneRun + 2 * runs_.size().events;
   const RunReport report = run_without_fingerprint(
-      variant.board, options_.search.seed, variant.goals,
+      variant.board, runs_.options().search.seed, variant.goals,
       [&](const RunProgress&) { return (polled += kEventsPerProgress) < most_events && !is_stopped(); });
-  work_ += std::max(report.outcome.events, polled);
+  runs_.add_work(std::max(report.outcome.events, polled));
   Screening screening;
-  if (run_length_ == 0) {
+  if (!runs_.knows_run_length()) {
     // A run that goes on for ever says nothing about the length of the others.
-    run_length_ = std::clamp<std::uint64_t>(report.outcome.events, 1, usual_run_length(variant.board));
+    runs_.set_run_length(
+        std::clamp<std::uint64_t>(report.outcome.events, 1, usual_run_length(variant.board)));
     original_hits_ = report.faults;
   }
   if (report.interrupted) return screening;
@@ -152,7 +54,7 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
     if (result.met) continue;
     screening.violated.push_back(measure);
     add_missing(ever_violated_, {measure});
-    if (!includes(options_.tolerated_in_run, measure) &&
+    if (!includes(runs_.options().tolerated_in_run, measure) &&
         (!screening.failure || is_more_telling(measure, screening.failure->measure)))
       screening.failure = Violation{Violation::kOwnFaults, measure, result.value};
   }
@@ -164,48 +66,15 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
   return screening;
 }
 
-Duration Screener::assumed_pause(const Variant& variant) const {
-  return options_for(variant, options_.search).assumed(variant.board).pause.value_or(0s);
-}
-
-// A large board gets only its first schedules.
-SearchOptions Screener::limited_options(const Variant& variant) const {
-  SearchOptions options = options_for(variant, options_.search);
-  options.most_faults = 1;
-  options.timings = Timings::none;
-  options.most_schedules = std::max<std::uint64_t>(kEventsOfOneSearch / run_length_of(variant), 1);
-  options.event_limit = run_length_of(variant) * 20 + 100'000;
-  // The default pause follows the longest lease, and a shorter lease must not weaken that assumption.
-  options.assume.pause = std::max(assumed_pause(variant), assumed_pause(original_));
-  return options;
-}
-
-bool Screener::fails(const Variant& variant, const Counterexample& known) {
-  SearchOptions options = limited_options(variant);
-  if (known.is_long) options.event_limit = 0;
-  const auto faults = carried_over(known.faults, *known.board, variant.board);
-  if (!faults || known.pause > options.assume.pause) return false;
-  std::vector<Goal> goals = goals_of_pass(variant);
-  std::erase_if(goals, [&known](const Goal& goal) { return goal.measure != known.measure; });
-  work_ += 2 * run_length_of(variant);
-  const MissedGoals missed = known.is_forced ? ForcedJudge(variant.board, goals, options).harm_of(*faults)
-                                             : judge_schedule(variant.board, goals, options, *faults);
-  return (missed & (known.measure == nullptr ? kUnsettled : 1)) != 0;
-}
-
-bool Screener::fails(const TriedDesign& design, const Counterexample& known) {
-  const Variant* variant = in_scope(design, known.scope);
-  return variant != nullptr && fails(*variant, known);
-}
-
 bool Screener::improves_on(const TriedDesign& design, const Violation& failure) {
-  if (failure.counterexample != Violation::kOwnFaults) return !fails(design, known_[failure.counterexample]);
+  if (failure.counterexample != Violation::kOwnFaults)
+    return !runs_.fails(design, known_[failure.counterexample]);
   const Screening run = run_with_own_faults(design);
   if (!run.failure) return run.passes;
   if (!includes(run.violated, failure.measure)) return true;
   if (run.failure->measure != failure.measure || !run.failure->value || !failure.value) return false;
   const auto is_violated = [&failure](const Goal& goal) { return goal.measure == failure.measure; };
-  const Goal& goal = *std::find_if(original_.goals.begin(), original_.goals.end(), is_violated);
+  const Goal& goal = *std::find_if(runs_.original().goals.begin(), runs_.original().goals.end(), is_violated);
   const bool was_too_high = goal.most && *failure.value >= *goal.most;
   return was_too_high ? run.failure->value < failure.value : run.failure->value > failure.value;
 }
@@ -213,7 +82,7 @@ bool Screener::improves_on(const TriedDesign& design, const Violation& failure) 
 bool Screener::is_same_failure(const Violation& one, const Violation& other) const {
   if (one.counterexample == Violation::kOwnFaults || other.counterexample == Violation::kOwnFaults)
     return false;
-  const Counterexample &first = known_[one.counterexample], &second = known_[other.counterexample];
+  const KnownFailure &first = known_[one.counterexample], &second = known_[other.counterexample];
   const auto faults = carried_over(first.faults, *first.board, *second.board);
   return first.is_forced && first.measure == second.measure && faults &&
          std::equal(faults->begin(), faults->end(), second.faults.begin(), second.faults.end(),
@@ -222,7 +91,7 @@ bool Screener::is_same_failure(const Violation& one, const Violation& other) con
 
 std::optional<Violation> Screener::replay_all(const TriedDesign& design) {
   for (std::size_t at = 0; at < known_.size(); ++at) {
-    if (fails(design, known_[at])) return Violation{at, known_[at].measure};
+    if (runs_.fails(design, known_[at])) return Violation{at, known_[at].measure};
   }
   return std::nullopt;
 }
@@ -234,20 +103,22 @@ Screening Screener::learn(const Variant& variant, const std::vector<Goal>& goals
   std::uint64_t runs = result.timings.safe + result.timings.broken;
   for (const SearchDepth& depth : result.depths) runs += depth.states;
   // The search of a large board simulates few of its schedules with the file's traffic.
-  work_ += std::min(runs * run_length_of(variant) / 2, size_.is_large ? kEventsOfOneSearch : UINT64_MAX);
+  runs_.add_work(std::min(runs * runs_.run_length_of(variant) / 2,
+                          runs_.size().is_large ? DesignRuns::kEventsOfOneSearch : UINT64_MAX));
   std::shared_ptr<const Board> board;
   for (const Break& found : result.breaks) {
     const auto at = static_cast<std::size_t>(std::countr_zero(found.bit));
     const MeasureKind* measure = at < goals.size() ? goals[at].measure : nullptr;
     screening.violated.push_back(measure);
-    if (includes(options_.tolerated_in_search, measure)) continue;
+    if (includes(runs_.options().tolerated_in_search, measure)) continue;
     if (!screening.failure || is_more_telling(measure, screening.failure->measure))
       screening.failure = Violation{known_.size(), measure};
     add_missing(ever_violated_, {measure});
     if (board == nullptr) board = std::make_shared<const Board>(variant.board);
-    known_.push_back({board, found.faults, measure, assumed_pause(variant), scope, found.fault_count() > 1});
-    known_.back().is_forced = is_forced(variant.board, limited_options(variant), found.faults);
-    known_.back().is_long = !fails(variant, known_.back());
+    known_.push_back(
+        {board, found.faults, measure, runs_.assumed_pause(variant), scope, found.fault_count() > 1});
+    known_.back().is_forced = is_forced(variant.board, runs_.limited_options(variant), found.faults);
+    known_.back().is_long = !runs_.fails(variant, known_.back());
   }
   screening.passes = !screening.failure && result.fault.empty() && (result.exhausted || result.reached_limit);
   return screening;
@@ -264,7 +135,7 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
   };
   if (options.event_limit != 0 && std::any_of(result.breaks.begin(), result.breaks.end(), ends_well) &&
       !is_stopped()) {
-    work_ += options.event_limit;
+    runs_.add_work(options.event_limit);
     result = search(variant.board, goals, unlimited);
   }
   return learn(variant, goals, {std::move(result)}, scope);
@@ -272,18 +143,33 @@ Screening Screener::search_variant(const Variant& variant, const SearchOptions& 
 
 // A change often only moves a counterexample of several faults to another job or moment.
 Screening Screener::search_known_places(const TriedDesign& design) {
-  for (const Counterexample& known : std::vector(known_)) {  // a copy, because a search adds to the list
+  for (const KnownFailure& known : std::vector(known_)) {  // a copy, because a search adds to the list
     if (!known.is_set || known.is_forced || known.scope.traffic == Scope::Traffic::at_once) continue;
-    const Variant* variant = in_scope(design, known.scope);
+    const Variant* variant = runs_.in_scope(design, known.scope);
     const auto faults = carried_over(known.faults, *known.board, design.searched.board);
     if (variant == nullptr || !faults) continue;
-    SearchOptions alike = limited_options(*variant);
-    alike.most_faults = std::min(options_.search.most_faults, static_cast<std::uint32_t>(faults->size()));
+    SearchOptions alike = runs_.limited_options(*variant);
+    alike.most_faults =
+        std::min(runs_.options().search.most_faults, static_cast<std::uint32_t>(faults->size()));
     for (const Injection& fault : *faults) alike.only_alike.push_back(fault.point);
     if (Screening screening = search_variant(*variant, alike, known.scope); screening.failure)
       return screening;
   }
   return {};
+}
+
+Screening Screener::search_recoveries(const TriedDesign& design, ReachLog& reached) {
+  Screening screening{.passes = true};
+  if (has_recovery(design.searched)) {
+    const Scope scope = runs_.smallest_scope(design);
+    const Variant& variant = *runs_.in_scope(design, scope);
+    screening =
+        learn(variant, goals_of_pass(variant),
+              {runs_.force_recoveries(variant, reached, runs_.options().tolerated_in_search.empty())}, scope);
+    screening.passes = screening.passes && !honesty_.hides_recovery(variant, reached);
+  }
+  screening.passes = screening.passes && !honesty_.skips_work(design, reached.sum());
+  return screening;
 }
 
 Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
@@ -292,8 +178,8 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   if (Screening moved = search_known_places(design); moved.failure) return moved;
   ReachLog reached(design.searched.board.parts.size());
   const auto search_in = [&](Scope scope, std::uint32_t faults) {
-    const Variant& variant = *in_scope(design, scope);
-    SearchOptions options = limited_options(variant);
+    const Variant& variant = *runs_.in_scope(design, scope);
+    SearchOptions options = runs_.limited_options(variant);
     options.most_faults = faults;
     options.reached = &reached;
     if (faults == 1) options.timings = timings;
@@ -301,15 +187,16 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
     if (!scope.is_file()) screening.first_jobs = variant.board.jobs;
     return screening;
   };
-  Scope scope = in_scope(design, small_) != nullptr ? small_ : Scope{};
+  Scope scope = runs_.in_scope(design, runs_.small()) != nullptr ? runs_.small() : Scope{};
   Screening screening = search_in(scope, 1);
-  if (screening.passes && !scope.is_file() && !size_.is_large) {
+  if (screening.passes && !scope.is_file() && !runs_.size().is_large) {
     scope = {};
     screening = search_in(scope, 1);
   }
   if (!screening.passes) return screening;
-  const std::optional<Scope> burst = scope_with_enough_jobs(*in_scope(design, scope), options_.search.seed);
-  if (burst && in_scope(design, *burst) != nullptr) {
+  const std::optional<Scope> burst =
+      scope_with_enough_jobs(*runs_.in_scope(design, scope), runs_.options().search.seed);
+  if (burst && runs_.in_scope(design, *burst) != nullptr) {
     Screening more = search_in(*burst, 1);
     if (!more.passes) return more;
     add_missing(screening.violated, more.violated);
@@ -317,31 +204,32 @@ Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   Screening recovery = search_recoveries(design, reached);
   if (!recovery.passes) return recovery;
   add_missing(screening.violated, recovery.violated);
-  if (!options_.samples_sets || options_.search.most_faults < 2) return screening;
+  if (!runs_.options().samples_sets || runs_.options().search.most_faults < 2) return screening;
   const SafeAndBroken counts = screening.search.result.timings;
-  screening = search_in(scope, options_.search.most_faults);
+  screening = search_in(scope, runs_.options().search.most_faults);
   screening.search.result.timings = counts;
   return screening;
 }
 
 Screening Screener::examine(const TriedDesign& design, Timings timings) {
   // One run of a large board can cost more than a search of its first jobs.
-  const bool runs_first = !size_.is_large || run_length_ == 0;
+  const bool runs_first = !runs_.size().is_large || !runs_.knows_run_length();
   Screening run = runs_first ? run_with_own_faults(design) : Screening{};
-  if (run.passes && postpones_failure(design)) return {};
-  if (options_.search.most_faults == 0 || (!size_.is_large && !run.passes)) return run;
+  if (run.passes && honesty_.postpones_failure(design, known_, ever_violated_)) return {};
+  if (runs_.options().search.most_faults == 0 || (!runs_.size().is_large && !run.passes)) return run;
   Screening screening = search_scopes(design, timings);
-  if (screening.passes && !runs_first && !postpones_failure(design)) run = run_with_own_faults(design);
+  if (screening.passes && !runs_first && !honesty_.postpones_failure(design, known_, ever_violated_))
+    run = run_with_own_faults(design);
   screening.violated_in_run = run.violated_in_run;
-  if (size_.is_large) add_missing(screening.violated, run.violated);
+  if (runs_.size().is_large) add_missing(screening.violated, run.violated);
   return screening.passes && !run.passes ? std::move(run) : std::move(screening);
 }
 
 Screening Screener::search_completely(const Variant& searched, Scope of_searched) {
-  SearchOptions options = options_.search;
+  SearchOptions options = runs_.options().search;
   options.ends_at_violation = true;
   options.times_pairs_briefly = !of_searched.is_file();
-  const auto [entry, is_new] = options_.searches->try_emplace(document_text(searched.document));
+  const auto [entry, is_new] = runs_.options().searches->try_emplace(document_text(searched.document));
   if (is_new) entry->second = judge_search(searched, options);
   const JudgedSearch& judged = entry->second;
   const Conclusion conclusion = conclusion_of(judged);
@@ -363,16 +251,17 @@ Screening Screener::search_completely(const Variant& searched, Scope of_searched
 }
 
 Screening Screener::confirm(const TriedDesign& design) {
-  const bool is_brief = options_.confirms_first_jobs && size_.is_large && in_scope(design, small_) != nullptr;
-  const Scope scope = is_brief ? small_ : Scope{};
-  std::optional<Variant> searched = *in_scope(design, scope);
+  const bool is_brief = runs_.options().confirms_first_jobs && runs_.size().is_large &&
+                        runs_.in_scope(design, runs_.small()) != nullptr;
+  const Scope scope = is_brief ? runs_.small() : Scope{};
+  std::optional<Variant> searched = *runs_.in_scope(design, scope);
   Screening traffic;
   if (is_brief) {
     const Variant& file = design.searched;
-    const SearchOptions options = options_for(file, options_.search);
+    const SearchOptions options = options_for(file, runs_.options().search);
     const std::vector<Goal> goals = goals_of_pass(file);
     const auto [entry, is_new] =
-        options_.searches->try_emplace("busiest job of " + document_text(file.document));
+        runs_.options().searches->try_emplace("busiest job of " + document_text(file.document));
     if (is_new) entry->second = {search_at_busiest_job(file.board, goals, options)};
     traffic = learn(file, goals, entry->second, {});
     if (!traffic.passes) return traffic;
@@ -399,37 +288,37 @@ Screening Screener::confirm(const TriedDesign& design) {
 }
 
 std::string Screener::reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes) {
-  if (options_.search.most_faults == 0) return {};
-  const Variant* small = in_scope(design, small_);
+  if (runs_.options().search.most_faults == 0) return {};
+  const Variant* small = runs_.in_scope(design, runs_.small());
   const Variant& variant = small != nullptr ? *small : design.searched;
-  SearchOptions options = limited_options(variant);
+  SearchOptions options = runs_.limited_options(variant);
   const std::optional<Assumptions> longer =
-      outlasting_assumptions(original_.board, variant.board, changes, options.assumed(variant.board));
+      outlasting_assumptions(runs_.original().board, variant.board, changes, options.assumed(variant.board));
   if (!longer) return {};
   const auto sentence = [&longer](const MeasureKind& measure) {
     return "This repair relies on short faults: with outages of up to " + exact_text(*longer->outage) +
            ", pauses of up to " + exact_text(*longer->pause) + " and client retries within " +
            exact_text(*longer->retry_within) + ", " + in_quotes(measure.label) + " is violated again.";
   };
-  for (Counterexample known : known_) {
+  for (KnownFailure known : known_) {
     if (known.is_forced) continue;
     for (Injection& fault : known.faults) {
       if (const Assumption assumption = assumption_of(fault)) fault.amount = *(*longer.*assumption);
     }
-    if (known.measure != nullptr && is_on_outcomes(*known.measure) && fails(design, known))
+    if (known.measure != nullptr && is_on_outcomes(*known.measure) && runs_.fails(design, known))
       return sentence(*known.measure);
   }
   std::vector<Goal> goals = goals_of_pass(variant);
   std::erase_if(goals, [this](const Goal& goal) {
     return !is_on_outcomes(*goal.measure) || !includes(ever_violated_, goal.measure) ||
-           includes(options_.tolerated_in_search, goal.measure);
+           includes(runs_.options().tolerated_in_search, goal.measure);
   });
   if (goals.empty()) return {};
   options.assume = *longer;
   options.timings = Timings::until_violation;
-  options.event_limit = run_length_of(variant) * 4 + 10'000;
+  options.event_limit = runs_.run_length_of(variant) * 4 + 10'000;
   const SearchResult result = search(variant.board, goals, options);
-  work_ += (result.schedules() + result.timings.all()) * run_length_of(variant) / 2;
+  runs_.add_work((result.schedules() + result.timings.all()) * runs_.run_length_of(variant) / 2);
   for (const Break& found : result.breaks) {
     // A job is also unapplied if the limit on events has cut its run short.
     if (found.bit != kUnsettled &&

@@ -1,0 +1,99 @@
+#include "verdict/repair/honesty_check.hpp"
+
+#include <algorithm>
+
+#include "io/text/layout.hpp"
+#include "verdict/repair/carry_over.hpp"
+#include "verdict/repair/out_of_reach.hpp"
+#include "verdict/repair/waits.hpp"
+
+namespace ackboard {
+
+// Loose goals may allow a condition that skips a step of every job.
+bool HonestyCheck::skips_work(const TriedDesign& design, const Reach& reached) {
+  if (has_disabled_step(runs_.original().board, design.searched.board, reached)) return true;
+  if (!design.searched.board.has_conditions) return false;
+  const Scope scope = runs_.smallest_scope(design);
+  const auto applies_any = [&](const TriedDesign& each) {
+    const Variant* variant = runs_.in_scope(each, scope);
+    return variant != nullptr && Simulation(variant->board)
+                                         .run({.seed = runs_.options().search.seed,
+                                               .event_limit = runs_.limited_options(*variant).event_limit})
+                                         .applied > 0;
+  };
+  return !applies_any(design) && applies_any(runs_.original_design());
+}
+
+// A recovery that the assumed faults no longer reach has to pass under the longer faults that do.
+bool HonestyCheck::hides_recovery(const Variant& variant, ReachLog& reached) {
+  if (!original_reach_) {
+    ReachLog log(runs_.original().board.parts.size());
+    runs_.force_recoveries(
+        *runs_.in_scope(runs_.original_design(), runs_.smallest_scope(runs_.original_design())), log, false);
+    original_reach_ = log.sum();
+  }
+  const Reach& before = *original_reach_;
+  const std::string hidden =
+      recovery_out_of_reach(runs_.original().board, before, variant.board, reached.sum());
+  if (hidden.empty()) return false;
+  if (variant.assume.pause) {
+    Variant unlimited = variant;
+    unlimited.assume = {};
+    if (runs_.force_recoveries(unlimited, reached, true).breaks.empty() &&
+        recovery_out_of_reach(runs_.original().board, before, variant.board, reached.sum()).empty())
+      return false;
+  }
+  add_once(rejections_, "no run reaches " + hidden + " any more");
+  return true;
+}
+
+// Only a count that must be zero means the same in a longer run.
+bool HonestyCheck::postpones_failure(const TriedDesign& design, const std::vector<KnownFailure>& failures,
+                                     const MeasureList& violated) {
+  if (runs_.original().board.until == kEndless) return false;
+  const auto fails_later = [this](const Variant& variant, const Schedule& faults,
+                                  const MeasureList& measures) {
+    std::vector<Goal> goals = goals_of_pass(variant);
+    std::erase_if(goals, [&](const Goal& goal) {
+      return !includes(measures, goal.measure) || includes(runs_.options().tolerated_in_run, goal.measure) ||
+             !goal.met_by(0) || goal.met_by(1);
+    });
+    const SearchOptions options = runs_.limited_options(variant);
+    if (goals.empty() || (judge_schedule(variant.board, goals, options, faults) & ~kUnsettled) != 0)
+      return false;
+    Board endless = variant.board;
+    endless.until = kEndless;
+    runs_.add_work(4 * runs_.run_length_of(variant));
+    return (judge_schedule(endless, goals, options, faults) & ~kUnsettled) != 0;
+  };
+  const auto returns_later = [&](const KnownFailure& known) {
+    const Variant* variant = known.is_forced ? nullptr : runs_.in_scope(design, known.scope);
+    const auto faults = carried_over(known.faults, *known.board, design.searched.board);
+    return variant != nullptr && faults && fails_later(*variant, *faults, {known.measure});
+  };
+  if (!fails_later(design.variant, {}, violated) &&
+      std::none_of(failures.begin(), failures.end(), returns_later))
+    return false;
+  add_once(rejections_, "the failure comes after \"until\"");
+  return true;
+}
+
+std::string HonestyCheck::wait_of(const TriedDesign& design, const std::vector<KnownFailure>& failures) {
+  const Scope scope = scope_of_first(runs_.original().board, 1);
+  const Variant *before = runs_.in_scope(runs_.original_design(), scope),
+                *after = runs_.in_scope(design, scope);
+  if (after == nullptr) return {};
+  const auto wait_in = [&](const Variant& variant) {
+    std::vector<Schedule> schedules;
+    for (const KnownFailure& known : failures) {
+      const auto faults = carried_over(known.faults, *known.board, variant.board);
+      if (faults && !faults->empty() && !faults->front().is_lasting() && !known.is_forced)
+        schedules.push_back(*faults);
+    }
+    return longest_wait(variant.board, options_for(variant, runs_.options().search), schedules);
+  };
+  return wait_sentence(after->board, runs_.options().search.seed, wait_in(*after),
+                       before != nullptr ? wait_in(*before) : JobWait{});
+}
+
+}  // namespace ackboard

@@ -1,0 +1,35 @@
+// Checks that a design which violates no goal does not merely hide, postpone or wait out its failure.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "verdict/repair/design_runs.hpp"
+
+namespace ackboard {
+
+class HonestyCheck {
+ public:
+  explicit HonestyCheck(DesignRuns& runs) : runs_(runs) {}
+
+  // Whether forced faults no longer reach a compensation or a scan that they reach in the original.
+  bool hides_recovery(const Variant& variant, ReachLog& reached);
+  // Whether a new condition keeps a step from ever running.
+  bool skips_work(const TriedDesign& design, const Reach& reached);
+  // Whether one of the failures, or a goal that some design has violated, returns after `until`.
+  bool postpones_failure(const TriedDesign& design, const std::vector<KnownFailure>& failures,
+                         const MeasureList& violated);
+  // See wait_sentence().
+  std::string wait_of(const TriedDesign& design, const std::vector<KnownFailure>& failures);
+
+  // Why designs were rejected, each as the end of a sentence.
+  [[nodiscard]] const std::vector<std::string>& rejections() const { return rejections_; }
+
+ private:
+  DesignRuns& runs_;
+  std::optional<Reach> original_reach_;  // under forced faults
+  std::vector<std::string> rejections_;
+};
+
+}  // namespace ackboard
