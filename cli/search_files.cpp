@@ -13,9 +13,11 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/gate.hpp"
 #include "cli/search_progress.hpp"
+#include "io/scenario/scenario_notes.hpp"
 #include "io/text/quoted_text.hpp"
 #include "report/ci/summary.hpp"
 #include "report/text/findings_text.hpp"
+#include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/search_text.hpp"
 #include "verdict/search/search_out.hpp"
@@ -127,6 +129,10 @@ class SearchCheck {
       findings.run = counterexample_run(file, *search, progress);
     if (arguments_.is_text()) print(findings);
     gate_.add(std::move(findings));
+    if (is_skipped || arguments_.quiet || gate_.is_in_lines()) return;
+    Console& console = gate_.console();
+    console.out.flush();  // so that on a terminal both streams come in order
+    console.error << notes_text(file.name, notes_for_search(*file.scenario), console.error_style);
   }
 
   void print(const FileFindings& file) {

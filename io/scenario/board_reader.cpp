@@ -307,6 +307,13 @@ class DraftReader {
   bool complete_ = true;
 };
 
+// A default stands in for a value that cannot be read, such as a handler with a misspelled step. Only errors
+// in the links and in the names of parts are certain not to come from that default.
+bool depends_on_parameters(std::string_view path) {
+  if (path.starts_with("faults.")) return !path.ends_with(".part") && !path.ends_with(".link");
+  return path.starts_with("outcomes") || (path.starts_with("board.") && element_of(path) != path);
+}
+
 }  // namespace
 
 std::optional<BoardDraft> read_board_draft(const Spot& document) {
@@ -322,8 +329,11 @@ std::optional<Board> read_board(const Spot& document, KnownLists* known) {
   for (std::size_t at = before; at < document.problems.size(); ++at) {
     wrong.emplace(element_of(document.problems[at].path));
   }
+  const bool has_stand_in = std::any_of(
+      wrong.begin(), wrong.end(), [](const std::string& element) { return element.starts_with("board."); });
   for (BoardProblem& problem : result.problems) {
-    const bool follows = wrong.find(element_of(problem.path)) != wrong.end();
+    const bool follows =
+        wrong.contains(element_of(problem.path)) || (has_stand_in && depends_on_parameters(problem.path));
     if (!follows) document.problems.push_back(located(document.node, *draft, std::move(problem)));
   }
   return document.problems.size() == before ? std::move(result.board) : std::nullopt;

@@ -125,6 +125,24 @@ void tell_right_names(const BoardDraft& draft, const StepNames& steps, const Nod
   problem.nearest = nearest_of(value.text, right);
 }
 
+// A step's `to` names a part, and its condition can be a word that names no effect. `value` is a step or a
+// list of steps. Returns the nearest of those names, if the problem is about a wrong one.
+std::string nearest_in_steps(const BoardDraft& draft, const Node& value, const BoardProblem& problem) {
+  const Names parts = part_names(draft);
+  for (const Node& step : value.items) {
+    const Node* to = step.find("to");
+    if (to != nullptr && is_among(problem.message.values, to->text) && !is_among(parts, to->text))
+      return nearest_of(to->text, parts);
+  }
+  for (const char* key : {"if", "unless"}) {
+    if (const Node* condition = value.find(key);
+        condition != nullptr && condition->text == problem.unknown_name)
+      return nearest_of(condition->text,
+                        {std::string(kRedelivered), std::string(kEnough), std::string(kNewer)});
+  }
+  return {};
+}
+
 }  // namespace
 
 const Node& nearest_node(const Node& root, std::string_view path) {
@@ -147,6 +165,7 @@ Problem located(const Node& document, const BoardDraft& draft, BoardProblem prob
     told.message += "; expected " + choice_text(known);
     told.nearest = nearest_name(problem.unknown_name, known);
   }
+  if (told.nearest.empty()) told.nearest = nearest_in_steps(draft, node, problem);
   return told;
 }
 

@@ -175,6 +175,7 @@ class ScenarioReader {
     const bool are_faults_untested = !keep_faults_of_file(base, patches) &&
                                      std::none_of(of_variants.begin(), of_variants.end(),
                                                   [](const Setting& each) { return each.first == "faults"; });
+    notes_.add_unused(base, patches);
     std::size_t wrong = 0;
     bool has_recovery = false, has_choice_of_outcomes = false, lacks_choice_of_outcomes = false;
     for (const VariantPatch& patch : patches) {

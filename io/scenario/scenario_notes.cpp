@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
+#include "io/edit/text_edit.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/unchecked_effects.hpp"
 #include "io/text/nearest.hpp"
@@ -192,6 +194,22 @@ void NoteCollector::add_removals(const Node& file, const VariantPatch& patch) {
   for (Problem& removal : vain_removals(file, patch.changes, path)) notes_.push_back(std::move(removal));
 }
 
+void NoteCollector::add_unused(const Node& file, const std::vector<VariantPatch>& patches) {
+  for (const Member& part : node_at(file, "board").members) {
+    for (const Member& param : part.value.members) {
+      const auto replaces = [&](const VariantPatch& patch) {
+        const Node* own = node_at(node_at(patch.changes, "board"), part.name).find(param.name);
+        return own != nullptr && own->kind != Node::Kind::object && !is_same_value(*own, param.value);
+      };
+      if (!patches.empty() && std::all_of(patches.begin(), patches.end(), replaces))
+        notes_.push_back({param.value.place,
+                          "board." + part.name + '.' + param.name,
+                          "has no effect: every variant replaces it",
+                          {}});
+    }
+  }
+}
+
 void NoteCollector::add_overridden(const VariantPatch& patch,
                                    std::span<const std::pair<std::string, std::string>> settings) {
   for (Problem& value : overridden_values(patch, settings)) notes_.push_back(std::move(value));
@@ -204,6 +222,15 @@ std::vector<Problem> NoteCollector::take() {
   std::stable_sort(notes_.begin(), notes_.end(),
                    [](const Problem& left, const Problem& right) { return left.place < right.place; });
   return std::move(notes_);
+}
+
+std::vector<Problem> notes_for_search(const Scenario& scenario) {
+  std::vector<Problem> notes = scenario.notes;
+  std::erase_if(notes, [](const Problem& note) {
+    // A search has silent disconnects of its own, for which the heartbeat matters.
+    return note.path.starts_with("faults.") || note.path.ends_with(".heartbeat");
+  });
+  return notes;
 }
 
 }  // namespace ackboard

@@ -23,6 +23,9 @@ class NoteCollector {
   // What a variant removes though the rest of the file does not have it.
   void add_removals(const Node& file, const VariantPatch& patch);
 
+  // The parameters of the file's parts to which every variant gives another value.
+  void add_unused(const Node& file, const std::vector<VariantPatch>& patches);
+
   // What --set takes from a variant.
   void add_overridden(const VariantPatch& patch,
                       std::span<const std::pair<std::string, std::string>> settings);
@@ -40,5 +43,8 @@ class NoteCollector {
   std::map<std::pair<Place, std::string>, std::string> values_;  // why each is pointless; empty: it is not
   std::vector<Problem> notes_;
 };
+
+// The notes that stay true when a search replaces the file's faults with its own.
+std::vector<Problem> notes_for_search(const Scenario& scenario);
 
 }  // namespace ackboard

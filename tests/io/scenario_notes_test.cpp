@@ -57,6 +57,16 @@ TEST_CASE("a value that matters in one variant is what the variants are there to
   CHECK(noted(text).empty());
 }
 
+TEST_CASE("a value that every variant replaces is noted") {
+  const std::string unused = changed(R"("prefetch": 3)", R"("prefetch": 3, "handler": "ack_first")");
+  CHECK(noted(unused).empty());
+  const auto with_first = [&unused](const std::string& handler) {
+    return noted(unused, {.set = {{"variants.every-delivery.board.payments.handler", handler}}});
+  };
+  CHECK(with_first("id_check") == "10:86 board.payments.handler: has no effect: every variant replaces it\n");
+  CHECK(with_first("ack_first").empty());
+}
+
 TEST_CASE("a value of a variant that --set replaces is noted") {
   ReadOptions options;
   options.set = {{"board.payments", R"({"kind": "payment_provider", "prefetch": 3})"}};

@@ -191,6 +191,31 @@ TEST_CASE("what follows from another fault is not told") {
   CHECK(told("\"kind\": \"broker\"", "\"kind\": \"brokr\"").find("links") == std::string::npos);
 }
 
+TEST_CASE("a misspelled word in one part causes no error in another, in a fault or in an outcome") {
+  const std::string file = R"({"version": 1, "name": "typo",
+    "board": {"shop": {"kind": "producer", "jobs": 2, "entities": 1}, "q": {"kind": "broker"},
+      "w": {"kind": "worker", "handler": ["begin", "record", {"step": "effect", "name": "plan", "does": "set", "only_if": "newer"}, "commit", "ack"]}},
+    "links": [{"from": "shop", "to": "q", "protocol": "amqp"}, {"from": "q", "to": "w", "protocol": "amqp"}],
+    "faults": [{"kind": "crash", "part": "w", "after": "commit", "job": 2}], "outcomes": {"done": ["plan"]}})";
+  REQUIRE(told(file).empty());
+  for (const std::string word : {"record", "handler", "entities", "jobs", "set"}) {
+    std::string misspelled = file;
+    misspelled.insert(misspelled.find('"' + word + '"') + 2, "x");
+    const std::vector<Problem> problems = read_scenario(misspelled, {}).problems;
+    INFO(told(misspelled));
+    REQUIRE(problems.size() == 1);
+    CHECK(problems.front().nearest == word);
+  }
+}
+
+TEST_CASE("a misspelled destination or condition of a step gets the nearest name") {
+  const auto nearest_with = [](const std::string& step) {
+    return told(R"("prefetch": 3)", R"("handler": [)" + step + R"(, "ack"])");
+  };
+  CHECK(nearest_with(R"({"step": "effect", "to": "paymnts"})").ends_with(" -> payments\n"));
+  CHECK(nearest_with(R"({"step": "effect", "unless": "redeliverd"})").ends_with(" -> redelivered\n"));
+}
+
 TEST_CASE("a syntax error is told with its place") {
   CHECK(told("").starts_with("1:1 : "));
   CHECK(told("\"seed\": 7,", "\"seed\": 7").starts_with("7:3 "));
