@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "explain/story/story.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "sim/parts/scheduler.hpp"
 #include "sim/search/probes.hpp"
 #include "verdict/run_doubts.hpp"
 
@@ -61,6 +63,24 @@ std::optional<std::string> doubt_about_until(const Board& board, const SearchOpt
          exact_text(needed) + ", or assume less";
 }
 
+// What the run is still waiting for at `until` through no fault of the design: a scan, or the end of the
+// default pause. Empty if it is neither.
+std::string wait_beyond_until(const Board& board, const SearchOptions& options, const Schedule& faults) {
+  Simulation simulation(board);
+  simulation.reset({.seed = options.seed});
+  simulation.inject(faults);
+  while (!board.schedulers.empty() && simulation.step(RunJudge::kEventsBetweenPolls) &&
+         !options.is_stopped()) {
+  }
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    if (awaits_scan(simulation, JobId{job}))
+      return "the scan that job " + std::to_string(job + 1) + " is waiting for; raise or remove it";
+  }
+  if (!options.excuses_pauses || std::none_of(faults.begin(), faults.end(), is_pause)) return {};
+  return "it has recovered from the default pause of " +
+         exact_text(options.assumed(board).pause.value_or(0s)) + "; raise it, or assume a shorter pause";
+}
+
 }  // namespace
 
 std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant) {
@@ -92,21 +112,21 @@ std::vector<std::string> doubts_about_duplicates(const Variant& variant, const s
   return doubts;
 }
 
-void doubt_cut_off_pauses(const Variant& variant, const SearchOptions& options, SearchResult& result,
-                          std::vector<std::string>& doubts) {
-  if (variant.board.until == kEndless || result.breaks.empty() || !options.excuses_pauses) return;
+void doubt_cut_off_runs(const Variant& variant, const SearchOptions& options, SearchResult& result,
+                        std::vector<std::string>& doubts) {
+  if (variant.board.until == kEndless || result.breaks.empty()) return;
   Board endless = variant.board;
   endless.until = kEndless;
-  const auto is_cut_off = [&](const Break& found) {
-    return (found.bit & goals_on_harm(variant.goals, Ending::until)) == 0 &&
-           std::any_of(found.faults.begin(), found.faults.end(), is_pause) &&
-           judge_schedule(endless, variant.goals, options, found.faults) == 0;
-  };
-  if (!std::all_of(result.breaks.begin(), result.breaks.end(), is_cut_off) || options.is_stopped()) return;
+  std::vector<std::string> waits;
+  for (const Break& found : result.breaks) {
+    if ((found.bit & goals_on_harm(variant.goals, Ending::until)) != 0) return;
+    const std::string wait = wait_beyond_until(variant.board, options, found.faults);
+    if (wait.empty() || judge_schedule(endless, variant.goals, options, found.faults) != 0) return;
+    add_once(waits, wait);
+  }
+  if (options.is_stopped()) return;
   result.breaks.clear();
-  doubts.push_back("\"until\" ends a run before it has recovered from the default pause of " +
-                   exact_text(options.assumed(variant.board).pause.value_or(0s)) +
-                   "; raise it, or assume a shorter pause");
+  for (const std::string& wait : waits) doubts.push_back("\"until\" ends a run before " + wait);
 }
 
 std::vector<std::string> doubts_of_search(const Variant& variant, const SearchOptions& options,

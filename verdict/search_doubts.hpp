@@ -23,9 +23,9 @@ std::vector<Goal> goals_on_uncovered_duplicates(const Variant& variant);
 std::vector<std::string> doubts_about_duplicates(const Variant& variant, const std::vector<Goal>& goals,
                                                  const SearchResult& result);
 
-// Replaces the counterexamples with a doubt if they only fail because `until` ends a run that the default
-// pause has delayed.
-void doubt_cut_off_pauses(const Variant& variant, const SearchOptions& options, SearchResult& result,
-                          std::vector<std::string>& doubts);
+// Replaces the counterexamples with a doubt if they only fail because `until` ends a run that waits for a
+// scan, or that the default pause has delayed.
+void doubt_cut_off_runs(const Variant& variant, const SearchOptions& options, SearchResult& result,
+                        std::vector<std::string>& doubts);
 
 }  // namespace ackboard

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
@@ -12,6 +13,7 @@
 #include "verdict/search/chosen_jobs.hpp"
 #include "verdict/search/coverage_doubts.hpp"
 #include "verdict/search/disruptions.hpp"
+#include "verdict/search/expiring_loops.hpp"
 #include "verdict/search/phases.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/rival_scopes.hpp"
@@ -157,9 +159,10 @@ class StagedSearch {
   // The first stage that does not pass decides the result, but a counterexample outweighs a doubt.
   SearchResult judge(const Stage& stage, const SearchOptions& options, const Searcher& searcher = search) {
     JudgedSearch found = search_with_duplicates(*stage.variant, options, searcher);
-    doubt_cut_off_pauses(*stage.variant, options, found.result, found.doubts);
+    judge_expiring_loops(*stage.variant, options, found.result, found.doubts);
+    doubt_cut_off_runs(*stage.variant, options, found.result, found.doubts);
     SearchResult result = found.result;
-    if (result.endless && result.breaks.empty())
+    if (result.endless && result.breaks.empty() && found.doubts.empty())
       found.doubts.emplace_back(
           "one run never finishes, so not all of its injection points were tried; add \"until\"");
     if (conclusion_of(found) == Conclusion::pass) return result;
@@ -174,6 +177,17 @@ class StagedSearch {
       judged_.result.out_of_memory = result.out_of_memory;
       judged_.later_failures.push_back(std::move(found));
     }
+    return result;
+  }
+
+  // A board's races and other timings are the same for any number of faults, so they are searched once.
+  SearchResult judge_first_jobs(const Stage& stage, SearchOptions options) {
+    const auto known = passed_timings_.find(stage.variant->board.jobs);
+    if (known != passed_timings_.end()) options.timings = Timings::none;
+    SearchResult result = judge(stage, options);
+    if (known != passed_timings_.end()) result.timings = known->second;
+    if (passes() && options.most_faults >= 1)
+      passed_timings_.emplace(stage.variant->board.jobs, result.timings);
     return result;
   }
 
@@ -210,9 +224,11 @@ class StagedSearch {
     judge(file(), with_faults_up_to(0, options_));
     const auto try_first = [this](std::uint32_t jobs, std::uint32_t faults) {
       const Stage stage = passes() ? small(scope_of_first(file_.board, jobs)) : Stage{};
-      if (stage.variant != nullptr) judge(stage, with_faults_up_to(faults, options_));
+      return stage.variant != nullptr ? judge_first_jobs(stage, with_faults_up_to(faults, options_))
+                                      : SearchResult{};
     };
-    try_first(1, 1);
+    const SearchResult singles = try_first(1, 1);
+    if (passes() && singles.depths.size() > 1 && has_recovery(file_)) try_first_recoveries(singles);
     if (options_.most_faults >= 2) {
       try_first(2, 1);
       try_first(1, 2);
@@ -226,6 +242,14 @@ class StagedSearch {
     judged_.result = std::move(whole);
   }
 
+  // A faulty compensation shows at one job, so it need not wait for the stages with the file's traffic. A
+  // pass counts these schedules in search_recoveries().
+  void try_first_recoveries(const SearchResult& singles) {
+    SearchResult before = std::exchange(judged_.result, singles);
+    add_recoveries(smallest(), 1);
+    if (passes()) judged_.result = std::move(before);
+  }
+
   // Two jobs show how many pairs to expect of more: a tight retry loop has many injection points.
   SearchResult search_first_jobs() {
     SearchResult result;
@@ -234,7 +258,7 @@ class StagedSearch {
       if (stage.variant == nullptr) return;
       first_ = std::move(stage);
       coverage_.first_jobs = first_.variant->board.jobs;
-      result = judge(first_, options_);
+      result = judge_first_jobs(first_, options_);
     };
     search_first(2);
     std::uint32_t jobs = size_.first.is_file() ? file_.board.jobs : size_.first.jobs;
@@ -467,6 +491,7 @@ class StagedSearch {
   ReachLog reached_{file_.board.parts.size()};  // unless the caller has one
   Stage first_;                                 // set once the first jobs have been searched
   std::vector<Stage> early_phases_;
+  std::map<std::uint32_t, SafeAndBroken> passed_timings_;  // by the number of first jobs
   Coverage coverage_;
   JudgedSearch judged_;
 };

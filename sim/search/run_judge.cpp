@@ -152,7 +152,9 @@ bool RunJudge::run_to(std::uint64_t events) {
 // Runs to the end, unless a loop that never ends shows first. It looks for one when the run is longer than
 // most, and again each time it is ten times as long.
 bool RunJudge::loops_for_ever(std::uint64_t most_events) {
-  std::uint64_t stretch = usual_run_length(board_);
+  // Hashing the state of long traffic is costly, so the first look leaves each job time to pass every queue.
+  std::uint64_t stretch =
+      usual_run_length(board_) + 50 * std::uint64_t{board_.jobs} * (board_.queues.size() - 1);
   for (std::uint64_t skipped = 0; may_loop_ && skipped + stretch < most_events; stretch *= 10) {
     if (!run_to(skipped + stretch)) return false;
     simulation_.set_event_limit(event_limit_);

@@ -80,6 +80,29 @@ TEST_CASE("a limit that keeps the search from a compensation or a scan is inconc
   check_search(swept_shop(R"({"until": "1 h"})"), Conclusion::inconclusive, "before a scan of cron");
 }
 
+TEST_CASE("a run that only waits for a scan after until is inconclusive", "[coverage]") {
+  const std::string waits = "ends a run before the scan that job 1 is waiting for";
+  const std::string loses_job = R"({"until": "1 h", "board": {"worker": {"handler": [
+    "ack", {"step": "effect", "name": "order", "does": "set"}]}}})";
+  check_search(swept_shop(loses_job), Conclusion::inconclusive, waits);
+  check_search(patched(swept_shop(loses_job), R"({"until": "1 d"})"), Conclusion::pass, "1 of 1 scan");
+  // The scan would come too late for this deadline.
+  check_search(patched(swept_shop(loses_job), R"({"goals": {"completion_time": "< 30 min"}})"),
+               Conclusion::fail, "");
+}
+
+TEST_CASE("a search prints the notes on its file, except those that its own faults make untrue",
+          "[coverage]") {
+  const Answer separate =
+      ackboard_says({"search", "-", "--faults", "1"}, finding("model/top-up-overwrites-a-debit"));
+  CHECK(separate.status == 0);
+  CHECK(says(separate.error, R"(to share it, write "entities": "buyers")"));
+  Json file = parsed_json(shop(R"({"board": {"worker": {"on_giving_up": null}}})"));
+  file["links"][1]["heartbeat"] = "30 s";
+  CHECK(says(ackboard_says({"check", "-"}, file.dump()).error, "heartbeat"));
+  CHECK_FALSE(says(ackboard_says({"search", "-", "--faults", "1"}, file.dump()).error, "heartbeat"));
+}
+
 TEST_CASE("a goal on an effect that it can never judge is inconclusive", "[coverage][large]") {
   const std::string blind = shop(R"({"goals": {"lost_writes of alarm": "none"}})");
   check_search(blind, Conclusion::inconclusive, "can never fail");

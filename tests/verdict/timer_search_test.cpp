@@ -92,6 +92,47 @@ TEST_CASE("a variant does not pass by having no compensation") {
   CHECK(status_of_search(saga(R"({"goals": {"undone": null}, "variants": {"some": null}})"), "none") == 0);
 }
 
+TEST_CASE("a scheduled redrive does not stand in for a compensation", "[large]") {
+  CHECK(status_of_search(saga(R"({"board": {"queue": {"redrive_every": "5 min"}}})"), "none") == 1);
+}
+
+TEST_CASE("retries that never end do not stand in for a compensation", "[long]") {
+  for (const char* queue : {R"({"redrive_every": "5 min"})", R"({"max_attempts": "unlimited"})"}) {
+    const std::string endless = saga(std::string(R"({"board": {"queue": )") + queue + "}}");
+    for (const char* patch :
+         {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})", R"({"until": "2 h"})"})
+      CHECK(says(failure(patched(endless, patch), "none"), "let bank decline every `charge` of job 1"));
+    // A job that is charged first keeps nothing while it is declined.
+    CHECK(status_of_search(patched(endless, R"({"variants": {"some": null}, "board": {"worker": {"handler": [
+      {"step": "call", "to": "bank", "key": "business_id"},
+      {"step": "call", "name": "stock", "to": "warehouse", "key": "business_id"}, "ack"]}}})"),
+                           "none") == 0);
+  }
+}
+
+TEST_CASE("a declined charge is retried only until its message expires") {
+  const std::string expiring =
+      saga(R"({"variants": {"some": null}, "goals": {"undone": null, "partially_applied": null},
+    "outcomes": {"sold": ["charge", "paid"], "declined": []},
+    "board": {"queue": {"product": "sqs-standard", "max_attempts": null, "dead_letter_queue": null},
+              "worker": {"handler": [{"step": "call", "to": "bank", "key": "business_id"},
+                                     {"step": "effect", "name": "paid", "does": "set"}, "ack"]}}})");
+  CHECK(status_of_search(expiring, "none") == 0);
+  CHECK(says(
+      failure(patched(expiring, R"({"board": {"queue": {"product": null, "max_attempts": "unlimited"}}})"),
+              "none"),
+      "Settled is no"));
+}
+
+TEST_CASE("a message that is redelivered until it expires does not violate settled") {
+  const std::string unacknowledged = saga(R"({"variants": {"some": null}, "goals": {"undone": null},
+    "board": {"queue": {"product": "sqs-standard", "max_attempts": null, "dead_letter_queue": null},
+              "worker": {"handler": [{"step": "effect", "name": "paid", "does": "set"}]}}})");
+  const Answer answer = ackboard_says({"search", "-", "--faults", "1"}, unacknowledged);
+  CHECK(answer.status == 3);
+  CHECK(says(answer.out, "a message is retried until it expires"));
+}
+
 TEST_CASE("a board with several outcomes has each charge declined for good") {
   // A redrive completes the job after any failure that ends.
   const std::string redriven =

@@ -62,8 +62,13 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& 
     SearchOptions whole = options;
     whole.most_faults = std::min(options.most_faults, 2U);
     whole.tries_all_jobs = whole.needs_every_goal = false;
-    if (conclusion_of(judge_search(found->repair.design.searched, whole)) != Conclusion::pass)
-      return std::nullopt;
+    whole.always_counts_work = whole.times_pairs_briefly = screening.first_jobs > 0;
+    // The evidence then names the first jobs, and says what the file's own traffic does.
+    const Variant& fixed = found->repair.design.searched;
+    const std::optional<Variant> checked =
+        screening.first_jobs > 0 ? variant_in(fixed, scope_of_first(fixed.board, screening.first_jobs))
+                                 : fixed;
+    if (!checked || conclusion_of(judge_search(*checked, whole)) != Conclusion::pass) return std::nullopt;
   }
   const SearchResult& result = screening.search.result;
   std::string tried = options.most_faults == 0 ? "the same run" : tried_schedules_text(result);

@@ -4,6 +4,7 @@
 
 #include "sim/job_end.hpp"
 #include "sim/search/margins.hpp"
+#include "verdict/search/expiring_loops.hpp"
 
 namespace ackboard {
 namespace {
@@ -11,6 +12,35 @@ namespace {
 bool has_job_with_several_outcomes(const Board& board) {
   return std::any_of(board.parts.begin(), board.parts.end(),
                      [](const Part& part) { return part.end_rules.allowed.size() > 1; });
+}
+
+// Whether a job has effects at several services, which no transaction can roll back together.
+bool has_saga(const Board& board) {
+  const auto is_at_service = [&board](const Effect& effect) {
+    return effect.holder != kNoPart && board.parts[index(effect.holder)].role == Role::called;
+  };
+  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
+    return std::count_if(part.effects.begin(), part.effects.end(), is_at_service) > 1;
+  });
+}
+
+// Whether a declined charge calls for a compensation, although the variant lists no choice of outcomes.
+bool expects_declines(const Variant& variant) {
+  const Board& board = variant.board;
+  const auto allows_undone = [](const Goal& goal) {
+    return goal.measure->told_by == ToldBy::undone && goal.met_by(1);
+  };
+  const bool has_dropped_recovery = variant.file_has_recovery && !expects_recovery(variant);
+  if (has_dropped_recovery && has_saga(board) && !has_job_with_several_outcomes(board)) return true;
+  return board.outcomes.empty() &&
+         (board.has_undos || std::any_of(variant.goals.begin(), variant.goals.end(), allows_undone));
+}
+
+MissedGoals goals_on_settling(const std::vector<Goal>& goals) {
+  MissedGoals bits = kUnsettled;
+  for (std::size_t at = 0; at < goals.size(); ++at)
+    bits |= MissedGoals{goals[at].measure->name == "settled"} << at;
+  return bits;
 }
 
 bool is_longer_than(const Injection& fault, const Assumptions& assumed) {
@@ -21,7 +51,8 @@ bool is_longer_than(const Injection& fault, const Assumptions& assumed) {
 }  // namespace
 
 FailingSteps failing_steps_of(const Variant& variant) {
-  if (variant.file_has_recovery || expects_recovery(variant)) return FailingSteps::all;
+  if (variant.file_has_recovery || expects_recovery(variant))
+    return expects_declines(variant) ? FailingSteps::all_charges : FailingSteps::all;
   return has_job_with_several_outcomes(variant.board) ? FailingSteps::calls : FailingSteps::none;
 }
 
@@ -29,9 +60,9 @@ bool has_several_outcomes(const Board& board, JobId job) {
   return end_rules_of(board, job).allowed.size() > 1;
 }
 
-bool declines_charges(const Board& board, const Part& part) {
-  return has_job_with_several_outcomes(board) && part.role == Role::called &&
-         part.kind->name == "payment_provider";
+bool declines_charges(const Board& board, FailingSteps failing, const Part& part) {
+  return (failing == FailingSteps::all_charges || has_job_with_several_outcomes(board)) &&
+         part.role == Role::called && part.kind->name == "payment_provider";
 }
 
 Assumptions limits_until_scan(const Board& board, const SearchOptions& options) {
@@ -55,8 +86,16 @@ bool is_forced(const Board& board, const SearchOptions& options, const Schedule&
 
 MissedGoals ForcedJudge::harm_of(const Schedule& schedule, Time last_hits_at) {
   MissedGoals missed = judge(schedule, {.last_hits_at = last_hits_at}).value_or(0);
+  if (missed != 0 && last_ending() == Ending::event_limit) {
+    const std::uint64_t before = simulation().state().counters.events;
+    if (run_until_expiry(simulation(), run_options().event_limit)) missed = judge_rest(schedule).value_or(0);
+    work_until_expiry_ += simulation().state().counters.events - before;
+  }
+  const MissedGoals unsettled = missed & goals_on_settling(goals_);
   missed &= goals_on_harm(goals_, last_ending());
   if (missed != 0) missed &= ~excused(missed, schedule);
+  if (missed == 0 && unsettled != 0 && last_ending() == Ending::until && fails_without_until(schedule))
+    return unsettled;
   // The fault is that long only to meet a scan. What it does to the board by itself is a matter for the
   // margins.
   const Injection& last = schedule.back();
@@ -84,7 +123,34 @@ MissedGoals ForcedJudge::excused(MissedGoals missed, const Schedule& schedule) {
     bits |= on(ToldBy::unapplied) | on(ToldBy::lost_write) | on(ToldBy::stale);
   if (tally.wrong_outcomes == 1 && failure != schedule.end() && has_kept_job_from_starting(*failure))
     bits |= on(ToldBy::wrong_outcome);
-  return bits;
+  const bool is_declined_for_ever =
+      failure != schedule.end() && failure->at == kForGood && tally.ending != Ending::drained;
+  if (!is_declined_for_ever) return bits;
+  // Only outcomes say that a declined job has to come to an end. Without them, it may be retried for ever if
+  // it keeps no effect meanwhile.
+  if (!has_several_outcomes(board_, failure->point.job) && !keeps_effect(failure->point.job))
+    return ~(on(ToldBy::duplicate) | on(ToldBy::wrong_total) | on(ToldBy::below_minimum));
+  // The other counts of an endless loop depend on the event at which the run was given up.
+  const bool loops = tally.ending == Ending::event_limit && !simulation().state().queue.empty();
+  const MissedGoals unsettled = missed & goals_on_settling(goals_);
+  return loops && unsettled != 0 ? ~unsettled : bits;
+}
+
+// Work that `until` cuts off is not lost, unless it is a declined charge that would never come to a good end.
+bool ForcedJudge::fails_without_until(const Schedule& schedule) const {
+  if (schedule.size() != 1 || !schedule.front().is_lasting() || schedule.front().at != kForGood) return false;
+  Board endless = board_;
+  endless.until = kEndless;
+  SearchOptions options = options_;
+  options.reached = nullptr;
+  return ForcedJudge(endless, goals_, options).harm_of(schedule) != 0;
+}
+
+// An effect that was undone and applied again is not kept, because each round of a loop may undo it.
+bool ForcedJudge::keeps_effect(JobId job) {
+  const Part& origin = board_.parts[index(board_.origin_of(board_.users_of(job)))];
+  const JobEffects effects = effects_in(simulation(), origin, job);
+  return (effects.standing & ~effects.undone & origin.end_rules.required).any();
 }
 
 // A list of several outcomes has to cover a call that fails, but not a job whose first write always fails.

@@ -49,7 +49,7 @@ class RecoverySearch {
         if ((are_pairs && !has_pairs) ||
             ((are_pairs || options_.ends_at_violation) && !result_.breaks.empty()))
           break;
-        most_work_ = work_ + judge_.work() + kEventsOfRecoveryPairs / probes.size() * 4;
+        most_work_ = work_ + judge_.all_work() + kEventsOfRecoveryPairs / probes.size() * 4;
         try_decline(probe, are_pairs);
         try_lasting_failure({}, probe, are_pairs);
         for (const PartId scheduler : board_.schedulers) try_pauses(probe, scheduler, are_pairs);
@@ -125,7 +125,7 @@ class RecoverySearch {
     if (point.question != Question::answering || point.step >= board_.parts[point.place].handler_steps)
       return false;
     const StepRole role = board_.parts[point.place].steps[point.step].role;
-    return failing_ == FailingSteps::all ? role != StepRole::acknowledges
+    return failing_ >= FailingSteps::all ? role != StepRole::acknowledges
                                          : failing_ == FailingSteps::calls && role == StepRole::calls &&
                                                has_several_outcomes(board_, point.job);
   }
@@ -149,8 +149,10 @@ class RecoverySearch {
 
   void try_decline(const Probe& probe, bool adds_faults) {
     const FaultPoint& point = probe.fault.point;
-    if (point.question != Question::answering || point.after || !has_several_outcomes(board_, point.job) ||
-        !declines_charges(board_, board_.parts[point.place]) || effect_of_call(board_, point).empty())
+    if (point.question != Question::answering || point.after ||
+        (failing_ != FailingSteps::all_charges && !has_several_outcomes(board_, point.job)) ||
+        !declines_charges(board_, failing_, board_.parts[point.place]) ||
+        effect_of_call(board_, point).empty())
       return;
     const Injection decline{point, 0s, kForGood};
     try_recovery(decline, run_to_recovery({decline}, probe, true) ? simulation_.now() : probe.at,
@@ -289,7 +291,7 @@ class RecoverySearch {
   }
 
   bool is_over() {
-    const bool is_over = !options_.tries_all_timings && work_ + judge_.work() > most_work_;
+    const bool is_over = !options_.tries_all_timings && work_ + judge_.all_work() > most_work_;
     result_.has_more_timed_pairs |= is_over;
     return is_over;
   }

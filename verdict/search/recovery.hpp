@@ -11,7 +11,7 @@ bool has_recovery(const Variant& variant);
 
 // Tries these at the first job of each producer, and at the first job of each other branch:
 // - a step that fails at every delivery until its message is given up, or until a scan;
-// - a charge that is declined for good, if its job has several outcomes;
+// - a charge that is declined for good, as `failing` says;
 // - a step that pauses until a scan has selected its job, and until each event that follows from that;
 // - the other faults that end at a periodic timer (timer_meetings.hpp).
 // With two faults, it adds each fault to the first three, and lets each step of the recovery fail in the same

@@ -81,10 +81,10 @@ std::string forced_faults_of_search(const Variant& variant) {
       std::none_of(board.parts.begin(), board.parts.end(),
                    [](const Part& part) { return part.role == Role::called; }))
     return {};
-  std::vector<std::string> faults{failing == FailingSteps::all ? "each step also failed at every attempt"
+  std::vector<std::string> faults{failing >= FailingSteps::all ? "each step also failed at every attempt"
                                                                : "each call also failed at every attempt"};
   if (std::any_of(board.parts.begin(), board.parts.end(),
-                  [&board](const Part& part) { return declines_charges(board, part); }))
+                  [&](const Part& part) { return declines_charges(board, failing, part); }))
     faults.emplace_back("each charge was declined for good");
   if (!board.schedulers.empty() && !variant.assume.pause)
     faults.emplace_back("faults that the file does not limit lasted until each scan");
