@@ -3,6 +3,7 @@
 #include <map>
 #include <span>
 
+#include "explain/story/chronicle.hpp"
 #include "explain/story/story.hpp"
 #include "sim/simulation.hpp"
 
@@ -56,8 +57,6 @@ std::vector<Story> stories_of(const Board& board, std::span<const Entry> trace, 
   return tell_first_stories(board, trace, kind, kMostOfOneJob);
 }
 
-Cause cause_in(const Story& story) { return {story.sentence, story.entries, story.entry}; }
-
 // The first that the faults brought about: one more of its job than there are without them. Where the file's
 // own faults hit too, the first of all may be theirs.
 Cause first_added(const std::vector<Story>& stories, const std::vector<Story>& without_faults) {
@@ -65,15 +64,15 @@ Cause first_added(const std::vector<Story>& stories, const std::vector<Story>& w
   for (const Story& story : without_faults) ++before[story.job];
   for (const Story& story : stories) {
     std::size_t& count = before[story.job];
-    if (count == 0) return cause_in(story);
+    if (count == 0) return cause_of(story);
     --count;
   }
-  return cause_in(stories.front());
+  return cause_of(stories.front());
 }
 
 // The story that the goal counts, else that of the job that decided the measure.
-Cause cause_of(const Board& board, const SearchOptions& options, const ToldRun& run,
-               const BrokenGoal& broken) {
+Cause cause_of_violation(const Board& board, const SearchOptions& options, const ToldRun& run,
+                         const BrokenGoal& broken) {
   const std::span<const Entry> trace = run.simulation.trace();
   if (const auto kind = broken.goal ? kind_of_story(*broken.goal->measure) : std::nullopt) {
     const std::vector<Story> stories = stories_of(board, trace, *kind);
@@ -82,7 +81,7 @@ Cause cause_of(const Board& board, const SearchOptions& options, const ToldRun& 
       const ToldRun before(board, options, {});
       return first_added(stories, stories_of(board, before.simulation.trace(), *kind));
     }
-    if (!stories.empty()) return cause_in(stories.front());
+    if (!stories.empty()) return cause_of(stories.front());
   }
   return tell_cause(board, trace, broken.goal ? broken.goal->measure->told_by : ToldBy::held, run.is_cut);
 }
@@ -92,18 +91,24 @@ Cause cause_of(const Board& board, const SearchOptions& options, const ToldRun& 
 void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& broken) {
   ToldRun run(board, options, broken.found.faults);
   find_value(board, options, run, broken);
-  const Cause cause = cause_of(board, options, run, broken);
+  Cause cause = cause_of_violation(board, options, run, broken);
   if (cause.sentence.empty()) return;
   const std::string untold = tell_untold_faults(board, run.simulation.trace(), broken.found.faults, cause);
-  broken.causes.push_back(cause.sentence + (untold.empty() ? "" : " " + untold));
+  if (!untold.empty()) cause.sentence += " " + untold;
+  broken.causes.push_back(cause.sentence);
+  const Chronicle chronicle(board, run.simulation.trace(), run.is_cut);
+  broken.explanation = sequence_of(chronicle, cause, events_of_faults(chronicle, broken.found.faults));
 }
 
-std::string first_cause(const Board& board, const Goal& goal, std::uint64_t seed) {
+Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed) {
   SearchOptions options;
   options.seed = seed;
   BrokenGoal broken;
   broken.goal = goal;
-  return cause_of(board, options, ToldRun(board, options, {}), broken).sentence;
+  const ToldRun run(board, options, {});
+  const Cause cause = cause_of_violation(board, options, run, broken);
+  if (cause.sentence.empty()) return {};
+  return sequence_of(Chronicle(board, run.simulation.trace(), run.is_cut), cause);
 }
 
 }  // namespace ackboard

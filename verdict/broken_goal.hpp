@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "sim/search/search.hpp"
 #include "verdict/search/scopes.hpp"
 
@@ -20,12 +21,13 @@ struct BrokenGoal {
   bool is_counted = true;             // false if options.stop ended the replay before the value was known
   Scope scope{};                      // the traffic of a search's counterexample
   const Variant* variant = nullptr;   // has that traffic; the search owns it
+  Sequence explanation{};             // the short form of the first cause
 };
 
 // Replays the schedule of `broken`, and fills in its value and its causes.
 void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& broken);
 
 // Why the run with this seed violates the goal. Empty if no job explains it.
-std::string first_cause(const Board& board, const Goal& goal, std::uint64_t seed);
+Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed);
 
 }  // namespace ackboard

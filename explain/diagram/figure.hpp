@@ -20,7 +20,7 @@ struct FigurePoint {
 };
 
 struct FigureShape {
-  enum class Kind : std::uint8_t { line, dashed_line, box, text, bold_text, small_text };
+  enum class Kind : std::uint8_t { line, dashed_line, box, text, bold_text };
   Kind kind{};
   Tone tone{};
   std::vector<FigurePoint> points;  // a line's corners, a box's two opposite corners, or a text's center

@@ -1,8 +1,11 @@
-// A failure as a sequence diagram: which parts, messages and events it shows. figure.hpp lays it out.
+// A failure as one sentence, a few numbered steps, and the rows of the sequence diagram that shows those
+// steps. figure.hpp lays the diagram out.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,8 +15,12 @@
 
 namespace ackboard {
 
+class Chronicle;
+
+inline constexpr std::size_t kMostHeadlineWords = 25, kMostSequenceSteps = 6, kMostSequenceRows = 9;
+
 struct SequenceLane {
-  std::string name;       // of the replica: "worker 2"
+  std::string name;       // "worker 2", or "worker 2 thread 1" if the diagram has concurrent handlers of it
   std::string drafted;    // of the part in the file: "worker"
   std::string_view kind;  // PartKind::name
 };
@@ -21,7 +28,7 @@ struct SequenceLane {
 enum class RowMark : std::uint8_t { none, fault, damage };
 
 struct SequenceRow {
-  enum class Kind : std::uint8_t { note, message, response, gap };
+  enum class Kind : std::uint8_t { note, message, response };
   Kind kind = Kind::note;
   Time at{};
   EntryId entry = kNoEntry;
@@ -30,20 +37,39 @@ struct SequenceRow {
   std::string text{};
   RowMark mark = RowMark::none;
   bool is_lost = false;
+  std::size_t step = 0;  // an index into Sequence::steps
 
-  [[nodiscard]] bool is_arrow() const { return kind == Kind::message || kind == Kind::response; }
+  [[nodiscard]] bool is_arrow() const { return kind != Kind::note; }
+};
+
+// Where a scenario states what acts in a step.
+struct StepSource {
+  std::string part{};        // Part::drafted
+  std::string_view list{};   // "handler" or "on_giving_up"; empty for the part as a whole
+  std::size_t position = 0;  // in that list
+};
+
+struct SequenceStep {
+  std::string text;  // a clause: "worker 1 charged job 4, then crashed"
+  EntryId entry = kNoEntry;
+  StepSource source{};
+  Place place{};  // see locate_steps()
 };
 
 struct Sequence {
   std::vector<SequenceLane> lanes{};
-  std::vector<SequenceRow> rows{};  // empty if no job explains the failure, as with a cost goal
-  std::string cause{};
+  std::vector<SequenceRow> rows{};  // empty if no event explains the failure, as with a cost goal
+  std::string cause{};              // the full story
+  std::string headline{};           // empty exactly if `cause` is
+  std::vector<SequenceStep> steps{};
 
   [[nodiscard]] bool has_damage_at(std::string_view drafted) const;
 };
 
-// Shows one job, and the deliveries of other jobs that the cause mentions. By default that is the job that
-// decided the cause. Routine responses are left out, and a gap row replaces the middle of a long diagram.
+// Picks the events that matter most from the cause. `injected` has the events of a search's faults, which
+// are always shown. Without a cause, it shows the main events of `job`.
+Sequence sequence_of(const Chronicle& chronicle, const Cause& cause, std::span<const EntryId> injected = {},
+                     JobId job = kNoJob);
 Sequence sequence_of(const Recording& recording, const Cause& cause, JobId job = kNoJob);
 
 // Explains a violated goal of this measure. Null stands for a run that never finishes.
@@ -54,14 +80,26 @@ Sequence failure_sequence(const Recording& recording, const MeasureKind* measure
 Sequence failure_sequence(const Variant& variant, std::uint64_t seed, const MeasureKind* measure,
                           const std::vector<Injection>& faults, const std::string& told = {});
 
-// Appends the diagram unless it is empty or the list has one with the same cause.
+// Whether a reader would learn nothing from the second after the first.
+bool tells_the_same(const Sequence& one, const Sequence& other);
+
+// Appends the sequence unless it has no cause, or the list has one that tells the same.
 void add_distinct(std::vector<Sequence>& sequences, Sequence sequence);
+
+// Sets the place of each step from Variant::document.
+void locate_steps(Sequence& sequence, const Node& document);
+
+// Passes the headline, the steps, the rows and the full story through `reword`.
+Sequence reworded(Sequence sequence, const std::function<std::string(std::string)>& reword);
 
 // Replaces "job" with the noun in all texts.
 Sequence with_noun(Sequence sequence, std::string_view noun);
 
 // The row's text, which begins with "Fault:" or "Damage:" if the row is marked.
 std::string marked_text(const SequenceRow& row);
+
+// "1. worker charged job 4", for each step.
+std::vector<std::string> numbered_steps(const Sequence& sequence);
 
 // Whether the event shows a fault itself, and not a consequence of one.
 bool is_fault_event(What what);

@@ -75,8 +75,9 @@ Story tell_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryI
     draft.say("{1} was dead-lettered {2}", {job_words(track.job), at_time(set_aside)});
     say_outstayed(draft.clause(), chronicle, set_aside, kNoEntry);
   } else {
-    draft.say("{1} was dead-lettered {2} after {3}",
-              {job_words(track.job), at_time(set_aside), nth_try(chronicle.terms(), tries)});
+    draft.say(
+        phrase_at(chronicle.board(), chronicle[set_aside].part, later("{1} was dead-lettered {2} after {3}")),
+        {job_words(track.job), at_time(set_aside), nth_try(chronicle.terms(), tries)});
   }
   const std::size_t before = publish_before(chronicle, track, message.publish);
   if (track.messages.size() > 1 && before != message.publish)

@@ -87,7 +87,7 @@ class Detour {
       case What::undone:
         return of_effect(later("`{1}` was undone {2}"));
       case What::undone_again:
-        return of_effect(later("`{1}` was undone {2} although it did not stand"));
+        return of_effect(later("`{1}` was undone {2} although there was nothing to undo"));
       case What::condition_met:
       case What::step_skipped:
         return say_condition(clause, id);
@@ -188,12 +188,15 @@ std::string condition_words(const Chronicle& chronicle, const JobTrack& track, c
   return is_true ? say("found `{1}` committed", {name}) : say("did not find `{1}`", {name});
 }
 
+bool was_applied_before(const JobTrack& track, std::size_t effect, EntryId end) {
+  return effect < track.repeats_of.size() && !track.repeats_of[effect].empty() &&
+         track.repeats_of[effect].front() < end;
+}
+
 Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
   const Entry& entry = chronicle[again];
   const bool is_undo = entry.what == What::undone_again;
-  const bool was_applied = entry.detail < track.repeats_of.size() &&
-                           !track.repeats_of[entry.detail].empty() &&
-                           track.repeats_of[entry.detail].front() < again;
+  const bool was_applied = was_applied_before(track, entry.detail, again);
   Detour detour(chronicle, track);
   detour.draft.say(
       !is_undo      ? later("{1} had `{2}` applied again {3}")
@@ -208,9 +211,18 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
   });
   if (was_applied && lacks_key)
     detour.draft.clause().say("the request to {1} had no idempotency key", {chronicle.part_of(again).name});
-  if (track.delivery(entry).has(What::offset_stored) && track.message(entry.message).copy > 1)
-    detour.draft.clause().say("that copy had an offset of its own");
-  return detour.draft.finish(StoryKind::duplicate, again);
+  const bool has_own_offset =
+      track.delivery(entry).has(What::offset_stored) && track.message(entry.message).copy > 1;
+  if (has_own_offset) detour.draft.clause().say("that copy had an offset of its own");
+  Story story = detour.draft.finish(StoryKind::duplicate, again);
+  if (!(was_applied && lacks_key) && !has_own_offset) story.harm.reason.clear();
+  for (const EntryId id : chronicle.entries_of(track.job)) {
+    const What what = chronicle[id].what;
+    const bool is_alike =
+        is_undo ? what == What::undone : what == What::applied || what == What::applied_again;
+    if (id < again && is_alike && chronicle[id].detail == entry.detail) story.harm.rival = id;
+  }
+  return story;
 }
 
 Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::size_t effect) {
@@ -220,7 +232,9 @@ Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::s
       {job_words(track.job), say("effect `{1}`", {chronicle.board().effects_of(track.job)[effect].name})});
   detour.say_events();
   detour.say_end();
-  return detour.draft.finish(StoryKind::lost_write, chronicle.entries_of(track.job).back());
+  Story story = detour.draft.finish(StoryKind::lost_write, chronicle.entries_of(track.job).back());
+  story.harm.reason.clear();  // the last clause is only the last event
+  return story;
 }
 
 Story tell_detour_dead_letter(const Chronicle& chronicle, const JobTrack& track, EntryId set_aside) {
@@ -262,13 +276,14 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const StoryDraft& head) {
   Detour detour(chronicle, track);
   detour.draft.say("{1}", {head});
+  const StoryHarm harm = detour.draft.harm(StoryHarm::Kind::end_state, track.job);
   detour.say_events();
   const EntryId last = chronicle.entries_of(track.job).back();
   if (const PartId scheduler = awaited_scheduler(chronicle, track);
       scheduler != kNoPart && chronicle[last].what != What::scans_futile)
     detour.draft.clause().say("the run ended before the next scan of {1}",
                               {chronicle.board().parts[index(scheduler)].drafted});
-  return {detour.draft.sentence(), detour.draft.mention(last).entries(), last};
+  return {detour.draft.sentence(), detour.draft.mention(last).entries(), last, harm};
 }
 
 PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track) {

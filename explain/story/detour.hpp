@@ -18,6 +18,8 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const Story
 // "found `charge` committed" or "did not find `paid`". The entry is a `condition_met` or a `step_skipped`.
 std::string condition_words(const Chronicle& chronicle, const JobTrack& track, const Entry& entry);
 
+bool was_applied_before(const JobTrack& track, std::size_t effect, EntryId end);
+
 // The scheduler whose next scan would select the job; kNoPart if there is none.
 PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track);
 

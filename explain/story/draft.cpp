@@ -53,6 +53,17 @@ StoryPiece job_with_producer(const Board& board, JobId job) {
   return piece;
 }
 
+StoryPiece writer_words(const Chronicle& chronicle, EntryId write, EntryId other, bool is_second) {
+  const Entry& entry = chronicle[write];
+  if (entry.job != chronicle[other].job) return job_with_producer(chronicle.board(), entry.job);
+  const std::string which = entry.message == chronicle[other].message
+                                ? say("delivery {1}", {entry.delivery})
+                                : say("copy {1}", {chronicle.track(entry.job).message(entry.message).copy});
+  return {is_second ? say("its own {1}", {which}) : say("{1} of job {2}", {which, job_number(entry.job)})};
+}
+
+std::string job_text(JobId job) { return say("job {1}", {job_number(job)}); }
+
 void StoryDraft::put_piece(StoryPiece piece) {
   Clause& clause = clauses_.back();
   const bool has_blank = !clause.pieces.empty() && clause.pieces.back().text.ends_with(' ');
@@ -199,7 +210,24 @@ Story StoryDraft::finish(StoryKind kind, EntryId entry) const {
   story.entries = StoryDraft(*this).mention(entry).entries();
   story.sentence = sentence();
   story.pattern = text(With::placeholders) + ".";
+  story.harm.kind = kind == StoryKind::duplicate    ? StoryHarm::Kind::duplicate
+                    : kind == StoryKind::lost_write ? StoryHarm::Kind::end_state
+                                                    : StoryHarm::Kind::dead_letter;
+  story.harm.job = story.job;
+  story.harm.reason = last_reason();
   return story;
+}
+
+// A clause with a joint of its own only adds to the one before it.
+std::string StoryDraft::last_reason() const {
+  const auto last = std::find_if(clauses_.rbegin(), clauses_.rend() - 1,
+                                 [](const Clause& clause) { return clause.joint == nullptr; });
+  return last == clauses_.rend() - 1 ? std::string() : clause_text(*last, With::no_times, 0);
+}
+
+StoryHarm StoryDraft::harm(StoryHarm::Kind kind, JobId job) const {
+  constexpr int kDecimals = 3;
+  return {kind, job, clause_text(clauses_.front(), With::all, kDecimals), last_reason()};
 }
 
 namespace {
@@ -366,6 +394,12 @@ std::string step_words(const Part& part, std::size_t step) {
   const std::string words =
       alike > 1 ? say("the {1} step `{2}`", {ordinal(place), kind->name}) : say("step `{1}`", {kind->name});
   return is_giving_up ? say("{1} of `on_giving_up`", {words}) : words;
+}
+
+std::string step_name_of(const Board& board, JobId job, const BoardStep& step) {
+  const bool is_named = has_effect(step.role) && !step.undoes;
+  return say("step `{1}`",
+             {is_named ? std::string_view(board.effects_of(job)[step.effect].name) : step.kind->name});
 }
 
 std::string crash_place(const Chronicle& chronicle, const Entry& crash, JobId of) {

@@ -54,6 +54,11 @@ StoryPiece count_words(std::string words);  // "a third time": stories that diff
 // "job 4 (topups)" if several producers share entities, otherwise "job 4".
 StoryPiece job_with_producer(const Board& board, JobId job);
 
+// The same, or "delivery 2 of job 4" if `other` is a write of the same job.
+// After `other` has been named, that is "its delivery 2".
+StoryPiece writer_words(const Chronicle& chronicle, EntryId write, EntryId other, bool is_second = false);
+std::string job_text(JobId job);  // "job 4"
+
 class StoryDraft {
  public:
   explicit StoryDraft(const Chronicle& chronicle) : chronicle_(chronicle) {}
@@ -81,6 +86,8 @@ class StoryDraft {
   [[nodiscard]] std::string sentence() const;
   // `entry`: with which it had gone wrong.
   [[nodiscard]] Story finish(StoryKind kind, EntryId entry) const;
+  // The head gives the words of the harm, and the last clause its reason.
+  [[nodiscard]] StoryHarm harm(StoryHarm::Kind kind, JobId job) const;
 
  private:
   struct Clause {
@@ -96,6 +103,7 @@ class StoryDraft {
   void put_piece(StoryPiece piece);
   [[nodiscard]] std::string clause_text(const Clause& clause, With with, int decimals) const;
   [[nodiscard]] std::string text(With with) const;
+  [[nodiscard]] std::string last_reason() const;
   [[nodiscard]] const char* joint_before(std::size_t clause) const;
 
   const Chronicle& chronicle_;
@@ -135,6 +143,9 @@ std::string effect_noun(const Chronicle& chronicle, EntryId applied);
 
 // "step `effect`", "the second step `effect`".
 std::string step_words(const Part& part, std::size_t step);
+
+// "step `ack`", or "step `ledger`" for a step that has the name of its effect.
+std::string step_name_of(const Board& board, JobId job, const BoardStep& step);
 
 // "after step `effect` and before step `ack`", "right after a publish had arrived", or nothing for a crash
 // at a moment that the scenario names. `of`: the job whose that was, as in "after step `effect` of job 3".

@@ -189,6 +189,13 @@ class Duplicate {
   }
 
   Story tell() {
+    Story story = tell_causes();
+    story.harm.rival = rival_;
+    return story;
+  }
+
+ private:
+  Story tell_causes() {
     say_head();
     if (is_same_attempt()) return tell_done_twice();
     const MessageTrack& one = track_.message(chronicle_[rival_].message);
@@ -205,7 +212,6 @@ class Duplicate {
     return draft_.finish(StoryKind::duplicate, again_);
   }
 
- private:
   // The earlier effect to tell this one against: the latest of the same message, else the latest.
   void find_rival() {
     const auto same = std::find_if(earlier_.rbegin(), earlier_.rend(), [this](EntryId id) {

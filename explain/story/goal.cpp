@@ -75,8 +75,6 @@ PartId broker_of_users(const Board& board, JobId job) {
   return board.links[index(users->links.front())].server;
 }
 
-Cause of_story(const Story& story) { return {story.sentence, story.entries, story.entry}; }
-
 class GoalStory {
  public:
   GoalStory(const Chronicle& chronicle, JobId job)
@@ -134,11 +132,11 @@ class GoalStory {
     if (track_.has_detour || awaited_scheduler(chronicle_, track_) != kNoPart)
       return tell_detour(chronicle_, track_);
     if (const auto lost = lost_effects(chronicle_, track_); !lost.empty())
-      return of_story(tell_lost_write(
+      return cause_of(tell_lost_write(
           chronicle_, track_, std::count(lost.begin(), lost.end(), wanted) > 0 ? wanted : lost.front()));
     for (const MessageTrack& message : track_.messages) {
       if (message.gone == kNoEntry || chronicle_[message.gone].what != What::dead_lettered) continue;
-      return of_story(tell_dead_letter(chronicle_, track_, message.gone));
+      return cause_of(tell_dead_letter(chronicle_, track_, message.gone));
     }
     waits_for_others_ = false;
     draft_.say(track_.effects.empty() ? later("{1} has no effect") : later("{1} lacks an effect"), {job()});
@@ -217,7 +215,8 @@ class GoalStory {
     });
   }
   [[nodiscard]] Cause cause(EntryId decided) const {
-    return {draft_.sentence(), StoryDraft(draft_).mention(decided).entries(), decided};
+    return {draft_.sentence(), StoryDraft(draft_).mention(decided).entries(), decided,
+            draft_.harm(StoryHarm::Kind::other, track_.job)};
   }
 
   Cause tell_road_to(EntryId applied) {
@@ -329,6 +328,10 @@ Cause tell_stale(const Chronicle& chronicle) {
   head.say("{1}, the newest event of its entity, never set `{2}`",
            {job_words(stale->newest), chronicle.board().effects_of(stale->newest)[stale->effect].name});
   cause.sentence = head.sentence() + " " + cause.sentence;
+  if (cause.harm.kind != StoryHarm::Kind::dead_letter)
+    cause.harm.words =
+        say("`{1}` is stale because {2} never set it",
+            {chronicle.board().effects_of(stale->newest)[stale->effect].name, job_text(stale->newest)});
   return cause;
 }
 
@@ -342,7 +345,7 @@ Cause tell_wrong_total(const Chronicle& chronicle) {
   });
   Cause cause = again == entries.end()
                     ? GoalStory(chronicle, wrong.job).tell_without_effect()
-                    : of_story(tell_duplicate(chronicle, chronicle.track(wrong.job), *again));
+                    : cause_of(tell_duplicate(chronicle, chronicle.track(wrong.job), *again));
   cause.sentence = wrong.cause.sentence + " " + cause.sentence;
   return cause;
 }

@@ -60,12 +60,12 @@ std::string MomentWords::crash_words(const Entry& crash) const {
   return place.empty() ? say("crashed") : say("crashed {1}", {place});
 }
 
-// "charged it"; of an effect that has a name of its own "did `ledger`".
+// "charged it"; of an effect that has a name of its own "applied `ledger`".
 std::string MomentWords::applied_words(EntryId id) const {
   const Entry& entry = chronicle_[id];
   const Effect& effect = chronicle_.board().effects_of(entry.job)[entry.detail];
   if (effect.name == part_of(entry).kind->effect.noun) return say("{1} it", {say(effect.done)});
-  return say("did `{1}`", {effect.name});
+  return say("applied `{1}`", {effect.name});
 }
 
 std::string MomentWords::of_job(EntryId id, const Entry& entry) const {

@@ -72,12 +72,14 @@ Cause tell_overwrite(const Chronicle& chronicle, const StaleValue& stale) {
   const JobTrack track = chronicle.track(write.job);
   const MessageTrack& message = track.message(write.message);
   const DeliveryTrack& delivery = track.delivery(write);
+  const StoryPiece newer_one = writer_words(chronicle, stale.written, stale.overwritten),
+                   older_one = writer_words(chronicle, stale.overwritten, stale.written);
   StoryDraft draft(chronicle);
   draft.say(stale.fetched == kNoEntry
                 ? later("{1} set `{2}` {3}, and the older {4} overwrote it {5}")
                 : later("{1} set `{2}` {3}, and {4} overwrote it with an older state {5}"),
-            {job_with_producer(board, newer.job), board.effects_of(write.job)[write.detail].name,
-             at_time(stale.written), job_with_producer(board, write.job), at_time(stale.overwritten)});
+            {newer_one, board.effects_of(write.job)[write.detail].name, at_time(stale.written), older_one,
+             at_time(stale.overwritten)});
   if (stale.fetched != kNoEntry)
     draft.clause().say("it had fetched that state from {1} {2}",
                        {chronicle.part_of(stale.fetched).name, at_time(stale.fetched)});
@@ -100,7 +102,15 @@ Cause tell_overwrite(const Chronicle& chronicle, const StaleValue& stale) {
     say_overtaking(draft, chronicle, delivery, chronicle.track(newer.job).delivery(newer));
   say_lost_lock(draft, chronicle, stale.overwritten);
   draft.clause().say("the write does not compare versions");
-  return {draft.sentence(), draft.entries(), stale.overwritten};
+  StoryHarm harm = draft.harm(StoryHarm::Kind::overwrite, write.job);
+  harm.words = StoryDraft(chronicle)
+                   .say("{1} overwrote the newer `{2}` of {3}",
+                        {older_one, board.effects_of(write.job)[write.detail].name,
+                         writer_words(chronicle, stale.written, stale.overwritten, true)})
+                   .outline();
+  harm.reason = say("nothing compares versions");
+  harm.rival = stale.written;
+  return {draft.sentence(), draft.entries(), stale.overwritten, harm};
 }
 
 }  // namespace ackboard

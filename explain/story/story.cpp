@@ -98,6 +98,8 @@ std::vector<Story> tell_stories(const Board& board, std::span<const Entry> trace
   return stories;
 }
 
+Cause cause_of(const Story& story) { return {story.sentence, story.entries, story.entry, story.harm}; }
+
 std::optional<StoryKind> kind_of_story(const MeasureKind& measure) {
   switch (measure.told_by) {
     case ToldBy::duplicate:
@@ -121,14 +123,15 @@ std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const
     const bool is_told = kind && std::any_of(stories.begin(), stories.end(),
                                              [&](const Story& story) { return story.kind == *kind; });
     if (result.met || is_told) continue;
-    std::string cause = tell_cause(board, trace, measure.told_by, goes_on).sentence;
+    Cause source = tell_cause(board, trace, measure.told_by, goes_on);
+    std::string cause = source.sentence;
     const bool is_story = std::any_of(stories.begin(), stories.end(),
                                       [&](const Story& story) { return story.sentence == cause; });
     if (is_story) cause.clear();  // told already
     const auto same = std::find_if(missed.begin(), missed.end(),
                                    [&](const ExplainedMiss& each) { return each.cause == cause; });
     if (same == missed.end()) {
-      missed.push_back({{result}, std::move(cause)});
+      missed.push_back({{result}, std::move(cause), is_story ? Cause{} : std::move(source)});
     } else {
       same->goals.push_back(result);
     }
@@ -214,6 +217,10 @@ const char* opening(const Cause& cause, EntryId first) {
 }
 
 }  // namespace
+
+std::vector<EntryId> events_of_faults(const Chronicle& chronicle, const std::vector<Injection>& faults) {
+  return untold_hits(chronicle, faults, {});
+}
 
 std::string tell_untold_faults(const Board& board, std::span<const Entry> trace,
                                const std::vector<Injection>& faults, const Cause& cause) {

@@ -27,8 +27,26 @@
 
 namespace ackboard {
 
+class Chronicle;
+
 enum class StoryKind : std::uint8_t { duplicate, lost_write, dead_lettered };
 std::string_view name_of(StoryKind kind);  // duplicate, lost_write, dead_lettered
+
+// What the one-sentence form of a story is built from; see explain/diagram/headline.hpp.
+struct StoryHarm {
+  enum class Kind : std::uint8_t {
+    other,        // such as a job that finished late
+    duplicate,    // an effect or an undo was repeated
+    overwrite,    // a write ignored another one
+    end_state,    // the job ended with the wrong effects
+    dead_letter,  // a broker gave the job up
+  };
+  Kind kind = Kind::other;
+  JobId job = kNoJob;
+  std::string words{};       // "job 10 was charged last, at 2 s"; empty if the kind and the trace tell it
+  std::string reason{};      // why nothing prevented it: "the request to bank had no idempotency key"
+  EntryId rival = kNoEntry;  // the earlier write that was repeated or ignored
+};
 
 struct Story {
   StoryKind kind{};
@@ -39,6 +57,7 @@ struct Story {
   std::vector<EntryId> entries;    // all that the sentence tells of, in the order of time
   std::string sentence;
   std::string pattern;  // the sentence without times and numbers of jobs: the same for stories that are alike
+  StoryHarm harm{};
 };
 
 // In the order of time. The trace is that of a run of this board, from its start. `keep_going` is asked
@@ -57,7 +76,10 @@ struct Cause {
   std::string sentence;
   std::vector<EntryId> entries;  // in the order of time
   EntryId decided = kNoEntry;    // with which the measure came out so; kNoEntry: no moment is told
+  StoryHarm harm{};
 };
+
+Cause cause_of(const Story& story);
 
 // Why a measure other than those came out as it did: the job that decided it, such as the one applied last
 // for the completion time, and what befell it. Empty: there is none.
@@ -82,6 +104,7 @@ std::vector<Moment> tell_job(const Board& board, std::span<const Entry> trace, J
 struct ExplainedMiss {
   std::vector<GoalResult> goals;
   std::string cause;  // "Job 10 was charged last, at 12.3 s: ..."; empty: nothing tells it
+  Cause source{};     // of that sentence
 };
 
 // In the order of the goals. `stories`: those of this run; a goal that one of them is about is left out.
@@ -92,6 +115,9 @@ std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const
 
 // The kind of story that a goal of this measure counts; nothing if it counts something else.
 std::optional<StoryKind> kind_of_story(const MeasureKind& measure);
+
+// The events with which these faults hit, in the order of time.
+std::vector<EntryId> events_of_faults(const Chronicle& chronicle, const std::vector<Injection>& faults);
 
 // The faults of a search that the sentence of its cause does not speak of: a sentence in the order of time:
 // "Before that, payments crashed at 0.9 s after step `ack` of job 1." Empty: the cause tells of all that hit.

@@ -1,6 +1,7 @@
 #include "explain/story/totals.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "explain/story/claims.hpp"
 #include "io/text/say.hpp"
@@ -18,9 +19,7 @@ std::int32_t amounts_of(What what) {
 
 // The total that the entry reads or writes, just after it.
 std::string value_after(const Chronicle& chronicle, EntryId id) {
-  TotalReplay replay(chronicle.board());
-  for (const Entry& entry : chronicle.trace().first(index(id))) replay.read(entry);
-  return std::to_string(replay.value(chronicle[id].job, chronicle[id].detail));
+  return std::to_string(total_around(chronicle, id, id).second);
 }
 
 std::string total_words(const Board& board, JobId job, std::size_t effect) {
@@ -30,9 +29,9 @@ std::string total_words(const Board& board, JobId job, std::size_t effect) {
   return say("the total `{1}` of entity {2}", {name, entity_in_group(board, job) + 1});
 }
 
-// Says what the attempt of this write had read, and which job changed the total in between. Returns false if
-// none did.
-bool say_outdated_read(StoryDraft& draft, const Chronicle& chronicle, EntryId write) {
+// Says what the attempt of this write had read, and which job changed the total in between. Returns that
+// change, or kNoEntry if there was none.
+EntryId say_outdated_read(StoryDraft& draft, const Chronicle& chronicle, EntryId write) {
   const Board& board = chronicle.board();
   const Entry& own = chronicle[write];
   EntryId change = kNoEntry;
@@ -44,14 +43,14 @@ bool say_outdated_read(StoryDraft& draft, const Chronicle& chronicle, EntryId wr
         cell_of(board, entry.job, entry.detail) == cell_of(board, own.job, own.detail))
       change = id;
     if (!is_own || entry.what != What::total_read || entry.detail != own.detail) continue;
-    if (change == kNoEntry) return false;
+    if (change == kNoEntry) return kNoEntry;
     draft.clause().say("{1} read {2} {3}",
-                       {job_with_producer(board, own.job), value_after(chronicle, id), at_time(id)});
-    draft.clause().say("{1} changed it to {2} {3}", {job_with_producer(board, chronicle[change].job),
+                       {writer_words(chronicle, write, change), value_after(chronicle, id), at_time(id)});
+    draft.clause().say("{1} changed it to {2} {3}", {writer_words(chronicle, change, write),
                                                      value_after(chronicle, change), at_time(change)});
-    return true;
+    return change;
   }
-  return false;
+  return kNoEntry;
 }
 
 // What the jobs of one entity should have done to a total.
@@ -61,15 +60,19 @@ struct Audit {
   std::int64_t change = 0;
   EntryId lost = kNoEntry;  // the first lost update
   JobId odd = kNoJob;       // the first job that changed it too often or too seldom
+  bool has_one_amount = true;
 };
 
 Audit audit_of(const Chronicle& chronicle, const EntityColumn& column, std::uint32_t entity) {
   Audit audit;
   for_each_writer(chronicle.board(), column, entity, &Effect::has_total, [&](JobId job, std::uint8_t effect) {
     std::int64_t due = chronicle.standing_of(job).counts_in_total(effect) ? 1 : 0;
+    const std::int64_t amount = chronicle.board().users_of(job).amount;
+    if (audit.any != kNoJob && chronicle.board().users_of(audit.any).amount != amount)
+      audit.has_one_amount = false;
     audit.any = job;
     audit.effect = effect;
-    audit.change += due * chronicle.board().users_of(job).amount;
+    audit.change += due * amount;
     for (const EntryId id : chronicle.entries_of(job)) {
       if (chronicle[id].detail != effect) continue;
       due -= amounts_of(chronicle[id].what);
@@ -80,23 +83,63 @@ Audit audit_of(const Chronicle& chronicle, const EntityColumn& column, std::uint
   return audit;
 }
 
+std::string cardinal_words(std::int64_t number) {
+  static constexpr std::array kWords{later("one"),  later("two"), later("three"), later("four"),
+                                     later("five"), later("six"), later("seven"), later("eight"),
+                                     later("nine"), later("ten")};
+  return number <= std::ssize(kWords) ? say(kWords[static_cast<std::size_t>(number - 1)])
+                                      : std::to_string(number);
+}
+
+// "six debits were accepted, but only five were subtracted". Empty unless lost updates alone explain the
+// total and all jobs have the same amount.
+std::string shortfall_words(const Board& board, const Audit& audit, std::int64_t value) {
+  const Part& users = board.users_of(audit.any);
+  if (!audit.has_one_amount || audit.odd != kNoJob) return {};
+  const std::int64_t accepted = audit.change / users.amount, counted = (value - users.opening) / users.amount;
+  if (counted < 1 || counted >= accepted) return {};
+  const char* const words =
+      users.amount < 0 ? (counted == 1 ? later("{1} debits were accepted, but only {2} was subtracted")
+                                       : later("{1} debits were accepted, but only {2} were subtracted"))
+                       : (counted == 1 ? later("{1} credits were accepted, but only {2} was added")
+                                       : later("{1} credits were accepted, but only {2} were added"));
+  return say(words, {cardinal_words(accepted), cardinal_words(counted)});
+}
+
 // Returns nothing if the total is right.
 std::optional<WrongTotal> check_total(const Chronicle& chronicle, const TotalReplay& replay,
                                       const Audit& audit) {
-  const auto& [job, effect, change, lost, odd] = audit;
+  const auto& [job, effect, change, lost, odd, has_one_amount] = audit;
   if (job == kNoJob) return std::nullopt;
   const std::int64_t value = replay.value(job, effect),
                      expected = chronicle.board().users_of(job).opening + change;
   if (value == expected) return std::nullopt;
   StoryDraft draft(chronicle);
-  draft.say("{1} is {2} instead of {3}",
-            {total_words(chronicle.board(), job, effect), std::to_string(value), std::to_string(expected)});
-  if (lost == kNoEntry || !say_outdated_read(draft, chronicle, lost))
-    return WrongTotal{{draft.sentence(), {}}, odd};
+  const std::string total = total_words(chronicle.board(), job, effect),
+                    shortfall = shortfall_words(chronicle.board(), audit, value);
+  // A total below the minimum is no more right than the actual one.
+  if (!shortfall.empty() && expected < chronicle.board().users_of(job).minimum.value_or(INT64_MIN)) {
+    draft.say("{1} is {2}, because {3}", {total, std::to_string(value), shortfall});
+  } else {
+    draft.say("{1} is {2} instead of {3}", {total, std::to_string(value), std::to_string(expected)});
+  }
+  const EntryId ignored = lost == kNoEntry ? kNoEntry : say_outdated_read(draft, chronicle, lost);
+  if (ignored == kNoEntry)
+    return WrongTotal{{draft.sentence(), {}, kNoEntry, draft.harm(StoryHarm::Kind::other, odd)}, odd};
   say_lost_lock(draft, chronicle, lost);
-  draft.clause().say("{1} overwrote that with {2} {3}",
-                     {job_words(chronicle[lost].job), value_after(chronicle, lost), at_time(lost)});
-  return WrongTotal{{draft.sentence(), draft.entries(), lost}};
+  const JobId writer = chronicle[lost].job;
+  draft.clause().say(
+      "{1} overwrote that with {2} {3}",
+      {writer == chronicle[ignored].job ? writer_words(chronicle, lost, ignored) : job_words(writer),
+       value_after(chronicle, lost), at_time(lost)});
+  StoryHarm harm = draft.harm(StoryHarm::Kind::overwrite, writer);
+  if (!shortfall.empty()) harm.words = shortfall;
+  harm.reason = StoryDraft(chronicle)
+                    .say("{1} overwrote the update of {2}", {writer_words(chronicle, lost, ignored),
+                                                             writer_words(chronicle, ignored, lost, true)})
+                    .outline();
+  harm.rival = ignored;
+  return WrongTotal{{draft.sentence(), draft.entries(), lost, harm}};
 }
 
 }  // namespace
@@ -118,6 +161,17 @@ void TotalReplay::read(const Entry& entry) {
 std::int64_t TotalReplay::value(JobId job, std::size_t effect) const {
   if (!has_total(*board_, job, effect)) return 0;
   return board_->users_of(job).opening + changes_[cell_of(*board_, job, effect)];
+}
+
+std::pair<std::int64_t, std::int64_t> total_around(const Chronicle& chronicle, EntryId first, EntryId last) {
+  TotalReplay replay(chronicle.board());
+  const auto value = [&] { return replay.value(chronicle[first].job, chronicle[first].detail); };
+  std::int64_t before = 0;
+  for (const Entry& entry : chronicle.trace().first(index(last))) {
+    if (&entry == &chronicle[first]) before = value();
+    replay.read(entry);
+  }
+  return {before, value()};
 }
 
 WrongTotal find_wrong_total(const Chronicle& chronicle) {
@@ -151,12 +205,22 @@ Cause tell_overdraft(const Chronicle& chronicle) {
   const bool is_tested = std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
     return step.condition.on == Condition::On::enough && steps[step.condition.guards].effect == entry->detail;
   });
-  const bool has_raced = is_tested && say_outdated_read(draft, chronicle, id);
+  const EntryId ignored = is_tested ? say_outdated_read(draft, chronicle, id) : kNoEntry;
+  const bool has_raced = ignored != kNoEntry;
   if (has_raced) say_lost_lock(draft, chronicle, id);
   draft.clause().say(has_raced ? later("{1} still relied on the value that it had read")
                                : later("{1} changed it without a test for `enough`"),
                      {job_words(entry->job)});
-  return {draft.sentence(), draft.entries(), id};
+  StoryHarm harm = draft.harm(StoryHarm::Kind::overwrite, entry->job);
+  harm.words = say("`{1}` fell to {2}, below its minimum",
+                   {board.effects_of(entry->job)[entry->detail].name, value_after(chronicle, id)});
+  if (has_raced)
+    harm.reason = StoryDraft(chronicle)
+                      .say("{1} had checked it before {2} changed it",
+                           {writer_words(chronicle, id, ignored), writer_words(chronicle, ignored, id, true)})
+                      .outline();
+  harm.rival = ignored;
+  return {draft.sentence(), draft.entries(), id, harm};
 }
 
 }  // namespace ackboard

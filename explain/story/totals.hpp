@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <utility>
 
 #include "explain/story/draft.hpp"
 
@@ -27,6 +28,9 @@ class TotalReplay {
   std::map<std::tuple<MessageId, std::uint32_t, std::uint8_t>, Read> reads_;  // by delivery and effect
   std::int64_t last_change_ = 0;
 };
+
+// The total that the events from `first` to `last` read or write, before and after them.
+std::pair<std::int64_t, std::int64_t> total_around(const Chronicle& chronicle, EntryId first, EntryId last);
 
 struct WrongTotal {
   Cause cause;

@@ -37,9 +37,22 @@ EntryId crash_of_step_server(const Chronicle& chronicle, EntryId failed) {
   return kNoEntry;
 }
 
+void say_missing_effect(StoryDraft& draft, const Chronicle& chronicle, EntryId missing) {
+  const Entry& entry = chronicle[missing];
+  const std::span<const EntryId> entries = chronicle.entries_of(entry.job);
+  const bool came = std::any_of(entries.rbegin(), entries.rend(), [&](EntryId id) {
+    return chronicle[id].what == What::applied && chronicle[id].detail == entry.detail;
+  });
+  draft.say(came ? later("{1} required `{2}` {3} before it was committed")
+                 : later("{1} required `{2}` {3}, which was never committed"),
+            {chronicle.part_of(missing).drafted, chronicle.board().effects_of(entry.job)[entry.detail].name,
+             at_time(missing)});
+}
+
+}  // namespace
+
 // Counts only the steps whose response the handler had, which are those among the causes of its entry.
-std::size_t step_in_progress(const Chronicle& chronicle, EntryId id) {
-  const Part& consumer = chronicle.part_of(id);
+std::size_t step_in_progress(const Chronicle& chronicle, EntryId id, const Part& consumer) {
   std::vector<std::pair<What, std::uint8_t>> events;
   for (; id != kNoEntry && chronicle[id].what != What::attempt_started; id = chronicle[id].cause) {
     const What what = chronicle[id].what;
@@ -54,20 +67,6 @@ std::size_t step_in_progress(const Chronicle& chronicle, EntryId id) {
                 [&count](const auto& event) { count.read(event.first, event.second); });
   return count.current(consumer);
 }
-
-void say_missing_effect(StoryDraft& draft, const Chronicle& chronicle, EntryId missing) {
-  const Entry& entry = chronicle[missing];
-  const std::span<const EntryId> entries = chronicle.entries_of(entry.job);
-  const bool came = std::any_of(entries.rbegin(), entries.rend(), [&](EntryId id) {
-    return chronicle[id].what == What::applied && chronicle[id].detail == entry.detail;
-  });
-  draft.say(came ? later("{1} required `{2}` {3} before it was committed")
-                 : later("{1} required `{2}` {3}, which was never committed"),
-            {chronicle.part_of(missing).drafted, chronicle.board().effects_of(entry.job)[entry.detail].name,
-             at_time(missing)});
-}
-
-}  // namespace
 
 EntryId trouble_behind(const Chronicle& chronicle, EntryId entry) {
   const bool is_failure = chronicle[entry].what == What::failed;
@@ -122,7 +121,8 @@ void say_timeout(StoryDraft& draft, const Chronicle& chronicle, const DeliveryTr
     draft.extend(delivery.has(What::attempt_started) ? later("{1} on {2}, which failed the whole batch")
                                                      : later("{1} on {2}, before its turn in the batch"),
                  {job_words(entry.job)});
-  } else if (const std::size_t step = step_in_progress(chronicle, killed); step < worker.steps.size()) {
+  } else if (const std::size_t step = step_in_progress(chronicle, killed, worker);
+             step < worker.steps.size()) {
     draft.extend("{1} during {2}", {step_words(worker, step)});
     if (std::max(delivery[What::applied], delivery[What::applied_again]) > killed)
       draft.extend("{1}, whose request went on");

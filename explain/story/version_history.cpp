@@ -31,6 +31,7 @@ void VersionHistory::read(EntryId id) {
       return;
     case What::fetched:
       fetches_[{entry.message, entry.delivery, steps_behind(id).at(entry.detail).read_column}] = {newest, id};
+      versions_at_[id] = newest;
       return;
     case What::waived:
       waived_.emplace(entry.job, entry.detail);
@@ -58,9 +59,10 @@ void VersionHistory::read_write(EntryId id) {
     const auto fetch = fetches_.find({entry.message, entry.delivery, step.read_column});
     write = fetch != fetches_.end() ? fetch->second : write.value_or(Write{version_of(entry.job)});
   }
-  if (write)
-    writes_[cell_of(chronicle_.board(), entry.job, entry.detail)].push_back(
-        {write->version, write->fetched, id});
+  if (!write) return;
+  writes_[cell_of(chronicle_.board(), entry.job, entry.detail)].push_back(
+      {write->version, write->fetched, id});
+  versions_at_[id] = write->version;
 }
 
 const std::vector<BoardStep>& VersionHistory::steps_behind(EntryId id) const {

@@ -21,6 +21,11 @@ class VersionHistory {
 
   // 0 if the job has not arrived.
   [[nodiscard]] std::uint32_t version_of(JobId job) const;
+  // The version that the event fetched or wrote; 0 for other events.
+  [[nodiscard]] std::uint32_t version_at(EntryId id) const {
+    const auto found = versions_at_.find(id);
+    return found == versions_at_.end() ? 0 : found->second;
+  }
   [[nodiscard]] bool is_waived(JobId job, std::uint8_t effect) const {
     return waived_.contains({job, effect});
   }
@@ -39,6 +44,7 @@ class VersionHistory {
       fetches_;                                       // by delivery and read column
   std::map<std::size_t, std::vector<Write>> writes_;  // by cell
   std::set<std::pair<JobId, std::uint8_t>> waived_;
+  std::map<EntryId, std::uint32_t> versions_at_;
 };
 
 }  // namespace ackboard

@@ -21,6 +21,7 @@ constexpr std::pair<std::string_view, std::string_view> kWebhookPhrases[] = {
     {"{1} sent it again {2}", later("{1} retried it {2}")},
     {"it was moved out of the dead-letter queue {1}", later("its redelivery was requested {1}")},
     {"{1} dropped it {2} after {3}, because there is no <dead letters>", later("{1} gave up {2} after {3}")},
+    {"{1} was dead-lettered {2} after {3}", later("{1} was given up {2} after {3}")},
     {"{1} had nothing left to deliver again", later("{1} had no reason to retry")},
     {"{1} crashed {2} before <it was acked>", later("{1} crashed {2} before it had a 2xx response")},
     {"<it was acked> {1} by a handler that has no effect",

@@ -35,9 +35,8 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
       list.AddRectFilled(first, last, ui.theme.panel);
       return signs.panel(first, last, faded(colour, 0.14F), colour, 5);
     default:
-      const float size =
-          shape.kind == FigureShape::Kind::small_text ? 12 : 14;  // ImGui's sizes are line heights
-      signs.centred(first, size * scale / ui.scale, colour, shape.text,
+      constexpr float kSize = 14;  // ImGui's sizes are line heights
+      signs.centred(first, kSize * scale / ui.scale, colour, shape.text,
                     shape.kind == FigureShape::Kind::bold_text);
   }
 }

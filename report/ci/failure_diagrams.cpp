@@ -12,10 +12,10 @@ std::vector<Sequence> diagrams_of(const Variant& variant, const VariantResult& r
   return diagrams;
 }
 
-Sequence diagram_of(const BrokenGoal& broken, std::uint64_t seed) {
-  if (broken.causes.empty()) return {};
-  return failure_sequence(*broken.variant, seed, broken.goal ? broken.goal->measure : nullptr,
-                          broken.found.faults, broken.causes.front());
+Sequence diagram_of(const BrokenGoal& broken) {
+  Sequence diagram = broken.explanation;
+  locate_steps(diagram, broken.variant->document);
+  return diagram;
 }
 
 std::vector<Sequence> diagrams_of(const FileFindings& file, const Subject& subject) {
@@ -23,8 +23,7 @@ std::vector<Sequence> diagrams_of(const FileFindings& file, const Subject& subje
   if (subject.run != nullptr) return diagrams_of(*subject.variant, *subject.run, file.run->result.seed);
   std::vector<Sequence> diagrams;
   if (subject.search == nullptr) return diagrams;
-  for (const BrokenGoal& broken : subject.search->broken)
-    add_distinct(diagrams, diagram_of(broken, file.search->options.seed));
+  for (const BrokenGoal& broken : subject.search->broken) add_distinct(diagrams, diagram_of(broken));
   return diagrams;
 }
 

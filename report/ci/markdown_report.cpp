@@ -116,7 +116,14 @@ std::string failure_markdown(const Failure& failure) {
   std::string text =
       "\n**" + name_markdown(failure.subject) + ":** " + sentence_markdown(failure.what) + "\n";
   if (!failure.notes.empty()) text += "\n";
-  for (const std::string& note : failure.notes) text += "- " + sentence_markdown(note) + "\n";
+  for (const std::string& note : failure.notes) {
+    text += "- " + sentence_markdown(note) + "\n";
+    const auto explained = failure.explanations.find(note);
+    if (explained == failure.explanations.end()) continue;
+    std::size_t number = 0;
+    for (const SequenceStep& step : explained->second->steps)
+      text += "  " + std::to_string(++number) + ". " + sentence_markdown(step.text) + "\n";
+  }
   const bool has_command = !failure.replay.empty() && failure.replay.size() <= kLongestShownCommand;
   return has_command ? text + "\n" + code_block(failure.replay) : text;
 }
@@ -132,6 +139,7 @@ class CommentDiagrams {
     --variants_left_;
     std::string text;
     for (const Sequence& sequence : diagrams_of(file, *failure.variant)) {
+      if (sequence.rows.empty()) continue;
       const std::string block = code_block(sequence_mermaid(sequence), "mermaid");
       if (!drawn_.insert(block).second) continue;
       text += allowance_.take(drawn_.size() == 1 ? "\n" + block : folded_markdown("Sequence diagram", block));

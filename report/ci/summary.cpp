@@ -68,7 +68,9 @@ Failure failure_of_variant(const Subject& variant, ToldOnce& told) {
     if (check.passes()) continue;
     failure.what += (failure.what.empty() ? "" : " ") + sentence_of(check);
     if (!check.faults.empty()) add_once(failure.notes, "Counterexample: " + counterexample_of(check));
-    told.add("Cause: ", check.cause, failure, title);
+    const std::string& headline = check.explanation.headline;
+    told.add("Cause: ", headline.empty() ? check.cause : headline, failure, title);
+    if (!headline.empty()) failure.explanations.emplace("Cause: " + headline, &check.explanation);
     if (fix.empty()) fix = check.fix;
     if (failure.replay.empty()) failure.replay = check.replay;
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,7 @@ struct Failure {
   std::vector<std::string> notes;    // "Counterexample: ...", "Cause: ...", then "Fix: ..."
   std::string replay;                // a command; may be empty
   const Subject* variant = nullptr;  // null for an error
+  std::map<std::string, const Sequence*> explanations{};  // by the note that has the headline
 };
 
 // A cause or a fix that several goals or variants of the file share is spelled out only once.

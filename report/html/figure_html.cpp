@@ -17,7 +17,7 @@ std::string svg_number(const std::string& name, int value) {
 std::string shape_svg(const FigureShape& shape) {
   // These are in the order of Tone and of FigureShape::Kind.
   static constexpr const char* kTones[] = {"ink", "soft", "rule", "paper", "icon", "fault", "damage"};
-  static constexpr const char* kStyles[] = {"", " dashed", "", "", " strong", " tiny"};
+  static constexpr const char* kStyles[] = {"", " dashed", "", "", " strong"};
   const std::string classes = std::string(" class=\"") + kTones[static_cast<std::size_t>(shape.tone)] +
                               kStyles[static_cast<std::size_t>(shape.kind)] + "\"";
   const FigurePoint first = shape.points.front(), last = shape.points.back();
@@ -33,13 +33,32 @@ std::string shape_svg(const FigureShape& shape) {
   return "<path" + classes + " d=\"M" + path + "\"/>";
 }
 
-// The figure fills its container. Below three quarters of its size, it scrolls instead.
-std::string figure_svg(const Figure& figure, const std::string& layout) {
-  std::string svg = "<svg class=\"" + layout + "\"" + svg_number("width", figure.width * 3 / 4) +
-                    " viewBox=\"0 0 " + std::to_string(figure.width) + " " + std::to_string(figure.height) +
-                    "\">";
-  for (const FigureShape& shape : figure.shapes) svg += shape_svg(shape);
+// The shapes that begin between these two heights. The SVG fills the width of its container.
+std::string figure_svg(const Figure& figure, const std::string& classes, int top, int bottom) {
+  std::string svg = "<svg class=\"" + classes + "\" viewBox=\"0 " + std::to_string(top) + " " +
+                    std::to_string(figure.width) + " " + std::to_string(bottom - top) + "\"" +
+                    svg_number("width", figure.width * 3 / 4) + ">";
+  for (const FigureShape& shape : figure.shapes) {
+    if (shape.points.front().y >= top && shape.points.front().y < bottom) svg += shape_svg(shape);
+  }
   return svg + "</svg>";
+}
+
+// The names of a sequence's lanes are an SVG of their own, so that they can stay in view.
+std::string figure_svg(const Figure& figure, const std::string& layout) {
+  if (figure.row_edges.empty()) return figure_svg(figure, layout, 0, figure.height);
+  const int edge = figure.row_edges.front();
+  return figure_svg(figure, layout + " lanes", 0, edge) + figure_svg(figure, layout, edge, figure.height);
+}
+
+std::string steps_html(const Sequence& sequence) {
+  std::string html;
+  for (const SequenceStep& step : sequence.steps) {
+    const std::string place = svg_number("data-line", static_cast<int>(step.place.line)) +
+                              svg_number("data-column", static_cast<int>(step.place.column));
+    html += "<li" + (step.place.line > 0 ? place : "") + ">" + sentence_html(step.text) + "</li>";
+  }
+  return "<ol>" + html + "</ol>";
 }
 
 std::string both_layouts_html(const Figure& wide, const Figure& narrow, const std::string& description) {
@@ -50,16 +69,21 @@ std::string both_layouts_html(const Figure& wide, const Figure& narrow, const st
 }  // namespace
 
 std::string sequence_html(const Sequence& sequence) {
-  std::string description = "Sequence diagram.";
-  for (const SequenceRow& row : sequence.rows) {
-    description += " " + sequence.lanes[row.from].name +
-                   (row.is_arrow() ? " to " + sequence.lanes[row.to].name : "") + ": " + marked_text(row) +
-                   ".";
+  if (sequence.cause.empty()) return {};
+  std::string html =
+      "<figure class=\"diagram failure\"><figcaption>" + sentence_html(sequence.headline) + "</figcaption>";
+  if (!sequence.rows.empty()) {
+    std::string description = "Sequence diagram.";
+    for (const SequenceRow& row : sequence.rows) {
+      description += " " + sequence.lanes[row.from].name +
+                     (row.is_arrow() ? " to " + sequence.lanes[row.to].name : "") + ": " + marked_text(row) +
+                     ".";
+    }
+    html += steps_html(sequence) + both_layouts_html(sequence_figure(sequence, kWideFigure),
+                                                     sequence_figure(sequence, kNarrowFigure), description);
   }
-  return "<figure class=\"diagram\">" +
-         both_layouts_html(sequence_figure(sequence, kWideFigure), sequence_figure(sequence, kNarrowFigure),
-                           description) +
-         "<figcaption>" + sentence_html(printable(sequence.cause)) + "</figcaption></figure>\n";
+  return html + "<details><summary>Full story</summary><p>" + sentence_html(printable(sequence.cause)) +
+         "</p></details></figure>\n";
 }
 
 std::string folded_sequences_html(const std::string& title, std::span<const Sequence> sequences,

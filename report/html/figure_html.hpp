@@ -8,7 +8,7 @@
 
 namespace ackboard {
 
-// A <figure> with the cause as its caption.
+// A <figure> with the headline, the steps, the diagram and the folded full story. Empty without a cause.
 std::string sequence_html(const Sequence& sequence);
 
 // The diagrams under a title that folds them. Empty if there are none.

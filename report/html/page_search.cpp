@@ -53,17 +53,18 @@ std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagra
   const Board& board = broken.variant->board;
   std::string text = missed_words(broken, board, whole);
   if (!broken.scope.is_file()) text = "with " + scope_words(broken.scope, board) + ", " + text;
-  std::string html = search_verdict_html("fail", text) + search_list(broken.faults);
-  if (!diagram.rows.empty()) return html + sequence_html(diagram);
-  for (const std::string& cause : broken.causes) html += "<p>" + sentence_html(printable(cause)) + "</p>";
-  return html;
+  return search_verdict_html("fail", text) + search_list(broken.faults) + sequence_html(diagram);
 }
 
 // All violated goals but the first are folded.
 std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
   std::string html;
+  std::vector<Sequence> drawn;
   for (const BrokenGoal& broken : searched.broken) {
-    const std::string one = counterexample_html(broken, diagram_of(broken, whole.options.seed), whole);
+    const std::size_t before = drawn.size();
+    add_distinct(drawn, diagram_of(broken));
+    const std::string one =
+        counterexample_html(broken, drawn.size() > before ? drawn.back() : Sequence{}, whole);
     html += html.empty() ? one
                          : "<details><summary>Also violated: " + html_text(goal_words(broken)) +
                                "</summary>" + one + "</details>";

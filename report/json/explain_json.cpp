@@ -37,6 +37,8 @@ Json explanation_json(const Explanation& explanation) {
                         {"cause", text_or_null(each.cause)}});
     }
   }
+  Json& summaries = json["explanations"] = Json::array();
+  for (const Sequence& summary : explanation.summaries) summaries.push_back(summary_json(summary));
   if (!explanation.tally.fault.empty()) json["fault"] = explanation.tally.fault;
   if (!explanation.job) return json;
   Json& moments = json["moments"] = Json::array();

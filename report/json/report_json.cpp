@@ -3,6 +3,7 @@
 #include "explain/film/film_json.hpp"
 #include "explain/playback/playback.hpp"
 #include "io/values/value_text.hpp"
+#include "report/json/entry_json.hpp"
 #include "report/json/problems_json.hpp"
 #include "report/json/run_json.hpp"
 #include "report/json/search_json.hpp"
@@ -19,6 +20,7 @@ Json failures_json(const std::vector<Check>& checks) {
                         {"cause", text_or_null(check.cause)},
                         {"line", check.place.line > 0 ? Json(check.place.line) : Json()},
                         {"replay", text_or_null(check.replay)}});
+    if (!check.explanation.headline.empty()) failures.back()["explanation"] = summary_json(check.explanation);
     if (!check.faults.empty()) failures.back()["faults"] = check.faults;
   }
   return failures;

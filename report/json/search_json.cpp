@@ -5,6 +5,7 @@
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
 #include "io/scenario/unchecked_effects.hpp"
+#include "report/json/entry_json.hpp"
 #include "report/json/run_json.hpp"
 #include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/search_words.hpp"
@@ -74,6 +75,7 @@ Json break_json(const BrokenGoal& broken, const Variant& variant, const SearchOp
                {"value", broken.goal ? amount_json(broken.goal->measure->unit, broken.value) : Json(false)},
                {"faults", schedule_json(broken, variant, options)},
                {"causes", broken.causes},
+               {"explanation", summary_json(broken.explanation)},
                {"also_broken", std::move(others)}};
   if (!broken.scope.is_file())
     json[broken.scope.traffic == Scope::Traffic::at_once ? "jobs_at_once" : "first_jobs"] =

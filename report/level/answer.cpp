@@ -6,6 +6,7 @@
 #include "report/json/run_json.hpp"
 #include "report/level/level_output.hpp"
 #include "report/text/comparison.hpp"
+#include "report/text/result_text.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {
@@ -76,8 +77,7 @@ std::string broken_text(const BrokenGoal& broken, const AnswerResult& result, co
   const Board& board = result.answer.variant->board;
   std::string text = "\n" + paragraph("", missed_words(broken, board, result.search), style.columns);
   for (const std::string& fault : broken.faults) text += paragraph("  - ", fault, style.columns);
-  for (const std::string& cause : broken.causes) text += paragraph("  ", printable(cause), style.columns);
-  return text;
+  return text + cause_text(broken.explanation, style);
 }
 
 }  // namespace

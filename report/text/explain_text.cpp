@@ -154,12 +154,18 @@ std::string moments_text(const Explanation& explanation, const Style& style,
                       : text + (explanation.stories.empty() ? "" : "\n");
 }
 
-std::string missed_text(const Explanation& explanation, const Style& style) {
+std::string summaries_text(const Explanation& explanation, const Style& style) {
   std::string text;
   for (const GoalResult& result : explanation.violated)
     text += paragraph("Goal violated: ", violation_text(result.goal, result.value) + ".", style.columns);
+  for (const Sequence& summary : explanation.summaries) text += cause_text(summary, style);
+  return explanation.summaries.empty() ? text : text + "In full:\n";
+}
+
+std::string missed_text(const Explanation& explanation, const Style& style) {
+  std::string text;
   for (const ExplainedMiss& missed : explanation.missed) {
-    if (!missed.cause.empty()) text += paragraph("Cause: ", printable(missed.cause), style.columns);
+    if (!missed.cause.empty()) text += paragraph("  ", printable(missed.cause), style.columns);
   }
   return text;
 }
@@ -187,6 +193,7 @@ std::string ending_text(const Explanation& explanation, const Style& style) {
 std::string explanation_text(const Explanation& explanation, bool all, const Style& style,
                              const std::function<bool()>& keep_going) {
   std::string text = inked(style, Ink::bold, paragraph("", title_text(explanation), style.columns));
+  text += summaries_text(explanation, style);
   if (explanation.job) text += moments_text(explanation, style, keep_going);
   return text + stories_text(explanation, all || explanation.job, style, keep_going) +
          missed_text(explanation, style) + ending_text(explanation, style) +

@@ -8,6 +8,15 @@
 
 namespace ackboard {
 
+std::string cause_text(const Sequence& sequence, const Style& style) {
+  if (sequence.headline.empty()) return {};
+  std::string text = paragraph("Cause: ", sequence.headline, style.columns);
+  std::size_t number = 0;
+  for (const SequenceStep& step : sequence.steps)
+    text += paragraph("  " + std::to_string(++number) + ". ", step.text, style.columns);
+  return text;
+}
+
 std::string verdict_paragraph(ExitStatus status, std::string_view sentence, const Style& style) {
   const bool is_open = status == ExitStatus::inconclusive || status == ExitStatus::budget_ended ||
                        status == ExitStatus::interrupted;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "io/scenario/scenario.hpp"
 #include "io/text/layout.hpp"
 #include "verdict/exit_status.hpp"
@@ -20,6 +21,9 @@ std::string verdict_paragraph(ExitStatus status, std::string_view sentence, cons
 
 // A blank line, the title and one item for each entry. Empty if there are no entries.
 std::string titled_list(std::string_view title, const std::vector<std::string>& entries, const Style& style);
+
+// "Cause: " with the headline, and the numbered steps. Empty if nothing explains the failure.
+std::string cause_text(const Sequence& sequence, const Style& style);
 
 // "Fix: ...", the settings and the evidence. Empty if there is no fix.
 std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& style);

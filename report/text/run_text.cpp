@@ -38,8 +38,7 @@ std::string violations_text(const VariantResult& variant, const Style& style) {
         "Goal violated: ", violation_text(result.goal, result.value) + ". " + implied_goal_text(result.goal),
         style.columns);
   }
-  for (const std::string& cause : variant.causes)
-    text += paragraph("Cause: ", printable(cause), style.columns);
+  for (const Sequence& cause : variant.causes) text += cause_text(cause, style);
   if (!variant.hint.empty()) text += paragraph("Note: ", variant.hint, style.columns);
   return text + fix_paragraphs(variant.fix, style);
 }

@@ -134,11 +134,11 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
     };
     if (&*std::find_if(search.broken.begin(), search.broken.end(), is_alike) != &first) continue;
     text += "\n";
-    std::vector<std::string> causes;
+    std::vector<Sequence> causes;
     for (const BrokenGoal& broken : search.broken) {
       if (!is_alike(broken)) continue;
       text += violated_goal_text(broken, search, style);
-      for (const std::string& cause : broken.causes) add_once(causes, cause);
+      add_distinct(causes, broken.explanation);
     }
     if (first.faults.empty())
       text += paragraph("Counterexample: ", "the run without " + no_more_faults(whole), style.columns);
@@ -147,7 +147,7 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
                         style.columns);
     if (first.scope != search.scope)
       text += paragraph("          with: ", scope_words(first.scope, first.variant->board), style.columns);
-    for (const std::string& cause : causes) text += paragraph("  ", printable(cause), style.columns);
+    for (const Sequence& cause : causes) text += cause_text(cause, style);
   }
   return text;
 }

@@ -17,7 +17,8 @@ std::string mermaid_label(std::string_view text) {
 }
 
 std::string mermaid_row(const SequenceRow& row) {
-  const std::string rest = "p" + std::to_string(row.to) + ": " + mermaid_label(marked_text(row));
+  const std::string rest = "p" + std::to_string(row.to) + ": (" + std::to_string(row.step + 1) + ") " +
+                           mermaid_label(marked_text(row));
   if (!row.is_arrow()) return "Note over " + rest;
   return "p" + std::to_string(row.from) + (row.kind == SequenceRow::Kind::response ? "--" : "-") +
          (row.is_lost ? "x" : ">>") + rest;

@@ -47,6 +47,13 @@ Json message_json(MessageId message) {
   return counted_json(static_cast<std::uint32_t>(message), static_cast<std::uint32_t>(kNoMessage));
 }
 
+Json summary_json(const Sequence& sequence) {
+  if (sequence.headline.empty()) return {};
+  Json steps = Json::array();
+  for (const SequenceStep& step : sequence.steps) steps.push_back(step.text);
+  return {{"headline", sequence.headline}, {"steps", std::move(steps)}};
+}
+
 Json entry_json(const Board& board, const Entry& entry, EntryId id) {
   return {{"entry", static_cast<std::uint32_t>(id)},
           {"at", seconds_json(entry.at)},

@@ -1,84 +1,12 @@
-// Sequence diagrams of failures: what they contain, how they are laid out, and where the player shows them.
-#include <algorithm>
-#include <filesystem>
+// Sequence diagrams of failures: where the player shows them.
 #include <string>
 
 #include "explain/diagram/figure.hpp"
 #include "io/files/embedded.hpp"
-#include "io/files/whole_file.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
-#include "verdict/search/scenario_search.hpp"
 
 namespace ackboard::diagram_test {
-namespace {
-
-bool has_mark(const Sequence& sequence, RowMark mark) {
-  return std::any_of(sequence.rows.begin(), sequence.rows.end(),
-                     [mark](const SequenceRow& row) { return row.mark == mark; });
-}
-
-void check_diagram(const Sequence& sequence) {
-  INFO(sequence.cause);
-  CHECK(has_mark(sequence, RowMark::damage));
-  CHECK(sequence.rows.size() < 64);
-  CHECK(std::is_sorted(sequence.rows.begin(), sequence.rows.end(),
-                       [](const auto& one, const auto& other) { return one.at < other.at; }));
-  const Figure figure = sequence_figure(sequence, 328);
-  const auto is_inside = [&](FigurePoint at) {
-    return at.x >= 0 && at.x <= figure.width && at.y >= 0 && at.y <= figure.height;
-  };
-  CHECK(std::all_of(figure.shapes.begin(), figure.shapes.end(), [&](const FigureShape& shape) {
-    return std::all_of(shape.points.begin(), shape.points.end(), is_inside);
-  }));
-}
-
-}  // namespace
-
-TEST_CASE("every failing run of a scenario or level has a diagram with its damage", "[diagram][large]") {
-  const std::string folder = GENERATE("/scenarios", "/levels/data");
-  std::size_t drawn = 0;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(ACKBOARD_SOURCE_DIR + folder)) {
-    const Scenario scenario =
-        read_scenario(read_whole_file(file.path()).value_or(""), {}).scenario.value_or(Scenario{});
-    for (const Variant& variant : scenario.variants) {
-      if (!variant.expect_miss || variant.board.jobs > 2'000) continue;
-      INFO(file.path() << " " << variant.name);
-      const Recording recording(variant, scenario.seed);
-      for (const GoalResult& goal : recording.report().goals) {
-        if (goal.met) continue;
-        const Sequence sequence = failure_sequence(recording, goal.goal.measure);
-        if (sequence.rows.empty() && !kind_of_story(*goal.goal.measure)) continue;  // such as a cost
-        check_diagram(sequence);
-        ++drawn;
-      }
-    }
-  }
-  CHECK(drawn > 50);
-}
-
-TEST_CASE("the diagram of a counterexample has its fault and the search's own cause", "[diagram][large]") {
-  std::size_t drawn = 0;
-  for (const EmbeddedFile& file : design_files()) {
-    Scenario scenario = read_scenario(file.text, {}).scenario.value_or(Scenario{});
-    std::erase_if(scenario.variants, [](const Variant& each) { return !each.search_expects_miss; });
-    const ScenarioSearch search =
-        search_scenario(scenario, {.most_faults = 1, .takes_all_variants = true}, {});
-    for (const VariantSearch& variant : search.variants) {
-      for (const BrokenGoal& broken : variant.broken) {
-        if (!broken.goal || broken.causes.empty()) continue;
-        INFO(file.name << " " << variant.stated->name << ": " << broken.causes[0]);
-        const Sequence sequence = failure_sequence(*broken.variant, scenario.seed, broken.goal->measure,
-                                                   broken.found.faults, broken.causes[0]);
-        check_diagram(sequence);
-        CHECK(sequence.cause == broken.causes[0]);
-        CHECK((broken.found.faults.empty() || has_mark(sequence, RowMark::fault)));
-        ++drawn;
-      }
-    }
-  }
-  CHECK(drawn > 20);
-}
 
 TEST_CASE("a diagram shows only the job that was charged twice", "[diagram]") {
   Driver driver;

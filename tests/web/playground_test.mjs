@@ -81,10 +81,15 @@ for (const width of [360, 1280]) {
       await page.locator('#editor').getByText('"record"', {exact: true}).first().click({position: {x: 1, y: 5}});
       for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
       assert.equal(await outcome(page), 'fail');
-      assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*delivery 2.*postgres: Damage: /);
+      assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*redelivered job 1.*postgres: Damage: /);
       assert.equal(await page.locator('#board text.damage:visible').count() > 0, true);
       const report = JSON.parse(command(await downloaded(page), 'search', '-', '--faults', '1', '--format', 'json').stdout);
-      assert.equal(await page.locator('#search figcaption').textContent(), report.variants[0].breaks[0].causes[0].replaceAll('`', ''));
+      const {explanation, causes} = report.variants[0].breaks[0], plain = text => text.replaceAll('`', '');
+      assert.equal(await page.locator('#search figcaption').textContent(), plain(explanation.headline));
+      assert.deepEqual(await page.locator('#search figure li').allTextContents(), explanation.steps.map(plain));
+      assert.equal(await page.locator('#search figure details p').textContent(), plain(causes[0]));
+      await page.locator('#search figure li').last().click();
+      assert.match(await page.locator('#editor .step-line').textContent(), /"name": "ledger"/);
 
       await press(page, 'Fix');
       await page.locator('ins', {hasText: '"record"'}).waitFor();
@@ -92,6 +97,7 @@ for (const width of [360, 1280]) {
       await press(page, 'Apply');
       assert.equal(await outcome(page), 'pass');
       assert.ok(await isWithin(page, '#editor .changed', '#editor'));
+      assert.match(await page.locator('#covered').textContent(), /^Faults tried: .*crash/);
       const fixed = await downloaded(page);
       assert.equal(command(fixed, 'search', '-', '--faults', '1').status, 0);
 
@@ -280,7 +286,7 @@ test('the page opens its scenario in the playground, which needs less than 1 MB'
 test('the comment and the HTML report draw a counterexample, and names stay text', () => {
   command(design({}, {}, kMarkup), 'search', '-', '--faults', '1', '--report', `markdown=${folder}/comment.md`, '--report', `html=${folder}/index.html`);
   const [, diagram] = readFileSync(join(folder, 'comment.md'), 'utf8').match(/^```mermaid\n([^]*?)\n```$/m);
-  assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: Fault: [^]*Note over p\d: Damage: /);
+  assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: \(\d\) Fault: [^]*Note over p\d: \(\d\) Damage: /);
   assert.doesNotMatch(diagram.replace(/#\d+;/g, ''), /[<%`;]/);
   return visit(browser, `${server.address}/folder/`, {}, async page => {
     assert.equal(await page.locator('.diagram text:visible', {hasText: 'Damage:'}).count(), 1);

@@ -85,7 +85,10 @@ std::string details_of(const Check& check) {
     if (!value.empty()) text += std::string("\n") + label + printable(value);
   };
   add("Counterexample: ", counterexample_of(check));
-  add("Cause: ", check.cause);
+  const bool has_headline = !check.explanation.headline.empty();
+  add("Cause: ", has_headline ? check.explanation.headline : check.cause);
+  for (const std::string& step : numbered_steps(check.explanation)) add("  ", step);
+  if (has_headline) add("In full: ", check.cause);
   add("Fix: ", check.fix);
   add("Seed: ", check.seed ? std::to_string(*check.seed) : "");
   add("Reproduce: ", check.replay);

@@ -35,6 +35,7 @@ struct Check {
   std::vector<std::string> faults{};         // the counterexample of a search, in words
   std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
   std::uint32_t first_jobs = 0;  // set if the counterexample has only that many of the file's jobs
+  Sequence explanation{};        // the short form of the cause; a real consumer has none
 
   [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
   // A search or a trial did not get to a result, which no baseline can excuse.

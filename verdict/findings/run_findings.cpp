@@ -12,16 +12,6 @@ namespace {
 // With more, the trace of a run takes gigabytes, and its story minutes.
 constexpr std::uint32_t kMostToldJobs = 20'000;
 
-std::string cause_of_miss(const Variant& variant, const Goal& goal, std::uint64_t seed) {
-  if (variant.board.jobs > kMostToldJobs) return {};
-  BrokenGoal broken;
-  broken.goal = goal;
-  SearchOptions options;
-  options.seed = seed;
-  find_cause(variant.board, options, broken);
-  return broken.causes.empty() ? std::string() : broken.causes.front();
-}
-
 Check check_of_goal(const Variant& variant, const VariantResult& result, std::size_t at, std::uint64_t seed) {
   const GoalResult& goal = result.report.goals[at];
   Check check;
@@ -32,7 +22,9 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
   check.seed = at < result.spreads.size() ? result.spreads[at].worst_seed : seed;
   if (goal.met || result.expect_miss) return check;
   check.conclusion = Conclusion::fail;
-  check.cause = cause_of_miss(variant, goal.goal, *check.seed);
+  if (variant.board.jobs <= kMostToldJobs)
+    check.explanation = explain_goal(variant.board, goal.goal, *check.seed);
+  check.cause = check.explanation.cause;
   if (result.fix) check.fix = joined(fix_sentences(*result.fix), " ");
   return check;
 }

@@ -117,6 +117,7 @@ void add_counterexample(Check& check, const BrokenGoal& broken, const VariantSea
   check.faults = broken.faults;
   check.fault_count = broken.found.fault_count();
   check.cause = joined(broken.causes, " ");
+  check.explanation = broken.explanation;
   if (search.fix) check.fix = joined(fix_sentences(*search.fix), " ");
 }
 

@@ -1,5 +1,9 @@
 #include "verdict/run/explanation.hpp"
 
+#include <set>
+#include <string_view>
+#include <utility>
+
 #include "explain/story/outcome.hpp"
 #include "explain/story/parts.hpp"
 #include "sim/report.hpp"
@@ -12,8 +16,27 @@ namespace {
 void add_wrong_outcome(Explanation& explanation, JobId job) {
   const Chronicle chronicle(explanation.variant.board, explanation.trace);
   const JobTrack track = chronicle.track(job);
-  if (track.standing.end().is_wrong && is_accepted(chronicle, track))
-    explanation.missed.push_back({{}, tell_wrong_outcome(chronicle, track).sentence});
+  if (!track.standing.end().is_wrong || !is_accepted(chronicle, track)) return;
+  const Cause cause = tell_wrong_outcome(chronicle, track);
+  explanation.missed.push_back({{}, cause.sentence, cause});
+}
+
+// One story stands for all that have its pattern, and for the others of its job and kind.
+void add_summaries(Explanation& explanation) {
+  constexpr std::size_t kMostStories = 5;
+  if (explanation.stories.empty() && explanation.missed.empty()) return;
+  const Chronicle chronicle(explanation.variant.board, explanation.trace,
+                            explanation.tally.ending == Ending::event_limit);
+  std::set<std::string_view> patterns;
+  std::set<std::pair<JobId, StoryKind>> jobs;
+  for (const Story& story : explanation.stories) {
+    if (jobs.size() == kMostStories) break;
+    if (patterns.insert(story.pattern).second && jobs.emplace(story.job, story.kind).second)
+      add_distinct(explanation.summaries, sequence_of(chronicle, cause_of(story)));
+  }
+  for (const ExplainedMiss& missed : explanation.missed) {
+    if (!missed.cause.empty()) add_distinct(explanation.summaries, sequence_of(chronicle, missed.source));
+  }
 }
 
 void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSettings& settings,
@@ -46,6 +69,7 @@ void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSe
     if (settings.suggests_fix && !explanation.violated.empty())
       explanation.fix = fix_for_run(variant, seed, context);
   }
+  add_summaries(explanation);
   tell(explanation);
 }
 

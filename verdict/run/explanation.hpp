@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "explain/story/story.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/tally.hpp"
@@ -25,6 +26,7 @@ struct Explanation {
   std::vector<ExplainedMiss> missed;   // that no story is about; for one job, only its wrong outcome
   std::vector<GoalResult> violated{};  // all violated goals; none if a job was asked for
   std::optional<VerifiedFix> fix{};
+  std::vector<Sequence> summaries{};  // the short form of each missed goal, and of the first distinct stories
 };
 
 struct ExplainSettings {

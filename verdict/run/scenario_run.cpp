@@ -160,7 +160,7 @@ void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& 
     if (entry.report.goals[at].met) continue;
     const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
     if (!first_seed) first_seed = worst;
-    add_once(entry.causes, first_cause(variant.board, entry.report.goals[at].goal, worst));
+    add_distinct(entry.causes, explain_goal(variant.board, entry.report.goals[at].goal, worst));
     if (entry.hint.empty()) entry.hint = outcomes_hint(entry.report.goals[at].goal, variant.board);
   }
   if (first_seed) entry.fix = fix_for_run(variant, *first_seed, context);

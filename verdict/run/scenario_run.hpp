@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/diagram/sequence.hpp"
 #include "io/document/document.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/board.hpp"
@@ -45,7 +46,7 @@ struct VariantResult : JudgedRun {
   std::string simplification;    // see hosted_provider_line()
   Assumptions stated, assumed;   // `search.assume`: as the file states it, and with defaults
   // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
-  std::vector<std::string> causes;
+  std::vector<Sequence> causes;
   std::string hint{};  // see outcomes_hint()
   std::optional<VerifiedFix> fix;
 

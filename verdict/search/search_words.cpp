@@ -78,10 +78,24 @@ std::size_t fewest_faults(const VariantSearch& search) {
   return fewest;
 }
 
+// After "passes", "1,408 of 44,000" would read as if the others had failed.
+static std::string all_tried_text(const SearchResult& result) {
+  std::vector<std::string> parts;
+  bool is_sample = false;
+  for (std::size_t faults = 1; faults < result.depths.size(); ++faults) {
+    const SearchDepth& depth = result.depths[faults];
+    if (depth.schedules == 0) continue;
+    is_sample = is_sample || depth.total.value_or(0) > depth.schedules;
+    parts.push_back(schedules_text(depth.schedules, faults));
+  }
+  return is_sample ? "all " + listed(parts) + " that were tried" : tried_schedules_text(result);
+}
+
 std::string verdict_words(const VariantSearch& search, const ScenarioSearch& whole) {
   const std::string tried = tried_schedules_text(search.result);
   if (search.broken.empty()) {
-    if (search.result.exhausted) return tried.empty() ? "passes without a fault" : "passes " + tried;
+    if (search.result.exhausted)
+      return tried.empty() ? "passes without a fault" : "passes " + all_tried_text(search.result);
     if (search.result.depths.empty()) return "has no result: not even the run without faults finished";
     return tried.empty() ? "has no result: only the run without faults was tried"
                          : "has no result: no violation was found in " + tried;

@@ -4,7 +4,7 @@ import {defaultKeymap, history, historyKeymap, isolateHistory} from '@codemirror
 import {StreamLanguage, bracketMatching, syntaxHighlighting} from '@codemirror/language';
 import {json} from '@codemirror/legacy-modes/mode/javascript';
 import {lintKeymap, setDiagnostics} from '@codemirror/lint';
-import {StateField, Transaction} from '@codemirror/state';
+import {StateEffect, StateField, Transaction} from '@codemirror/state';
 import {Decoration, EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter, tags} from '@lezer/highlight';
 import {choicesAt} from './schema.js';
@@ -61,6 +61,20 @@ const fixHighlight = StateField.define({
   provide: field => EditorView.decorations.from(field),
 });
 
+/** @type {import('@codemirror/state').StateEffectType<number>} */
+const showStepLine = StateEffect.define();
+
+// Highlights the line of one step of an explanation, until the next edit.
+const stepHighlight = StateField.define({
+  create: () => Decoration.none,
+  update(marks, transaction) {
+    const line = transaction.effects.find(effect => effect.is(showStepLine))?.value;
+    if (line === undefined) return transaction.docChanged ? Decoration.none : marks;
+    return Decoration.set(line > 0 ? Decoration.line({class: 'step-line'}).range(transaction.newDoc.line(line).from) : []);
+  },
+  provide: field => EditorView.decorations.from(field),
+});
+
 /** @param {Problem} problem */
 export const problemText = ({path, message, nearest}) => `${path && path + ': '}${message}${nearest ? ` (did you mean "${nearest}"?)` : ''}`;
 
@@ -75,7 +89,7 @@ export class Editor {
     this.#view = new EditorView({parent, extensions: [
       lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
       StreamLanguage.define({...json, tokenTable: {property: tags.propertyName}}),  // unlike CodeMirror's JSON grammar, this mode accepts comments
-      syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight,
+      syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight, stepHighlight,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
       EditorView.updateListener.of(update => update.docChanged && onChange()),
@@ -108,6 +122,16 @@ export class Editor {
   mark(problems, severity) {
     const marks = problems.filter(each => each.line).map(each => ({...this.#rangeOf(each), severity, message: problemText(each)}));
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
+  }
+
+  /** Line 0 removes the highlight. @param {number} line @param {boolean} scrolls */
+  highlight(line, scrolls) {
+    const {doc} = this.#view.state, shown = line <= doc.lines ? line : 0;
+    this.#view.dispatch({effects: showStepLine.of(shown)});
+    if (!scrolls || shown === 0) return;
+    // Only the editor scrolls. On a phone, the page would otherwise move the step out of view.
+    const pane = this.#view.scrollDOM, {top, bottom} = this.#view.lineBlockAt(doc.line(shown).from);
+    if (top < pane.scrollTop || bottom > pane.scrollTop + pane.clientHeight) pane.scrollTop = top - pane.clientHeight / 3;
   }
 
   /** @param {Problem} problem */

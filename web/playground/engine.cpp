@@ -87,14 +87,29 @@ Json run_result(const Scenario& scenario, const std::string& name) {
           {"html", html}};
 }
 
+// "Faults tried: lose, crash and fail. In pairs: lose and crash."
+std::string covered_text(const VariantSearch& searched, const SearchOptions& options) {
+  const auto names = [&options](std::size_t faults) {
+    std::vector<std::string> kinds;
+    for (const FaultKind* kind : options.kinds_of(faults)) kinds.emplace_back(kind->name);
+    return listed(kinds);
+  };
+  const bool has_pairs = searched.result.depths.size() > 2;
+  return "Faults tried: " + names(1) + "." +
+         (!has_pairs             ? " No pairs were tried."
+          : names(2) == names(1) ? ""
+                                 : " In pairs: " + names(2) + ".");
+}
+
 Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
   const ScenarioSearch search = search_scenario(scenario, policy, {});
   if (!search.problems.empty()) return {{"error", search.problems.front().message}};
   const VariantSearch& searched = search.variants.front();
   std::vector<Sequence> diagrams;
-  if (!searched.broken.empty()) diagrams.push_back(diagram_of(searched.broken.front(), scenario.seed));
+  if (!searched.broken.empty()) diagrams.push_back(diagram_of(searched.broken.front()));
   return {{"outcome", outcome_name(conclusion_of(searched))},
           {"verdict", verdict_words(searched, search)},
+          {"covered", covered_text(searched, search.options)},
           {"board_html", board_figure_html(searched.stated->board, diagrams)},
           {"html", search_result_html(search, "ackboard search FILE")}};
 }

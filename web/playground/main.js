@@ -2,7 +2,7 @@
 import {Checker} from './checker.js';
 import {Editor} from './editor.js';
 import {Menu} from './menu.js';
-import {byId, element, showProblems, showStatus} from './results.js';
+import {byId, element, showProblems, showStatus, watchSteps} from './results.js';
 import {Simulator} from './simulator.js';
 import {storeDraft, storedDraft} from './storage.js';
 
@@ -112,6 +112,7 @@ byId('fix').onclick = () => checker.fix(text => {
   byId('results').focus({preventScroll: true});
   editor.applyFix(text);
 });
+watchSteps((line, isChosen) => editor.highlight(line, isChosen));
 byId('cancel').onclick = () => checker.cancel();
 byId('again').onclick = () => checker.check(draft());
 byId('share').onclick = () => share().catch(report);

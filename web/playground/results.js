@@ -45,25 +45,35 @@ function setOutdated(isOutdated) {
   byId('outdated').hidden = !isOutdated || findings.hidden;
 }
 
-/** @param {Element | null} figure */
-const damageIn = figure => [...figure?.querySelectorAll('rect.damage') ?? []].map(mark => mark.getBoundingClientRect()).find(box => box.height > 0);
+/** Scrolls only the result pane, so the editor never moves while the user types. @param {'run' | 'search'} section */
+export function scrollToDamage(section) {
+  const figure = byId(section).querySelector('figure')?.getBoundingClientRect(), pane = byId('results');
+  if (!figure) return;
+  // The whole explanation comes into view, unless that would hide its first sentence.
+  const below = figure.bottom - pane.getBoundingClientRect().bottom, above = figure.top - byId('status').getBoundingClientRect().bottom;
+  if (below > 0) pane.scrollTop += Math.min(below + kScrollMargin, above - kScrollMargin);
+}
 
-/** Scrolls each figure that is wider than the pane sideways to its damage. */
-function panToDamage() {
-  for (const frame of byId('findings').querySelectorAll('.diagram > div')) {
-    const damage = damageIn(frame);
-    if (damage) frame.scrollLeft += damage.right + kScrollMargin - frame.getBoundingClientRect().right;
+/** Makes each step that has a line in the scenario a button. @param {HTMLElement} section */
+function enableSteps(section) {
+  for (const step of section.querySelectorAll('li[data-line]')) {
+    step.setAttribute('role', 'button');
+    step.setAttribute('tabindex', '0');
+    step.setAttribute('title', `Line ${step.getAttribute('data-line')}`);
   }
 }
 
-/** Scrolls only the result pane, so the editor never moves while the user types. @param {'run' | 'search'} section */
-export function scrollToDamage(section) {
-  const figure = byId(section).querySelector('figure'), pane = byId('results');
-  const damage = damageIn(figure), bottom = pane.getBoundingClientRect().bottom;
-  if (!figure || !damage || damage.bottom <= bottom) return;
-  // The cause beneath the diagram comes into view too, unless that would hide the damage.
-  const top = byId('status').getBoundingClientRect().bottom;
-  pane.scrollTop += Math.min(figure.getBoundingClientRect().bottom + kScrollMargin - bottom, damage.top - kScrollMargin - top);
+/**
+ * Reports the line of the step that the user points at, focuses or chooses. Only a choice may scroll the editor.
+ * @param {(line: number, isChosen: boolean) => void} show gets 0 for no line
+ */
+export function watchSteps(show) {
+  const lineOf = (/** @type {EventTarget | null} */ target) => Number(target instanceof Element && target.closest('li[data-line]')?.getAttribute('data-line')) || 0;
+  const findings = byId('findings');
+  findings.addEventListener('mouseover', ({target}) => show(lineOf(target) || lineOf(document.activeElement), false));
+  findings.addEventListener('mouseleave', () => show(lineOf(document.activeElement), false));
+  findings.addEventListener('focusin', ({target}) => show(lineOf(target), true));
+  findings.addEventListener('click', ({target}) => show(lineOf(target), true));
 }
 
 /** Labels and disables the results of an earlier text, and withdraws its fix. */
@@ -94,14 +104,20 @@ export function showRun(run) {
   setOutdated(false);
   byId('results').scrollTop = 0;
   byId('findings').hidden = false;
-  panToDamage();
+  enableSteps(byId('run'));
 }
 
 /** @param {Record<string, string>} search */
 export function showSearch(search) {
   byId('search').innerHTML = search.html;
   if (byId('run-failure').hidden) byId('board').innerHTML = search.board_html;
-  panToDamage();
+  if (search.outcome === 'pass') byId('search').firstElementChild?.after(element('p', {id: 'covered'}, search.covered));
+  const stepsIn = (/** @type {Element} */ figure) => figure.querySelector('ol')?.textContent ?? figure.textContent;
+  const shown = [...byId('run').querySelectorAll('figure')].map(stepsIn);
+  for (const figure of byId('search').querySelectorAll('figure')) {
+    if (shown.includes(stepsIn(figure))) figure.replaceWith(element('p', {}, 'The steps are the same as above.'));
+  }
+  enableSteps(byId('search'));
 }
 
 /** @param {string} diff */

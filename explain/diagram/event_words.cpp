@@ -1,0 +1,244 @@
+#include "explain/diagram/event_words.hpp"
+
+#include <utility>
+
+#include "explain/story/claims.hpp"
+#include "explain/story/detour.hpp"
+#include "explain/story/outcome.hpp"
+#include "explain/story/road.hpp"
+#include "explain/story/totals.hpp"
+#include "explain/story/trouble.hpp"
+#include "explain/story/webhook.hpp"
+#include "io/text/unit_text.hpp"
+
+namespace ackboard {
+namespace {
+
+// The last of the events that judge a write, such as `update_lost`; the write itself if none does.
+EntryId verdict_on_write(const Chronicle& chronicle, EntryId id) {
+  while (index(id) < chronicle.trace().size() && chronicle.trace()[index(id)].cause == id &&
+         is_any_event(chronicle.trace()[index(id)].what,
+                      {What::update_lost, What::overdrawn, What::overwrote, What::kept_newer}))
+    id = EntryId{static_cast<std::uint32_t>(id) + 1};
+  return id;
+}
+
+}  // namespace
+
+std::string expired_claim_words(const Chronicle& chronicle, EntryId expired) {
+  const Entry& entry = chronicle[expired];
+  const JobId job = entry.kept_by == kNoEntry ? entry.job : chronicle[entry.kept_by].job;
+  return say(entry.detail != 0 ? later("the finished record of {1} had expired")
+                               : later("the claim of {1} had expired"),
+             {job_text(job)});
+}
+
+std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own) {
+  StoryDraft draft(chronicle);
+  if (event_kind(chronicle[id].what).trouble.empty()) {
+    say_crash_or_loss(draft, chronicle, id, own);
+  } else {
+    say_trouble(draft, chronicle, id);
+  }
+  return draft.outline();
+}
+
+std::string EventWords::of(const KeyEvent& event, const EventRoute& route) const {
+  const Entry& entry = chronicle_[event.entry];
+  const Subject subject{event.entry, entry, lanes_.name_of(route.from),
+                        entry.job == kNoJob ? std::string() : job_text(entry.job)};
+  if (is_write_event(entry.what)) return of_write(subject, event.next_writes);
+  std::string clause = of_message(subject);
+  if (clause.empty()) clause = of_guard(subject);
+  if (clause.empty()) clause = of_trouble(subject);
+  if (clause.empty()) {
+    clause =
+        subject.actor + " " + say(phrase_at(chronicle_.board(), entry.part, event_kind(entry.what).sentence));
+    if (names_jobs_ && entry.job != kNoJob) clause = say("{1} ({2})", {clause, subject.job});
+  }
+  if (event.times == 1) return clause;
+  return chronicle_.goes_on() ? say("{1}, again and again", {clause})
+                              : say("{1} ({2} in all)", {clause, times_text(event.times)});
+}
+
+std::string EventWords::for_job(const Subject& subject, std::string clause) const {
+  return names_jobs_ && subject.entry.job != kNoJob ? say("{1} for {2}", {clause, subject.job}) : clause;
+}
+
+std::uint32_t EventWords::version_at(EntryId id) const {
+  if (!chronicle_.board().has_versions) return 0;
+  if (!versions_) versions_.emplace(chronicle_);
+  return versions_->version_at(id);
+}
+
+std::string EventWords::of_write(const Subject& subject, const std::vector<EntryId>& next) const {
+  const auto& [id, entry, actor, job] = subject;
+  const Board& board = chronicle_.board();
+  const Effect& effect = board.effects_of(entry.job)[entry.detail];
+  const bool is_undo = entry.what == What::undone || entry.what == What::undone_again;
+  if (chronicle_[entry.cause].what == What::waived ||
+      chronicle_[verdict_on_write(chronicle_, id)].what == What::kept_newer)
+    return for_job(subject, say("{1} left `{2}` as it was", {actor, effect.name}));
+  EffectSet all;
+  for (const EntryId each : next) all[chronicle_[each].detail] = true;
+  all[entry.detail] = true;
+  std::string clause = next.empty() ? of_shared_write(subject, effect) : std::string();
+  if (!clause.empty()) return entry.what == What::applied_again ? say("{1}: a duplicate", {clause}) : clause;
+  if (next.empty() && effect.is_charge()) {
+    clause = say(is_undo ? later("{1} refunded {2}") : later("{1} charged {2}"), {actor, job});
+  } else if (is_undo) {
+    clause = for_job(subject, say("{1} undid `{2}`", {actor, effect.name}));
+  } else if (next.empty() && effect.name == chronicle_.part_of(id).kind->effect.noun) {
+    clause = chronicle_.part_of(id).role == Role::called
+                 ? say("{1} processed the request of {2}", {chronicle_.part_of(id).name, job})
+                 : say("{1} applied the effect of {2}", {actor, job});
+  } else {
+    clause = for_job(subject, say("{1} applied {2}", {actor, effect_list(board, entry.job, all)}));
+  }
+  if (entry.what == What::undone_again && !was_applied_before(tracks_.of(entry.job), entry.detail, id))
+    return say("{1}, although there was nothing to undo", {clause});
+  const bool is_again =
+      is_any_event(entry.what, {What::applied_again, What::undone_again, What::rewritten, What::unchanged});
+  return is_again ? say("{1} again", {clause}) : clause;
+}
+
+// A total has an amount, and the value of an entity has a version. Empty for other effects.
+std::string EventWords::of_shared_write(const Subject& subject, const Effect& effect) const {
+  const auto& [id, entry, actor, job] = subject;
+  const EntryId verdict = verdict_on_write(chronicle_, id);
+  if (const std::uint32_t version = version_at(id); version != 0) {
+    return for_job(subject, say(chronicle_[verdict].what == What::overwrote
+                                    ? later("{1} overwrote `{2}` with the older version {3}")
+                                    : later("{1} set `{2}` to version {3}"),
+                                {actor, effect.name, version}));
+  }
+  if (!effect.has_total || entry.what == What::rewritten || entry.what == What::unchanged) return {};
+  const auto [before, after] = total_around(chronicle_, id, verdict);
+  if (verdict != id && chronicle_.trace()[index(id)].what == What::update_lost) {
+    return say("{1}, computed from its outdated read",
+               {for_job(subject, say("{1} overwrote `{2}` with {3}", {actor, effect.name, after}))});
+  }
+  return for_job(subject, say("{1} changed `{2}` from {3} to {4}", {actor, effect.name, before, after}));
+}
+
+std::string EventWords::of_delivery(const Subject& subject) const {
+  const DeliveryTrack& delivery = *tracks_.delivery_of(subject.id);
+  const std::string to = lanes_.name_of({consumer_of(chronicle_, delivery), &delivery});
+  const char* const words = delivery.number > 1 ? later("{1} redelivered {2} to {3}")
+                            : tracks_.copy_of(delivery) > 1
+                                ? later("{1} delivered another copy of {2} to {3}")
+                                : later("{1} delivered {2} to {3}");
+  return say(words, {subject.actor, subject.job, to});
+}
+
+// The events of a message on its way. Empty for other events.
+std::string EventWords::of_message(const Subject& subject) const {
+  const auto& [id, entry, actor, job] = subject;
+  const bool is_webhook = is_webhook_part(chronicle_.board(), entry.part);
+  const DeliveryTrack* const delivery = tracks_.delivery_of(id);
+  switch (entry.what) {
+    case What::sent:
+      return of_delivery(subject);
+    case What::published:
+      return say(entry.delivery > 1 && chronicle_.part_of(id).role == Role::publisher
+                     ? later("{1} published {2} again")
+                     : later("{1} published {2}"),
+                 {actor, job});
+    case What::selected:
+      return say("{1} found {2} unfinished and published it", {actor, job});
+    case What::asked_again:
+      return say("the client sent {1} again", {job});
+    case What::acknowledged:
+      return is_webhook ? say("{1} returned 2xx for {2}", {actor, job})
+                        : say("{1} sent the <ack> of {2}", {actor, job});
+    case What::marked:
+      return say("{1} held back the <ack> of {2} until the end of its batch", {actor, job});
+    case What::lease_ended: {
+      const EntryId end = std::max((*delivery)[What::attempt_stopped], (*delivery)[What::attempt_ended]);
+      const bool is_running = delivery->has(What::attempt_started) &&
+                              (*delivery)[What::attempt_started] < id && (end == kNoEntry || end > id);
+      return say(is_running ? later("the <lease> of {1} expired while its handler was still running")
+                            : later("the <lease> of {1} expired"),
+                 {job});
+    }
+    case What::send_failed:
+      return for_job(subject, actor + " " + say(send_failure_words(entry)));
+    case What::settled_nothing:
+      return say("the <ack> of {1} had no effect", {job});
+    case What::dead_lettered:
+    case What::dropped:
+      return say(is_webhook                    ? later("{1} gave up on {2}")
+                 : entry.what == What::dropped ? later("{1} dropped {2}")
+                                               : later("{1} dead-lettered {2}"),
+                 {actor, job});
+    case What::partition_moved:
+      return say("{1} reassigned the partition, starting at the last committed offset", {actor});
+    default:
+      return {};
+  }
+}
+
+// The events of records, claims, reads and conditions. Empty for other events.
+std::string EventWords::of_guard(const Subject& subject) const {
+  const auto& [id, entry, actor, job] = subject;
+  if (entry.what == claim_events().expired) return expired_claim_words(chronicle_, id);
+  if (entry.what == claim_events().claimed) return say("{1} claimed the key of {2}", {actor, job});
+  if (entry.what == claim_events().busy) return say("{1} found the key of {2} still claimed", {actor, job});
+  switch (entry.what) {
+    case What::key_recorded:
+      return say("{1} recorded the key of {2}", {actor, job});
+    case What::key_not_found:
+      return say("{1} found no record of {2}", {actor, job});
+    case What::key_forgotten:
+      return say("{1} forgot the key of {2}", {actor, job});
+    case What::suppressed:
+      return say("{1} skipped {2} as a duplicate", {actor, job});
+    case What::recognized:
+      return for_job(subject, say("{1} only replayed its first response", {actor}));
+    case What::giving_up:
+      return say("{1} gave up on {2}", {actor, job});
+    case What::total_read:
+      return for_job(subject, say("{1} read {2} from `{3}`",
+                                  {actor, total_around(chronicle_, id, id).second,
+                                   chronicle_.board().effects_of(entry.job)[entry.detail].name}));
+    case What::fetched:
+      return version_at(id) == 0 ? std::string()
+                                 : for_job(subject, say("{1} fetched version {2}", {actor, version_at(id)}));
+    case What::condition_met:
+      return for_job(subject, actor + " " + condition_words(chronicle_, tracks_.of(entry.job), entry));
+    case What::step_skipped:
+      return for_job(subject, say("{1} and skipped {2}",
+                                  {actor + " " + condition_words(chronicle_, tracks_.of(entry.job), entry),
+                                   step_name_of(chronicle_.board(), entry.job, *tracks_.step_of(id))}));
+    default:
+      return {};
+  }
+}
+
+// The events that EventKind names as a trouble, and lost messages. Empty for other events.
+std::string EventWords::of_trouble(const Subject& subject) const {
+  const auto& [id, entry, actor, job] = subject;
+  const Part& part = chronicle_.part_of(id);
+  const BoardStep* const step = tracks_.step_of(id);
+  if (entry.what == What::failed) return say("{1} failed on {2}", {actor, job});
+  if (entry.what == What::crashed) {
+    const JobId handled = chronicle_[entry.cause].job;
+    const bool names_job = handled != kNoJob && part.role == Role::consumer;
+    return names_job ? say("{1} crashed while handling {2}", {actor, job_text(handled)})
+                     : say("{1} crashed", {actor});
+  }
+  if (entry.what == What::threw && step != nullptr)
+    return for_job(subject, say("{1} raised an error at {2}",
+                                {actor, step_name_of(chronicle_.board(), entry.job, *step)}));
+  if (entry.what == What::timed_out && part.role == Role::consumer)
+    return say("{1} reached its timeout of {2} while handling {3}",
+               {actor, exact_text(timeout_of_worker(part)), job});
+  const bool is_loss = event_kind(entry.what).category == EventCategory::loss;
+  if (event_kind(entry.what).trouble.empty())
+    return is_loss ? trouble_words(chronicle_, id, kNoJob) : std::string();
+  std::string clause = trouble_words(chronicle_, id, kNoJob);
+  if (clause.starts_with(part.name + " ")) clause.replace(0, part.name.size(), actor);
+  return for_job(subject, clause);
+}
+
+}  // namespace ackboard

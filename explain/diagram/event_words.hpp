@@ -1,0 +1,54 @@
+// One clause for each event of a sequence: "worker 1 read 100 from `balance` for job 2".
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "explain/diagram/lanes.hpp"
+#include "explain/story/version_history.hpp"
+
+namespace ackboard {
+
+class EventWords {
+ public:
+  // Keeps the references. With `names_jobs`, each clause says which job it is about.
+  EventWords(const JobTracks& tracks, const SequenceLanes& lanes, bool names_jobs)
+      : tracks_(tracks), chronicle_(tracks.chronicle()), lanes_(lanes), names_jobs_(names_jobs) {}
+
+  [[nodiscard]] std::string of(const KeyEvent& event, const EventRoute& route) const;
+
+ private:
+  struct Subject {
+    EntryId id;
+    const Entry& entry;
+    std::string actor, job;
+  };
+
+  [[nodiscard]] std::string say(std::string_view english,
+                                std::initializer_list<Filling> fillings = {}) const {
+    return say_in(chronicle_.terms(), english, fillings);
+  }
+  [[nodiscard]] std::string for_job(const Subject& subject, std::string clause) const;
+  [[nodiscard]] std::string of_write(const Subject& subject, const std::vector<EntryId>& next) const;
+  [[nodiscard]] std::string of_shared_write(const Subject& subject, const Effect& effect) const;
+  [[nodiscard]] std::string of_message(const Subject& subject) const;
+  [[nodiscard]] std::string of_guard(const Subject& subject) const;
+  [[nodiscard]] std::string of_trouble(const Subject& subject) const;
+  [[nodiscard]] std::string of_delivery(const Subject& subject) const;
+  [[nodiscard]] std::uint32_t version_at(EntryId id) const;
+
+  const JobTracks& tracks_;
+  const Chronicle& chronicle_;
+  const SequenceLanes& lanes_;
+  bool names_jobs_;
+  mutable std::optional<VersionHistory> versions_;
+};
+
+// "the claim of job 1 had expired". The event is a `claim_expired`.
+std::string expired_claim_words(const Chronicle& chronicle, EntryId expired);
+
+// What a fault or another trouble did, without its time. `own` is the job that the words call "it".
+std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own);
+
+}  // namespace ackboard

@@ -1,0 +1,280 @@
+#include "explain/diagram/headline.hpp"
+
+#include <vector>
+
+#include "explain/diagram/event_words.hpp"
+#include "explain/story/claims.hpp"
+#include "explain/story/detour.hpp"
+#include "explain/story/outcome.hpp"
+#include "explain/story/webhook.hpp"
+
+namespace ackboard {
+namespace {
+
+std::size_t count_words_in(const std::string& text) {
+  return static_cast<std::size_t>(std::count(text.begin(), text.end(), ' ')) + 1;
+}
+
+// Names can have any number of words.
+std::string first_words(const std::string& text) {
+  std::size_t end = 0;
+  for (std::size_t word = 0; word < kMostHeadlineWords && end != std::string::npos; ++word)
+    end = text.find(' ', end + 1);
+  return end == std::string::npos ? text + "." : text.substr(0, end) + "…";
+}
+
+class Headline {
+ public:
+  Headline(const JobTracks& tracks, const Cause& cause, const KeyEvents& events, JobId job)
+      : tracks_(tracks),
+        chronicle_(tracks.chronicle()),
+        cause_(cause),
+        events_(events),
+        track_(tracks.of(job)),
+        job_(job == kNoJob ? std::string() : job_text(job)),
+        harm_(cause.harm.words),
+        trigger_(trigger_words()),
+        reason_(cause.harm.reason) {}
+
+  std::string write() && {
+    switch (cause_.harm.kind) {
+      case StoryHarm::Kind::duplicate:
+        tell_duplicate_effect();
+        break;
+      case StoryHarm::Kind::overwrite:
+        tell_repeat();
+        break;
+      case StoryHarm::Kind::end_state:
+        tell_end_state();
+        break;
+      case StoryHarm::Kind::dead_letter:
+        tell_given_up();
+        break;
+      case StoryHarm::Kind::other:
+        if (!trigger_.empty()) reason_.clear();
+        break;
+    }
+    if (harm_.empty()) return first_words(cause_.sentence.substr(0, cause_.sentence.find_first_of(":")));
+    return capitalized(longest_that_fits());
+  }
+
+ private:
+  [[nodiscard]] std::string say(std::string_view english,
+                                std::initializer_list<Filling> fillings = {}) const {
+    return say_in(chronicle_.terms(), english, fillings);
+  }
+
+  // The reason names the flaw of the design, so it outlasts the trigger.
+  [[nodiscard]] std::string longest_that_fits() const {
+    std::vector<std::string> tails;
+    for (const std::string& trigger : {repeat_, trigger_}) {
+      if (!trigger.empty() && !reason_.empty() &&
+          (trigger_.empty() || reason_.find(trigger_) == std::string::npos))
+        tails.push_back(say("{1}, and {2}", {trigger, reason_}));
+    }
+    tails.insert(tails.end(), {reason_, repeat_, trigger_});
+    for (const std::string& tail : tails) {
+      const std::string sentence = say("{1}: {2}", {harm_, tail}) + ".";
+      if (!tail.empty() && count_words_in(sentence) <= kMostHeadlineWords) return sentence;
+    }
+    return first_words(harm_);
+  }
+
+  [[nodiscard]] std::string trigger_words() const {
+    const EntryId id = events_.trigger.entry;
+    const Entry& entry = chronicle_[id];
+    if (id == kNoEntry) return {};
+    const std::string& part = chronicle_.part_of(id).name;
+    if (entry.what == claim_events().expired) return expired_claim_words(chronicle_, id);
+    if (entry.what == What::selected) return say("{1} published it again", {part});
+    const bool is_own = entry.job == track_.job || entry.job == kNoJob;
+    std::string words;
+    if (entry.what == What::lease_ended) {
+      words = is_own ? say("its <lease> expired") : say("the <lease> of {1} expired", {job_text(entry.job)});
+    } else if (entry.what == What::send_failed) {
+      words = say("{1} timed out", {part});
+    } else if (entry.what == What::failed) {
+      words = is_own ? say("its handler failed") : say("{1} failed on {2}", {part, job_text(entry.job)});
+    } else if (entry.what == What::unrouted || entry.what == What::redriven) {
+      words = part + " " + say(event_kind(entry.what).sentence);
+    } else {
+      words = trouble_words(chronicle_, id, track_.job);
+      if (!is_own && !event_kind(entry.what).trouble.empty())
+        words = say("{1} on {2}", {words, job_text(entry.job)});
+    }
+    if (events_.trigger.times == 1) return words;
+    return chronicle_.goes_on() ? say("{1} again and again", {words})
+                                : words + " " + times_text(events_.trigger.times);
+  }
+
+  // Says how the job came to be handled once more.
+  void tell_repeat() {
+    const DeliveryTrack *own = tracks_.delivery_of(cause_.decided),
+                        *rival = tracks_.delivery_of(cause_.harm.rival);
+    if (own == nullptr || rival == nullptr ||
+        is_any_event(chronicle_[events_.trigger.entry].what,
+                     {What::selected, What::asked_again, claim_events().expired}))
+      return;
+    const bool is_duplicate = cause_.harm.kind == StoryHarm::Kind::duplicate;
+    const auto queue_of = [this](const DeliveryTrack* each) {
+      return tracks_.of(each->job).message(each->message).queue;
+    };
+    if (own == rival) {
+      if (is_duplicate && !trigger_.empty()) repeat_ = say("the call was retried after {1}", {trigger_});
+    } else if (own->message == rival->message || (!is_duplicate && own->number > 1)) {
+      repeat_ =
+          trigger_.empty() ? say("it was redelivered") : say("it was redelivered after {1}", {trigger_});
+    } else if (is_duplicate && queue_of(own) == queue_of(rival)) {
+      repeat_ = trigger_.empty() ? say("it was published again")
+                                 : say("it was published again after {1}", {trigger_});
+    } else if (is_duplicate && trigger_.empty()) {
+      repeat_ =
+          say("{1} and {2} both handled it", {handler_of(cause_.harm.rival), handler_of(cause_.decided)});
+    }
+  }
+
+  void tell_duplicate_effect() {
+    const Entry& entry = chronicle_[cause_.decided];
+    const Effect& effect = chronicle_.board().effects_of(track_.job)[entry.detail];
+    tell_repeat();
+    if (entry.what == What::undone_again) {
+      const bool was_applied = was_applied_before(track_, entry.detail, cause_.decided);
+      harm_ = effect.is_charge() ? say(was_applied ? later("{1} was refunded twice")
+                                                   : later("{1} was refunded although it was never charged"),
+                                       {job_})
+                                 : say(was_applied ? later("`{2}` was undone twice for {1}")
+                                                   : later("`{2}` was undone for {1}, which never had it"),
+                                       {job_, effect.name});
+      return;
+    }
+    const std::vector<EntryId>& all = track_.repeats_of[entry.detail];
+    const std::string times = times_text(
+        static_cast<std::size_t>(std::upper_bound(all.begin(), all.end(), cause_.decided) - all.begin()));
+    const Part& holder = chronicle_.part_of(cause_.decided);
+    if (effect.name != holder.kind->effect.noun && !effect.is_charge()) {
+      harm_ = say("`{1}` was applied {2} for {3}", {effect.name, times, job_});
+    } else {
+      harm_ = say(effect.is_charge()            ? later("{1} was charged {2}")
+                  : holder.role == Role::called ? later("the request of {1} was processed {2}")
+                                                : later("the effect of {1} was applied {2}"),
+                  {job_, times});
+    }
+  }
+
+  [[nodiscard]] std::string effects(const EffectSet& set) const {
+    return effect_list(chronicle_.board(), track_.job, set);
+  }
+
+  [[nodiscard]] const std::string& handler_of(EntryId id) const {
+    return chronicle_.board().parts[index(consumer_of(chronicle_, *tracks_.delivery_of(id)))].drafted;
+  }
+
+  // "job 4 has `order` but no `charge`".
+  [[nodiscard]] std::string lack_words(const EffectSet& missing) const {
+    const EffectSet& standing = track_.standing.effects();
+    if (standing.any() && missing.any())
+      return say("{1} has {2} but lacks {3}", {job_, effects(standing), effects(missing)});
+    const std::vector<Effect>& due = chronicle_.board().effects_of(track_.job);
+    const bool is_charge = due.size() == 1 && due.front().is_charge() && track_.effects.empty();
+    return say(is_charge ? later("{1} was never charged") : later("{1} was lost"), {job_});
+  }
+
+  void tell_end_state() {
+    if (harm_.empty()) harm_ = lack_words(events_.missing);
+    if (events_.undo != kNoEntry && track_.standing.effects().any()) return tell_undo();
+    for (auto event = events_.shown.rbegin(); event != events_.shown.rend(); ++event) {
+      if (const std::string reason = why_no_retry(event->entry); !reason.empty())
+        return void(reason_ = reason);
+    }
+  }
+
+  // Something stands although another effect was undone. Either came too late.
+  void tell_undo() {
+    const Entry& undo = chronicle_[events_.undo];
+    const Effect& undone = chronicle_.board().effects_of(track_.job)[undo.detail];
+    EffectSet later_ones;
+    EntryId last = kNoEntry;
+    for (const EntryId id : track_.effects) {
+      if (id < events_.undo || !track_.standing.stands(chronicle_[id].detail) ||
+          tracks_.delivery_of(id) == tracks_.delivery_of(events_.undo))
+        continue;
+      later_ones[chronicle_[id].detail] = true;
+      last = id;
+    }
+    const std::string& undoer = handler_of(events_.undo);
+    if (last == kNoEntry) {
+      reason_ = undone.is_charge() ? say("{1} then refunded the charge", {undoer})
+                                   : say("{1} then undid `{2}`", {undoer, undone.name});
+      return;
+    }
+    harm_ = undone.is_charge() ? say("{1} was refunded by {2}", {job_, undoer})
+                               : say("{1} had its `{2}` undone by {3}", {job_, undone.name, undoer});
+    harm_ = say("{1}, but {2} then applied {3} anyway", {harm_, handler_of(last), effects(later_ones)});
+    trigger_.clear();
+    reason_.clear();
+  }
+
+  // Empty unless the event kept a retry from applying what is missing.
+  [[nodiscard]] std::string why_no_retry(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const DeliveryTrack* const delivery = tracks_.delivery_of(id);
+    if (delivery == nullptr) return {};
+    if (entry.what == What::dropped || entry.what == What::dead_lettered) return given_up_words(id);
+    if (entry.what == What::suppressed) {
+      if (!tracks_.is_repeat(*delivery))
+        return say("{1} skipped it as a duplicate, because another handler had used its key",
+                   {handler_of(id)});
+      return chronicle_[entry.cause].what == claim_events().busy
+                 ? say("the retry was skipped because its key was still claimed")
+                 : say("the retry was skipped because its key was already recorded");
+    }
+    if (entry.what != What::acknowledged && entry.what != What::marked) return {};
+    if (entry.job != track_.job) return say("the <ack> of {1} covered it too", {job_text(entry.job)});
+    const bool had_failed = delivery->has(What::failed) && (*delivery)[What::failed] < id;
+    if (is_webhook_part(chronicle_.board(), entry.part))
+      return had_failed ? say("the handler returned 2xx anyway")
+                        : say("the handler had returned 2xx before the work was done");
+    return had_failed ? say("it was acknowledged anyway")
+                      : say("its <ack> had been sent before the work was done");
+  }
+
+  [[nodiscard]] std::string given_up_words(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const std::string broker = broker_words(chronicle_.board(), entry.part);
+    const What why = chronicle_[entry.cause].what;
+    if (why == What::overflowed) return say("the queue was full");
+    if (why == What::expired) return say("it had waited too long");
+    return say(is_webhook_part(chronicle_.board(), entry.part) ? later("{1} gave up after {2}")
+               : entry.what == What::dropped                   ? later("{1} dropped it after {2}")
+                                                               : later("{1} dead-lettered it after {2}"),
+               {broker, nth_try(chronicle_.terms(), std::max(entry.delivery, 1U))});
+  }
+
+  void tell_given_up() {
+    const Standing& standing = track_.standing;
+    reason_ = given_up_words(cause_.decided);
+    if (standing.completed() != kNoEntry) {
+      harm_ = say("{1} counts as failed although its work was done", {job_});
+    } else if (standing.effects().any()) {
+      harm_ = lack_words(standing.end().missing);
+    } else {
+      harm_ = say("{1} was never completed", {job_});
+    }
+  }
+
+  const JobTracks& tracks_;
+  const Chronicle& chronicle_;
+  const Cause& cause_;
+  const KeyEvents& events_;
+  const JobTrack& track_;
+  std::string job_, harm_, trigger_, reason_;
+  std::string repeat_;  // the trigger with the repeat that it led to
+};
+
+}  // namespace
+
+std::string headline_of(const JobTracks& tracks, const Cause& cause, const KeyEvents& events, JobId job) {
+  return Headline(tracks, cause, events, job).write();
+}
+
+}  // namespace ackboard

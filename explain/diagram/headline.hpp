@@ -1,0 +1,13 @@
+// The sentence with which an explanation starts: the harm, what set it off, and why nothing stopped it.
+#pragma once
+
+#include <string>
+
+#include "explain/diagram/key_events.hpp"
+
+namespace ackboard {
+
+// It has at most kMostHeadlineWords words. What does not fit is left to the steps.
+std::string headline_of(const JobTracks& tracks, const Cause& cause, const KeyEvents& events, JobId job);
+
+}  // namespace ackboard

@@ -1,0 +1,40 @@
+#include "explain/diagram/job_tracks.hpp"
+
+#include "explain/story/trouble.hpp"
+
+namespace ackboard {
+
+const BoardStep* JobTracks::step_of(EntryId id) const {
+  const Entry& entry = chronicle_[id];
+  const DeliveryTrack* const delivery = delivery_of(id);
+  if (delivery == nullptr || !delivery->has(What::attempt_started) ||
+      id < (*delivery)[What::attempt_started] || chronicle_.part_of(id).role == Role::broker)
+    return nullptr;
+  const Part& consumer = chronicle_.part_of((*delivery)[What::attempt_started]);
+  const auto first_with = [&](auto fits) -> const BoardStep* {
+    const auto found = std::find_if(consumer.steps.begin(), consumer.steps.end(), fits);
+    return found == consumer.steps.end() ? nullptr : &*found;
+  };
+  // A write in a transaction is traced at the commit.
+  if (is_write_event(entry.what)) {
+    const bool undoes = entry.what == What::undone || entry.what == What::undone_again;
+    return first_with([&](const BoardStep& step) {
+      return has_effect(step.role) && step.effect == entry.detail && step.undoes == undoes;
+    });
+  }
+  if (is_any_event(entry.what, {What::acknowledged, What::marked, What::acknowledgment_lost}))
+    return first_with([](const BoardStep& step) { return step.role == StepRole::acknowledges; });
+  if (entry.what == What::condition_met || entry.what == What::step_skipped)
+    return &consumer.steps[consumer.steps[condition_place(entry.detail)].condition.guards];
+  // These events follow the one that finished their step.
+  EntryId before = entry.cause;
+  if (is_any_event(entry.what, {What::answer_lost, What::error_answered})) {
+    while (is_write_event(chronicle_[before].what)) before = chronicle_[before].cause;
+    if (event_kind(chronicle_[before].what).ends_step) before = chronicle_[before].cause;
+  }
+  if (delivery_of(before) != delivery) return nullptr;
+  const std::size_t step = step_in_progress(chronicle_, before, consumer);
+  return step < consumer.steps.size() ? &consumer.steps[step] : nullptr;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,61 @@
+// The tracks of the few jobs that one sequence shows.
+#pragma once
+
+#include <algorithm>
+#include <initializer_list>
+#include <map>
+
+#include "explain/story/chronicle.hpp"
+
+namespace ackboard {
+
+inline bool is_any_event(What what, std::initializer_list<What> events) {
+  return std::find(events.begin(), events.end(), what) != events.end();
+}
+
+// Whether the event applies or undoes the effect that its `detail` names.
+inline bool is_write_event(What what) {
+  return is_any_event(what, {What::applied, What::applied_again, What::applied_late, What::rewritten,
+                             What::unchanged, What::undone, What::undone_again});
+}
+
+class JobTracks {
+ public:
+  explicit JobTracks(const Chronicle& chronicle) : chronicle_(chronicle) {}  // keeps a reference
+
+  [[nodiscard]] const Chronicle& chronicle() const { return chronicle_; }
+
+  [[nodiscard]] const JobTrack& of(JobId job) const {
+    const auto found = tracks_.find(job);
+    return found != tracks_.end() ? found->second : tracks_.emplace(job, chronicle_.track(job)).first->second;
+  }
+
+  // Null if the event belongs to no delivery.
+  [[nodiscard]] const DeliveryTrack* delivery_of(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    if (entry.job == kNoJob || entry.message == kNoMessage || entry.delivery == 0) return nullptr;
+    const std::vector<DeliveryTrack>& all = of(entry.job).message(entry.message).deliveries;
+    return entry.delivery <= all.size() ? &all[entry.delivery - 1] : nullptr;
+  }
+
+  // 1 for the first message of the job in its queue, 2 for the second, and so on.
+  [[nodiscard]] std::size_t copy_of(const DeliveryTrack& delivery) const {
+    const JobTrack& track = of(delivery.job);
+    const MessageTrack& own = track.message(delivery.message);
+    return static_cast<std::size_t>(std::count_if(
+        track.messages.data(), &own + 1, [&](const MessageTrack& each) { return each.queue == own.queue; }));
+  }
+
+  [[nodiscard]] bool is_repeat(const DeliveryTrack& delivery) const {
+    return delivery.number > 1 || copy_of(delivery) > 1;
+  }
+
+  // The step of the event's handler that caused it. Null if the trace does not show one.
+  [[nodiscard]] const BoardStep* step_of(EntryId id) const;
+
+ private:
+  const Chronicle& chronicle_;
+  mutable std::map<JobId, JobTrack> tracks_;
+};
+
+}  // namespace ackboard

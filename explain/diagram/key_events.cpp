@@ -1,0 +1,341 @@
+#include "explain/diagram/key_events.hpp"
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "explain/story/claims.hpp"
+#include "explain/story/road.hpp"
+#include "explain/story/trouble.hpp"
+
+namespace ackboard {
+namespace {
+
+// Context only fills steps that would stay empty. The other ranks compete for the rows.
+enum class EventRank : std::uint8_t { hidden, context, told, major, essential };
+
+bool is_timer_of_sender(const Entry& entry) {
+  if (entry.what == What::lease_ended) return entry.detail == 0;
+  return entry.what == What::send_failed && SendFailure{entry.detail} == SendFailure::timeout;
+}
+
+// The rank of an event that the full story mentions.
+EventRank rank_of_event(const Entry& entry) {
+  const What what = entry.what;
+  const EventCategory category = event_kind(what).category;
+  if (is_fault_event(what) || category == EventCategory::damage || is_timer_of_sender(entry) ||
+      is_any_event(what, {What::suppressed, What::selected}))
+    return EventRank::major;
+  if (is_any_event(what, {What::step_skipped, What::condition_met, What::giving_up, What::send_failed,
+                          What::rolled_back, What::rejected}))
+    return EventRank::context;
+  if (is_any_event(what, {What::returned, What::lease_ended, What::waived, What::thawed}))
+    return EventRank::hidden;
+  const bool is_routine = category == EventCategory::routine || category == EventCategory::connection;
+  const bool matters =
+      what > What::end_of_built_in || !event_kind(what).trouble.empty() ||
+      is_any_event(what, {What::applied, What::sent, What::published, What::key_recorded, What::key_not_found,
+                          What::total_read, What::fetched, What::acknowledged, What::marked,
+                          What::partition_moved, What::put_in_outbox});
+  return !is_routine || matters ? EventRank::told : EventRank::hidden;
+}
+
+// Several trace events can describe one action. Returns the one that stands for all of them.
+EntryId main_event_of(const JobTracks& tracks, EntryId id) {
+  const Chronicle& chronicle = tracks.chronicle();
+  const Entry& entry = chronicle[id];
+  switch (entry.what) {
+    case What::update_lost:
+    case What::overdrawn:
+    case What::overwrote:
+    case What::kept_newer:
+    case What::stored:
+      return main_event_of(tracks, entry.cause);
+    case What::settled:
+      return entry.kept_by != kNoEntry ? entry.kept_by : entry.cause;
+    case What::received:
+      return (*tracks.delivery_of(id))[What::sent];
+    case What::published:
+      return is_any_event(chronicle[entry.cause].what, {What::selected, What::asked_again}) ? entry.cause
+                                                                                            : id;
+    case What::failed:
+      return trouble_behind(chronicle, id) != kNoEntry ? trouble_behind(chronicle, id) : id;
+    case What::attempt_stopped:
+    case What::discarded:
+    case What::connection_lost:
+      id = root_of_disconnect(chronicle, entry.cause);
+      return is_fault_event(chronicle[id].what) ? id : kNoEntry;
+    default:
+      return id;
+  }
+}
+
+class KeyEventChooser {
+ public:
+  KeyEventChooser(const JobTracks& tracks, const Cause& cause, JobId job)
+      : tracks_(tracks),
+        chronicle_(tracks.chronicle()),
+        harm_(cause.harm),
+        job_(job),
+        decided_(main_event_of(tracks, cause.decided)),
+        rival_(main_event_of(tracks, cause.harm.rival)),
+        is_about_end_(harm_.kind == StoryHarm::Kind::end_state || decided_ == kNoEntry),
+        has_cause_(!cause.sentence.empty()) {
+    offer_each(cause.entries);
+  }
+
+  KeyEvents choose(std::span<const EntryId> injected) && {
+    if (is_about_end_ || harm_.kind == StoryHarm::Kind::dead_letter) offer_job();
+    if (harm_.kind == StoryHarm::Kind::end_state || harm_.kind == StoryHarm::Kind::dead_letter)
+      find_missing();
+    if (!is_about_end_) offer(decided_, EventRank::essential);
+    for (const EntryId id : {rival_, result_.undo}) offer(id, EventRank::essential);
+    for (const EntryId id : injected) offer(id, EventRank::essential);
+    const EntryId trigger = find_trigger();
+    offer(trigger, EventRank::essential);
+    offer_circumstances();
+    take_best();
+    mark_rows();
+    for (const KeyEvent& event : result_.shown) {
+      if (event.entry == trigger) result_.trigger = event;
+    }
+    return std::move(result_);
+  }
+
+ private:
+  void offer(EntryId id, EventRank rank) {
+    if (id == kNoEntry || rank == EventRank::hidden || chronicle_[id].part == kNoPart) return;
+    ranks_[id] = std::max(ranks_[id], rank);
+  }
+
+  // Of an endless loop it takes both ends.
+  void offer_each(std::span<const EntryId> entries, bool (*is_wanted)(What) = nullptr) {
+    constexpr std::size_t kAtEachEnd = 300;
+    for (std::size_t at = 0; at < entries.size(); ++at) {
+      if (at >= kAtEachEnd && at + kAtEachEnd < entries.size()) continue;
+      const EntryId id = main_event_of(tracks_, entries[at]);
+      if (is_wanted == nullptr || is_wanted(chronicle_[id].what)) offer(id, rank_of_event(chronicle_[id]));
+    }
+  }
+
+  // How a job ended depends on all its writes and faults, whichever of them the story mentions.
+  void offer_job() {
+    offer_each(chronicle_.entries_of(job_), [](What what) {
+      return is_write_event(what) || is_fault_event(what) ||
+             event_kind(what).category == EventCategory::damage;
+    });
+    if (!has_cause_) offer_each(chronicle_.entries_of(job_));
+  }
+
+  void find_missing() {
+    const Standing& standing = tracks_.of(job_).standing;
+    if (standing.completed() != kNoEntry) return;
+    result_.missing = standing.end().missing;
+    for (const EntryId id : chronicle_.entries_of(job_)) {
+      const Entry& entry = chronicle_[id];
+      if (entry.what == What::undone && !standing.stands(entry.detail)) result_.undo = id;
+    }
+    if (harm_.kind == StoryHarm::Kind::dead_letter) result_.missing.reset();
+  }
+
+  // The delivery before the one that did the damage again. Null if no redelivery did it.
+  [[nodiscard]] const DeliveryTrack* delivery_before_repeat() const {
+    const DeliveryTrack* repeat = tracks_.delivery_of(decided_);
+    const DeliveryTrack* const rival = tracks_.delivery_of(rival_);
+    if (repeat == nullptr || rival == nullptr || repeat == rival) return nullptr;
+    if (rival->message == repeat->message && rival->number > repeat->number) repeat = rival;
+    if (repeat->number < 2) return nullptr;
+    return &tracks_.of(repeat->job).message(repeat->message).deliveries[repeat->number - 2];
+  }
+
+  // A fault explains more than the timeout that it caused, and a timeout more than the delay before it.
+  [[nodiscard]] int force_of(const Entry& entry) const {
+    const What what = entry.what;
+    if (what == What::selected || what == What::asked_again) {
+      const bool made_copy = harm_.kind == StoryHarm::Kind::duplicate &&
+                             chronicle_[decided_].message != chronicle_[rival_].message;
+      return made_copy ? 5 : what == What::asked_again ? 1 : 0;
+    }
+    if (what == claim_events().expired) return harm_.kind == StoryHarm::Kind::overwrite ? 4 : 0;
+    if (what == What::slowed || what == What::frozen) return 1;
+    if (is_fault_event(what)) return 4;
+    if (is_timer_of_sender(entry)) return 2;
+    return what == What::failed || !event_kind(what).trouble.empty() ? 3 : 0;
+  }
+
+  // For a redelivery it is the last of the strongest events before it, and otherwise the first.
+  [[nodiscard]] EntryId find_trigger() const {
+    const DeliveryTrack* const before = delivery_before_repeat();
+    EntryId end = is_about_end_ ? Road::kAtTheEnd : decided_, from = kNoEntry;
+    if (before != nullptr && before->given_back() != kNoEntry) {
+      from = (*before)[What::sent];
+      end = before->given_back();
+    }
+    std::pair<int, EntryId> best{0, kNoEntry};
+    for (const auto& [id, rank] : ranks_) {
+      int force = id <= end ? force_of(chronicle_[id]) : 0;
+      if (force > 0 && id > from) force += 10;
+      if (force > best.first || (force > 0 && force == best.first && before != nullptr)) best = {force, id};
+    }
+    return best.second;
+  }
+
+  // Offers what the handlers of the decisive events had received, read and tested.
+  void offer_circumstances() {
+    for (const auto& [id, rank] : std::map(ranks_)) {
+      const DeliveryTrack* const delivery = tracks_.delivery_of(id);
+      const bool is_skip = chronicle_[id].what == What::suppressed;
+      if (chronicle_[id].what == What::step_skipped && result_.undo == kNoEntry && guards_missing(id))
+        offer(id, EventRank::major);
+      if (delivery == nullptr || (rank != EventRank::essential && !is_skip)) continue;
+      const bool is_decisive = id == decided_ || id == rival_ || is_skip;
+      if (is_decisive && tracks_.is_repeat(*delivery)) offer((*delivery)[What::sent], EventRank::major);
+      if (is_decisive && is_write_event(chronicle_[id].what)) offer_reads(*delivery, id);
+      if (id == rival_ && harm_.kind == StoryHarm::Kind::duplicate)
+        offer((*delivery)[What::marked], EventRank::told);
+    }
+    const JobTrack& track = tracks_.of(job_);
+    if (harm_.kind == StoryHarm::Kind::overwrite || track.publishes.empty()) return;
+    const bool was_sent = !track.messages.empty() && !track.messages.front().deliveries.empty();
+    if (was_sent) offer(track.messages.front().deliveries.front()[What::sent], EventRank::context);
+    if (!was_sent || harm_.kind == StoryHarm::Kind::other)
+      offer(track.publishes.front().published, EventRank::context);
+  }
+
+  [[nodiscard]] bool guards_missing(EntryId skipped) const {
+    const BoardStep* const step = tracks_.step_of(skipped);
+    return chronicle_[skipped].job == job_ && step != nullptr && has_effect(step->role) && !step->undoes &&
+           result_.missing[step->effect];
+  }
+
+  void offer_reads(const DeliveryTrack& delivery, EntryId write) {
+    for (EntryId id = write; tracks_.delivery_of(id) == &delivery; id = chronicle_[id].cause) {
+      const Entry& entry = chronicle_[id];
+      const bool is_read = entry.what == What::fetched ||
+                           (entry.what == What::total_read && entry.detail == chronicle_[write].detail);
+      if (is_read && harm_.kind == StoryHarm::Kind::overwrite) offer(id, EventRank::major);
+      if (entry.what == What::condition_met && write == decided_ &&
+          harm_.kind == StoryHarm::Kind::duplicate && tracks_.step_of(id) == tracks_.step_of(write))
+        offer(id, EventRank::told);
+    }
+  }
+
+  // Events with the same likeness read the same, but for the replica and the number of the delivery.
+  [[nodiscard]] auto likeness_of(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    const DeliveryTrack* const delivery = tracks_.delivery_of(id);
+    const bool has_subject =
+        is_write_event(entry.what) || entry.what == What::condition_met || entry.what == What::step_skipped;
+    const bool is_repeat = entry.what == What::sent ? tracks_.is_repeat(*delivery)
+                                                    : entry.what == What::published && entry.delivery > 1;
+    return std::tuple(entry.what, entry.job, chronicle_.part_of(id).first_replica,
+                      has_subject ? entry.detail : std::uint8_t{is_repeat});
+  }
+
+  // The offered events, best first. Of those that read the same, one is enough.
+  [[nodiscard]] std::vector<EntryId> distinct_events() const {
+    std::vector<EntryId> events;
+    std::set<decltype(likeness_of(kNoEntry))> seen;
+    for (const EventRank wanted :
+         {EventRank::essential, EventRank::major, EventRank::told, EventRank::context}) {
+      for (const auto& [id, rank] : ranks_) {
+        const bool is_needed = rank == EventRank::essential ||
+                               (rank == EventRank::major &&
+                                is_any_event(chronicle_[id].what, {What::total_read, What::fetched}));
+        if (rank == wanted && (seen.insert(likeness_of(id)).second || is_needed)) events.push_back(id);
+      }
+    }
+    return events;
+  }
+
+  [[nodiscard]] bool is_plain_write(EntryId id) const {
+    const Entry& entry = chronicle_[id];
+    return entry.what == What::applied && ranks_.at(id) != EventRank::essential &&
+           chronicle_[entry.cause].what != What::waived &&
+           !chronicle_.board().effects_of(entry.job)[entry.detail].has_total;
+  }
+
+  [[nodiscard]] std::vector<KeyEvent> rows_of(const std::set<EntryId>& events) const {
+    std::vector<KeyEvent> rows;
+    for (const EntryId id : events) {
+      const bool continues = !rows.empty() && is_plain_write(rows.back().entry) && is_plain_write(id) &&
+                             tracks_.delivery_of(rows.back().entry) == tracks_.delivery_of(id);
+      continues ? rows.back().next_writes.push_back(id) : rows.push_back({id});
+    }
+    return rows;
+  }
+
+  void take_best() {
+    std::set<EntryId> taken;
+    for (const EntryId id : distinct_events()) {
+      const std::size_t room = ranks_.at(id) == EventRank::context ? kMostSequenceSteps : kMostSequenceRows;
+      taken.insert(id);
+      if (rows_of(taken).size() + std::size_t{result_.missing.any()} > room) taken.erase(id);
+    }
+    result_.shown = rows_of(taken);
+  }
+
+  [[nodiscard]] std::size_t times_of(EntryId fault) const {
+    const auto is_alike = [&](EntryId id) { return id != kNoEntry && likeness_of(id) == likeness_of(fault); };
+    if (std::count_if(result_.shown.begin(), result_.shown.end(),
+                      [&](const KeyEvent& event) { return is_alike(event.entry); }) > 1)
+      return 1;
+    std::set<EntryId> all{fault};
+    for (const EntryId id : chronicle_.entries_of(job_)) {
+      const EntryId main = main_event_of(tracks_, id);
+      if ((is_about_end_ || id <= decided_) && is_alike(main)) all.insert(main);
+    }
+    return all.size();
+  }
+
+  void mark_rows() {
+    bool has_damage = result_.missing.any();
+    for (KeyEvent& event : result_.shown) {
+      const Entry& entry = chronicle_[event.entry];
+      const bool is_damage = is_about_end_ ? event_kind(entry.what).category == EventCategory::damage ||
+                                                 (event.entry == result_.undo && result_.missing.any())
+                                           : event.entry == decided_;
+      if (is_fault_event(entry.what)) event.mark = RowMark::fault;
+      if (is_damage) event.mark = RowMark::damage;
+      if (force_of(entry) > 1 && entry.what != What::selected) event.times = times_of(event.entry);
+      has_damage = has_damage || is_damage;
+    }
+    if (has_cause_ && !has_damage && !result_.shown.empty() && result_.shown.back().mark == RowMark::none)
+      result_.shown.back().mark = RowMark::damage;
+  }
+
+  const JobTracks& tracks_;
+  const Chronicle& chronicle_;
+  const StoryHarm& harm_;
+  JobId job_;
+  EntryId decided_, rival_;
+  bool is_about_end_;  // no single event did the damage
+  bool has_cause_;
+  std::map<EntryId, EventRank> ranks_;
+  KeyEvents result_;
+};
+
+}  // namespace
+
+KeyEvents key_events_of(const JobTracks& tracks, const Cause& cause, std::span<const EntryId> injected,
+                        JobId job) {
+  return KeyEventChooser(tracks, cause, job).choose(injected);
+}
+
+bool is_about_time(const Entry& entry) {
+  return is_timer_of_sender(entry) || entry.what == claim_events().expired ||
+         is_any_event(entry.what, {What::timed_out, What::selected, What::slowed, What::frozen,
+                                   What::key_forgotten, What::expired, What::polled_late, What::asked_again,
+                                   What::redriven, What::renewal_ended, What::given_up_on});
+}
+
+bool is_fault_event(What what) {
+  return event_kind(what).category == EventCategory::loss ||
+         is_any_event(what, {What::slowed, What::threw, What::error_answered, What::asked_again,
+                             What::link_cut, What::link_silent, What::heartbeats_lost, What::frozen,
+                             What::timed_out, What::unrouted, What::redriven});
+}
+
+}  // namespace ackboard

@@ -1,0 +1,238 @@
+// The short form of an explanation: its limits hold everywhere, and its steps and diagram agree.
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "explain/diagram/figure.hpp"
+#include "explain/story/chronicle.hpp"
+#include "io/files/embedded.hpp"
+#include "io/files/whole_file.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/drafts.hpp"
+#include "tests/support/random_boards.hpp"
+#include "tests/support/random_designs.hpp"
+#include "tests/support/this_build.hpp"
+#include "tests/support/told.hpp"
+#include "verdict/search/scenario_search.hpp"
+
+namespace ackboard::sequence_test {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+bool has_mark(const Sequence& sequence, RowMark mark) {
+  return std::any_of(sequence.rows.begin(), sequence.rows.end(),
+                     [mark](const SequenceRow& row) { return row.mark == mark; });
+}
+
+std::string without_quotes(std::string text) {
+  for (const std::string quote : {"`", "“", "”"}) {
+    while (text.find(quote) != std::string::npos) text.erase(text.find(quote), quote.size());
+  }
+  return text;
+}
+
+bool is_clean(const std::string& text) {
+  return !text.empty() && text.find_first_of("{<") == std::string::npos &&
+         text.find("  ") == std::string::npos && !text.ends_with(' ');
+}
+
+// Each step has rows, each row has the words of its step, and each lane has a row.
+void check_agreement(const Sequence& sequence) {
+  std::set<std::size_t> steps, lanes;
+  Texts problems;
+  for (const SequenceRow& row : sequence.rows) {
+    steps.insert(row.step);
+    lanes.insert({row.from, row.to});
+    const std::string& step = sequence.steps.at(row.step).text;
+    const std::string label = without_quotes(row.text);
+    const std::string action = label.substr(label.starts_with("after ") ? label.find(", ") + 2 : 0);
+    if (!is_clean(step) || without_quotes(step).find(action) == std::string::npos) problems.push_back(step);
+  }
+  CHECK(problems == Texts{});
+  CHECK(steps.size() == sequence.steps.size());
+  CHECK(lanes.size() == sequence.lanes.size());
+  CHECK(std::is_sorted(sequence.rows.begin(), sequence.rows.end(), [](const auto& one, const auto& other) {
+    return one.entry < other.entry || one.step < other.step;
+  }));
+}
+
+void check_figure(const Sequence& sequence) {
+  const Figure figure = sequence_figure(sequence, 328);
+  std::string numbers;
+  bool is_inside = true;
+  for (const FigureShape& shape : figure.shapes) {
+    for (const FigurePoint at : shape.points)
+      is_inside = is_inside && at.x >= 0 && at.x <= figure.width && at.y >= 0 && at.y <= figure.height;
+    if (shape.kind == FigureShape::Kind::bold_text && shape.points[0].y > figure.row_edges[0])
+      numbers += shape.text;
+  }
+  CHECK(is_inside);
+  CHECK(numbers == std::string("123456").substr(0, sequence.steps.size()));
+}
+
+void check_sequence(const Sequence& sequence) {
+  INFO(sequence.headline << "\n" << sequence.cause);
+  CHECK(std::count(sequence.headline.begin(), sequence.headline.end(), ' ') < 25);
+  CHECK((is_clean(sequence.headline) && sequence.headline.ends_with('.')));
+  CHECK(sequence.headline.find(". ") == std::string::npos);
+  CHECK(sequence.steps.size() <= 6);
+  CHECK(sequence.rows.size() <= kMostSequenceRows);
+  check_agreement(sequence);
+  check_figure(sequence);
+}
+
+// What a user is shown first must also mark its damage, lead to the file, and be readable on a phone.
+void check_shipped(Sequence sequence, const Variant& variant) {
+  check_sequence(sequence);
+  INFO(sequence.headline);
+  CHECK(has_mark(sequence, RowMark::damage));
+  CHECK(sequence_figure(sequence, 328).width <= 328 * 4 / 3);
+  locate_steps(sequence, variant.document);
+  for (const SequenceStep& step : sequence.steps) CHECK(step.place.line > 0);
+}
+
+Variant variant_in(const std::string& file, const std::string& name, const std::string& from = {},
+                   const std::string& to = {}) {
+  std::string text = read_whole_file(ACKBOARD_SOURCE_DIR "/" + file).value_or("");
+  if (!from.empty()) text.replace(text.find(from), from.size(), to);
+  for (Variant& variant : variants_of(text)) {
+    if (variant.name == name || name.empty()) return std::move(variant);
+  }
+  FAIL("no variant " << name);
+  return {};
+}
+
+Sequence explained(const Variant& variant, const char* measure) {
+  return failure_sequence(variant, 1, find_measure_kind(measure), {});
+}
+
+Texts lane_names(const Sequence& sequence) {
+  Texts names;
+  for (const SequenceLane& lane : sequence.lanes) names.push_back(lane.name);
+  return names;
+}
+
+}  // namespace
+
+TEST_CASE("every failing run of a scenario, template or level has a short explanation", "[sequence][large]") {
+  const std::string folder = GENERATE("/scenarios", "/levels/data");
+  std::size_t checked = 0;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(ACKBOARD_SOURCE_DIR + folder)) {
+    const Scenario scenario =
+        read_scenario(read_whole_file(file.path()).value_or(""), {}).scenario.value_or(Scenario{});
+    for (const Variant& variant : scenario.variants) {
+      if (!variant.expect_miss || variant.board.jobs > 2'000) continue;
+      INFO(file.path() << " " << variant.name);
+      const Recording recording(variant, scenario.seed);
+      for (const GoalResult& goal : recording.report().goals) {
+        if (goal.met) continue;
+        const Sequence sequence = failure_sequence(recording, goal.goal.measure);
+        if (sequence.cause.empty() && !kind_of_story(*goal.goal.measure)) continue;  // such as a cost
+        check_shipped(sequence, variant);
+        ++checked;
+      }
+    }
+  }
+  CHECK(checked > 50);
+}
+
+TEST_CASE("the short explanation of a counterexample shows its fault", "[sequence][large]") {
+  std::size_t checked = 0;
+  for (const EmbeddedFile& file : design_files()) {
+    Scenario scenario = read_scenario(file.text, {}).scenario.value_or(Scenario{});
+    std::erase_if(scenario.variants, [](const Variant& each) { return !each.search_expects_miss; });
+    const ScenarioSearch search =
+        search_scenario(scenario, {.most_faults = 1, .takes_all_variants = true}, {});
+    for (const VariantSearch& variant : search.variants) {
+      for (const BrokenGoal& broken : variant.broken) {
+        if (!broken.goal || broken.causes.empty()) continue;
+        INFO(file.name << " " << variant.stated->name);
+        check_shipped(broken.explanation, *broken.variant);
+        CHECK(broken.explanation.cause == broken.causes[0]);
+        CHECK((broken.found.faults.empty() || has_mark(broken.explanation, RowMark::fault)));
+        const Sequence replayed = failure_sequence(*broken.variant, scenario.seed, broken.goal->measure,
+                                                   broken.found.faults, broken.causes[0]);
+        CHECK(numbered_steps(replayed) == numbered_steps(broken.explanation));
+        ++checked;
+      }
+    }
+  }
+  CHECK(checked > 20);
+}
+
+TEST_CASE("every cause on a random board has a short explanation", "[sequence]") {
+  std::size_t checked = 0;
+  for (std::uint64_t at = 0; at < 300; at += kOneIn) {
+    const std::uint64_t number = at % 2 == 0 ? at : kDesigns + at;
+    INFO("random board " << number);
+    const Board board = must_make(at % 2 == 0 ? random_draft(number) : random_design(number));
+    Simulation run(board);
+    const bool goes_on =
+        run.run({.seed = number, .keep = Keep::trace, .event_limit = 2000}).ending == Ending::event_limit;
+    const Chronicle chronicle(board, run.trace(), goes_on);
+    std::vector<Cause> causes;
+    for (const Story& story : tell_stories(board, run.trace())) {
+      if (causes.size() < 4) causes.push_back(cause_of(story));
+    }
+    for (auto by = std::uint8_t{0}; ToldBy{by} != ToldBy::nothing; ++by)
+      causes.push_back(tell_cause(board, run.trace(), ToldBy{by}, goes_on));
+    std::set<std::string> seen{""};
+    for (const Cause& cause : causes) {
+      if (seen.insert(cause.sentence).second) check_sequence(sequence_of(chronicle, cause));
+    }
+    check_agreement(sequence_of(chronicle, {}, {}, JobId{0}));
+    checked += seen.size() - 1;
+  }
+  CHECK(checked > 1000 / kOneIn);
+}
+
+TEST_CASE("the saga's explanation names the reconciler and its undo", "[sequence]") {
+  const Variant variant = variant_in("scenarios/designs/order-saga.json", "confirm-always");
+  const Sequence sequence = explained(variant, "lost_writes");
+  CHECK(sequence.headline ==
+        "Job 1 had its `stock` undone by reconciler, but checkout then applied `charge`, `confirmed` and "
+        "`parcel` anyway.");
+  CHECK(lane_names(sequence).size() == 5);
+  CHECK(sequence.has_damage_at("warehouse"));
+  CHECK(tells_the_same(sequence, explained(variant, "wrong_outcomes")));
+}
+
+TEST_CASE("a lost update has its amounts, and a lane for each concurrent handler", "[sequence]") {
+  const Sequence sequence = explained(variant_in("levels/data/the-lost-update.json", ""), "wrong_totals");
+  CHECK(sequence.headline ==
+        "Six debits were accepted, but only five were subtracted: job 3 overwrote the update of job 2.");
+  CHECK(lane_names(sequence) == Texts{"worker thread 1", "worker thread 2", "database"});
+  CHECK(numbered_steps(sequence) ==
+        Texts{"1. worker thread 1 read 80 from `balance` for job 2",
+              "2. worker thread 2 read 80 from `balance` for job 3",
+              "3. worker thread 1 changed `balance` from 80 to 60 for job 2",
+              "4. worker thread 2 overwrote `balance` with 60 for job 3, computed from its outdated read"});
+  CHECK(sequence.cause.find("-20") == std::string::npos);
+}
+
+TEST_CASE("two deliveries of one job that overwrite each other are told apart", "[sequence]") {
+  const Variant variant = variant_in("scenarios/fetch-the-current-state.json", "fetch", "\"5 s\", \"job\": 1",
+                                     "\"5 min\", \"job\": 1, \"delivery\": 1");
+  const Sequence sequence = explained(variant, "stale");
+  CHECK(sequence.headline.starts_with(
+      "Delivery 1 of job 1 overwrote the newer `status` of its own delivery 2"));
+  CHECK(sequence.cause.starts_with("Delivery 2 of job 1 set `status`"));
+}
+
+TEST_CASE("a step leads to the line of the scenario that acts in it", "[sequence]") {
+  const std::string file = "scenarios/designs/wallet.json";
+  const std::string text = read_whole_file(ACKBOARD_SOURCE_DIR "/" + file).value_or("");
+  const auto text_at = [&text](Place place) {
+    std::size_t start = 0;
+    for (std::uint32_t line = 1; line < place.line; ++line) start = text.find('\n', start) + 1;
+    return text.substr(start + place.column - 1);
+  };
+  const Sequence sequence = explained(variant_in(file, "read-then-write"), "wrong_totals");
+  CHECK(text_at(sequence.steps.front().place).starts_with(R"({"step": "read", "name": "balance"})"));
+  CHECK(text_at(sequence.steps.back().place).starts_with(R"({"step": "effect", "name": "balance")"));
+}
+
+}  // namespace ackboard::sequence_test
