@@ -63,6 +63,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        --parallel 8)
   ackboard_script_test("try judges a sample of known consumers" try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
+  ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)

@@ -1,0 +1,12 @@
+// Exercise: charge each payment once. The handler remembers what it has charged, but some customers pay twice.
+//
+// Run `ackboard try trial.json`, and change this file until the trial passes.
+import { paramsOf, post, serve } from "./shop.mjs";
+
+const charged = new Set();
+
+serve(async (payment) => {
+  if (charged.has(payment.id)) return;
+  await post("/v1/charges", paramsOf(payment), {});
+  charged.add(payment.id);
+});

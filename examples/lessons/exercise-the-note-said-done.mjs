@@ -1,0 +1,13 @@
+// Exercise: charge every payment. The endpoint responds quickly, but some customers never pay.
+//
+// Run `ackboard try trial.json`, and change this file until the trial passes.
+import { paramsOf, post, serve } from "./shop.mjs";
+
+/** @param {import("./shop.mjs").Payment} payment */
+async function charge(payment) {
+  await post("/v1/charges", paramsOf(payment), { "Idempotency-Key": `payment-${payment.id}` });
+}
+
+serve(async (payment) => {
+  charge(payment).catch(console.error);
+});

@@ -1,0 +1,8 @@
+// Exercise: charge each payment once. The handler sends an idempotency key, but some customers pay twice.
+//
+// Run `ackboard try trial.json`, and change this file until the trial passes.
+import { paramsOf, post, serve } from "./shop.mjs";
+
+serve(async (payment) => {
+  await post("/v1/charges", paramsOf(payment), { "Idempotency-Key": payment.eventId });
+});
